@@ -13,9 +13,16 @@ import java.util.Map;
  */
 public record InstanceSpec(
         InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,
-        Map<String, String> settings, long stopTimeoutMillis, int memoryMib) implements WireMessage {
+        Map<String, String> settings, long stopTimeoutMillis, int memoryMib, RoleOptions options) implements WireMessage {
 
     public InstanceSpec {
         settings = Map.copyOf(settings);
+        options = RoleOptions.orNone(options);
+    }
+
+    public InstanceSpec(
+            InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,
+            Map<String, String> settings, long stopTimeoutMillis, int memoryMib) {
+        this(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, RoleOptions.NONE);
     }
 }

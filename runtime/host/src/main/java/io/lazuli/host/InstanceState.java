@@ -9,7 +9,9 @@ public enum InstanceState {
     /** Ended by itself; it is started again after a back-off. */
     CYCLING("Cycling"),
     /** Ended quickly too many times in a row; still started again, at the longest back-off. */
-    FAILED("Failed");
+    FAILED("Failed"),
+    /** A web instance that was Ready and fails its health check: it gets no requests. */
+    UNHEALTHY("Unhealthy");
 
     private final String word;
 

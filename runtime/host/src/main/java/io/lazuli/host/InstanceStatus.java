@@ -9,7 +9,14 @@ import io.lazuli.kernel.wire.WireMessage;
  * @param sinceMillis when it entered {@code state}, epoch milliseconds
  * @param lastError one line, empty if there was none
  * @param pid the process its code runs in
+ * @param port where a web instance listens; 0 for other kinds, and while no code runs
  */
 public record InstanceStatus(
-        InstanceKey key, long generation, InstanceState state, int restartCount, long sinceMillis, String lastError, long pid)
-        implements WireMessage {}
+        InstanceKey key, long generation, InstanceState state, int restartCount, long sinceMillis, String lastError, long pid, int port)
+        implements WireMessage {
+
+    public InstanceStatus(
+            InstanceKey key, long generation, InstanceState state, int restartCount, long sinceMillis, String lastError, long pid) {
+        this(key, generation, state, restartCount, sinceMillis, lastError, pid, 0);
+    }
+}

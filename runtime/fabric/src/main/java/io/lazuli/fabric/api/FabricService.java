@@ -83,7 +83,7 @@ public interface FabricService {
     enum InstancePhase {
         /** No node has room for it. */
         PENDING,
-        STARTING, READY, STOPPING, STOPPED, CYCLING, FAILED,
+        STARTING, READY, STOPPING, STOPPED, CYCLING, FAILED, UNHEALTHY,
         /** Its node does not answer; it may be running. */
         UNREACHABLE;
 

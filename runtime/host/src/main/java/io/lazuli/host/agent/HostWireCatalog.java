@@ -8,6 +8,8 @@ import io.lazuli.host.Isolation;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.Route;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.kernel.wire.WireCatalog;
@@ -31,6 +33,8 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1310, NodeAgentProtocol.ReadLog.class)
                 .message(1311, NodeAgentProtocol.LogPage.class)
                 .message(1312, PackageManifest.class)
-                .message(1313, RoleManifest.class);
+                .message(1313, RoleManifest.class)
+                .message(1314, RoleOptions.class)
+                .message(1315, Route.class);
     }
 }

@@ -261,7 +261,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private void start(InstanceSpec spec) {
         Behavior<RoleInstance.Command> behavior = switch (spec.isolation()) {
             case NODE -> RoleInstance.inNode(spec, instanceSurroundings, instanceEvents);
-            case SERVICE -> RoleInstance.inRoleHost(spec, instanceSurroundings, instanceEvents, roleHost(spec.key().deployment()));
+            case SERVICE, PROCESS -> RoleInstance.inRoleHost(spec, instanceSurroundings, instanceEvents, roleHost(spec.key().deployment()));
         };
         ActorRef<RoleInstance.Command> instance = getContext().spawnAnonymous(behavior);
         getContext().watchWith(instance, new InstanceTerminated(spec.key(), instance));

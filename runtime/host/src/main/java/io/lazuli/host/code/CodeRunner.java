@@ -25,7 +25,7 @@ public final class CodeRunner {
         InstanceLog log = logs.of(spec.key());
         InstanceContext context = new InstanceContext(spec, peers, new InstanceLogger(spec.key().toString(), log), queues);
         return switch (spec.kind()) {
-            case WORKER -> WorkerCode.start(spec, context, log, events);
+            case WORKER, WEB -> WorkerCode.start(spec, context, log, events);
             case ACTOR -> ActorCode.start(spec, context, log, events, spawner);
         };
     }

@@ -58,7 +58,7 @@ public record PackageManifest(List<RoleManifest> roles) implements WireMessage {
         }
         return new RoleManifest(
                 role.name(), role.kind(), role.roleClass(), instances, role.isolation(), role.memoryMib(), role.stopTimeoutMillis(),
-                settings, role.requiredSettings());
+                settings, role.requiredSettings(), role.options());
     }
 
     static void checkInstances(String role, long instances) throws InvalidPackageException {

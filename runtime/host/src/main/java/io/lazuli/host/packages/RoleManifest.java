@@ -2,6 +2,7 @@ package io.lazuli.host.packages;
 
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.Map;
 import java.util.Set;
@@ -15,10 +16,17 @@ import java.util.Set;
  */
 public record RoleManifest(
         String name, RoleKind kind, String roleClass, int instances, Isolation isolation, int memoryMib, long stopTimeoutMillis,
-        Map<String, String> settings, Set<String> requiredSettings) implements WireMessage {
+        Map<String, String> settings, Set<String> requiredSettings, RoleOptions options) implements WireMessage {
 
     public RoleManifest {
         settings = Map.copyOf(settings);
         requiredSettings = Set.copyOf(requiredSettings);
+        options = RoleOptions.orNone(options);
+    }
+
+    public RoleManifest(
+            String name, RoleKind kind, String roleClass, int instances, Isolation isolation, int memoryMib, long stopTimeoutMillis,
+            Map<String, String> settings, Set<String> requiredSettings) {
+        this(name, kind, roleClass, instances, isolation, memoryMib, stopTimeoutMillis, settings, requiredSettings, RoleOptions.NONE);
     }
 }

@@ -1,0 +1,20 @@
+package io.lazuli.host;
+
+import java.net.URI;
+
+/**
+ * Where the web instances of a node listen, and how its roles reach web roles.
+ *
+ * @param host the node's address
+ * @param gateway such as {@code http://127.0.0.1:10088}, without a path
+ */
+public record RoleNetwork(String host, URI gateway) {
+
+    /** Below it a gateway serves every web role as {@code DEPLOYMENT/ROLE/}, so that no name has to be resolved. */
+    public static final String ROLES_PATH = "/.lazuli/roles/";
+
+    /** A role's URL is this, its name and a slash. */
+    public URI rolesOf(String deployment) {
+        return gateway.resolve(ROLES_PATH + deployment + "/");
+    }
+}

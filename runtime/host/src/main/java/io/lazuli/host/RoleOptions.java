@@ -1,0 +1,35 @@
+package io.lazuli.host;
+
+import java.util.List;
+
+/**
+ * What a package can say of a role from the format level {@code WEB_ROLES} on.
+ *
+ * @param command the program and its arguments, with isolation {@code process}; else empty
+ * @param healthPath what a web instance is asked for; empty if it is healthy while its port accepts connections
+ * @param startTimeoutMillis how long a run may take to become Ready; 0 for the node's default
+ * @param heartbeatTimeoutMillis how long a Ready instance may go without a heartbeat; 0 if it need not give any
+ * @param routes of a web role, beside its default names
+ * @param ownHeap whether the role's host has the role's {@code memory} as its heap, and not the sum of all roles
+ */
+public record RoleOptions(
+        List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
+        boolean ownHeap) {
+
+    /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
+    public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
+
+    public RoleOptions {
+        command = List.copyOf(command);
+        routes = List.copyOf(routes);
+    }
+
+    /** @param sent null if the sender is of a version without options */
+    public static RoleOptions orNone(RoleOptions sent) {
+        return sent == null ? NONE : sent;
+    }
+
+    public RoleOptions withRoutes(List<Route> others) {
+        return new RoleOptions(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap);
+    }
+}

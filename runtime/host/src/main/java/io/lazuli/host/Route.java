@@ -1,0 +1,79 @@
+package io.lazuli.host;
+
+import java.net.IDN;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * Requests that a web role takes: those for a host name whose path is the prefix or lies below it.
+ *
+ * @param host in lower case and ASCII, without a port; empty for the names of the deployment, such as {@code shop.localhost}
+ * @param pathPrefix whole segments, such as {@code /api/v2}; {@code /} for all paths
+ */
+public record Route(String host, String pathPrefix) {
+
+    public static final int MAX_PER_ROLE = 16;
+    public static final String ALL_PATHS = "/";
+
+    private static final int MAX_HOST_CHARS = 253;
+    private static final int MAX_PREFIX_CHARS = 256;
+    private static final Pattern SEGMENT = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._~-]+");
+
+    /**
+     * @param text {@code shop.example.com}, {@code shop.example.com/api} or {@code /api}
+     * @throws IllegalArgumentException with a sentence for the user
+     */
+    public static Route parse(String text) {
+        String route = text.strip();
+        if (route.isEmpty() || route.contains(":")) {
+            throw invalid(text, "write HOST, HOST/PREFIX or /PREFIX, without a scheme and a port");
+        }
+        int slash = route.indexOf('/');
+        return slash < 0 ? new Route(host(text, route), ALL_PATHS)
+                : new Route(host(text, route.substring(0, slash)), prefix(text, route.substring(slash)));
+    }
+
+    private static String host(String text, String name) {
+        String ascii;
+        try {
+            ascii = IDN.toASCII(name, IDN.USE_STD3_ASCII_RULES).toLowerCase(Locale.ROOT);
+        } catch (IllegalArgumentException e) {
+            throw invalid(text, "each part of a host name has 1 to 63 letters, digits and inner hyphens");
+        }
+        // The JDK maps these letters as IDNA 2003 does, browsers as IDNA 2008 does: the names would differ.
+        if (name.contains("ß") || name.contains("ς")) {
+            throw invalid(text, "write a host name with ß or ς in its form with xn--");
+        }
+        String host = ascii.endsWith(".") ? ascii.substring(0, ascii.length() - 1) : ascii;
+        if (host.length() > MAX_HOST_CHARS || host.isEmpty() != name.isEmpty()) {
+            throw invalid(text, "a host name has 1 to " + MAX_HOST_CHARS + " characters");
+        }
+        return host;
+    }
+
+    private static String prefix(String text, String path) {
+        if (path.equals(ALL_PATHS)) {
+            return path;
+        }
+        String prefix = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+        if (prefix.length() > MAX_PREFIX_CHARS) {
+            throw invalid(text, "a prefix has at most " + MAX_PREFIX_CHARS + " characters");
+        }
+        for (String segment : prefix.substring(1).split("/", -1)) {
+            if (!SEGMENT.matcher(segment).matches()) {
+                throw invalid(text, "each part of a prefix consists of A-Z a-z 0-9 . _ ~ - and is neither '.' nor '..'");
+            }
+        }
+        return prefix;
+    }
+
+    private static IllegalArgumentException invalid(String text, String rule) {
+        return new IllegalArgumentException("'" + text + "' is no route: " + rule);
+    }
+
+    /** What {@link #parse} reads. */
+    @Override
+    public String toString() {
+        return pathPrefix.equals(ALL_PATHS) && !host.isEmpty() ? host : host + pathPrefix;
+    }
+}
