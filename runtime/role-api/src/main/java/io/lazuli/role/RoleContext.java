@@ -1,5 +1,7 @@
 package io.lazuli.role;
 
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,40 @@ public interface RoleContext {
 
     /** A queue of the deployment's storage account; nothing is created or checked by this call. */
     RoleQueue queue(String name);
+
+    /**
+     * Tells the cloud that this instance makes progress. If the role has {@code heartbeat} in {@code service.conf}, an
+     * instance that is Ready and does not call this for so long is recycled. Without that key the call has no effect.
+     * It only sets a flag, so it may be called for every piece of work.
+     */
+    default void heartbeat() {}
+
+    /**
+     * A directory of this instance alone, as an absolute path. It is empty at each start and removed when the instance
+     * ends. Relative paths do not lead here, because instances share a process.
+     *
+     * @throws UnsupportedOperationException in a context that is not the cloud's and has no directory
+     */
+    default Path workDirectory() {
+        throw new UnsupportedOperationException("this context has no working directory");
+    }
+
+    /** As {@link #url(String, String)}, for a web role of this deployment. */
+    default URI url(String role) {
+        return url(deployment(), role);
+    }
+
+    /**
+     * Where this instance reaches a web role through the gateway, without DNS. The URL has a path that ends with a slash,
+     * so add to it without a leading one: {@code url("shop", "api").resolve("orders/7")}. It is not meant for browsers.
+     * This call does not check that the role exists.
+     *
+     * @throws IllegalArgumentException if no deployment or role can have such a name
+     * @throws UnsupportedOperationException in a context that is not the cloud's and has no gateway
+     */
+    default URI url(String deployment, String role) {
+        throw new UnsupportedOperationException("this context has no gateway");
+    }
 
     /** @param state the word that {@code lazuli ps} shows, e.g. {@code Ready} */
     record Peer(String instanceId, String role, int index, String node, String state) {}

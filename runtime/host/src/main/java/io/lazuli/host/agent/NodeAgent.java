@@ -15,6 +15,7 @@ import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageSource;
+import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeRunner;
 import io.lazuli.host.code.PeerBoard;
@@ -111,7 +112,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private NodeAgent(
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
-            Path dataDirectory, PackageSource source, StorageAccess storage) {
+            Path dataDirectory, PackageSource source, StorageAccess storage, RoleNetwork network) {
         super(context);
         this.timers = timers;
         this.settings = settings;
@@ -122,7 +123,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         Path logDirectory = dataDirectory.resolve("log/instances");
         this.logs = new InstanceLogs(logDirectory, settings.logMaxBytes());
         CodeRunner runner = new CodeRunner(logs, peers, new QueueClient(storage, settings.queue()));
-        this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system());
+        this.instanceSurroundings = new RoleInstance.Surroundings(
+                settings, packages, runner, logs, Clock.system(), network, dataDirectory.resolve("host/work"));
         this.roleHostSurroundings = new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work"));
         this.instanceEvents = context.messageAdapter(RoleInstance.Event.class, InstanceHeard::new);
         context.getSystem().receptionist().tell(Receptionist.register(NodeAgentProtocol.SERVICE_KEY, context.getSelf()));
@@ -133,9 +135,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
      * @param storage how roles on this node reach the cloud's storage
      */
     public static Behavior<Command> create(
-            HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageSource source, StorageAccess storage) {
-        return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new NodeAgent(context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage)));
+            HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageSource source, StorageAccess storage,
+            RoleNetwork network) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
+                context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network)));
     }
 
     @Override

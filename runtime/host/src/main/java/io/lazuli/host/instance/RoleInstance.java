@@ -4,7 +4,9 @@ import io.lazuli.host.HostSettings;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
+import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.code.CodeEvent;
+import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeRunner;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.code.Errors;
@@ -16,6 +18,7 @@ import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +68,9 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     public record Finished(ActorRef<Command> instance, InstanceStatus status) implements Event {}
 
     /** What the instances of a node have in common. */
-    public record Surroundings(HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock) {}
+    public record Surroundings(
+            HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, RoleNetwork network,
+            Path workDirectory) {}
 
     private static final DispatcherSelector ROLE_DISPATCHER = DispatcherSelector.fromConfig("lazuli.host.role-dispatcher");
     private static final long NO_PID = 0;
@@ -222,7 +227,9 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     private void startCode(long run, RoleJars jars) {
         CodeSpec starting = new CodeSpec(
                 spec.key(), spec.generation(), run, spec.kind(), spec.roleClass(), spec.settings(), spec.stopTimeoutMillis(),
-                surroundings.settings().interruptAfterMillis(), jars);
+                surroundings.settings().interruptAfterMillis(), jars, spec.options(), spec.memoryMib(), new CodePlace(
+                        surroundings.network().host(), 0, surroundings.workDirectory(),
+                        surroundings.network().rolesOf(spec.key().deployment())));
         code = Optional.of(starting);
         host.start(starting);
     }

@@ -12,7 +12,9 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.host.StorageAccess;
+import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.process.RoleHostMessage.CodeEnded;
@@ -118,6 +120,7 @@ final class RoleHostLine {
         json.put("requestTimeoutMillis", configure.queue().requestTimeoutMillis());
     }
 
+    /** Of the options only the heartbeat concerns a role host. */
     private static void code(Map<String, Object> json, CodeSpec code) {
         instance(json, code.key(), code.run());
         json.put("generation", code.generation());
@@ -128,6 +131,12 @@ final class RoleHostLine {
         json.put("interruptAfterMillis", code.interruptAfterMillis());
         json.put("jar", code.jars().jar().toString());
         json.put("libraries", code.jars().libraries().stream().map(Path::toString).toList());
+        json.put("heartbeatTimeoutMillis", code.options().heartbeatTimeoutMillis());
+        json.put("memoryMib", code.memoryMib());
+        json.put("host", code.place().host());
+        json.put("port", code.place().port());
+        json.put("workDirectory", code.place().workDirectory().toString());
+        json.put("rolesUrl", code.place().rolesUrl().toString());
     }
 
     private static CodeSpec code(Config json) {
@@ -137,7 +146,12 @@ final class RoleHostLine {
         return new CodeSpec(
                 key(json), json.getLong("generation"), json.getLong("run"), RoleKind.valueOf(json.getString("kind")),
                 json.getString("roleClass"), settings, json.getLong("stopTimeoutMillis"), json.getLong("interruptAfterMillis"),
-                new RoleJars(Path.of(json.getString("jar")), libraries));
+                new RoleJars(Path.of(json.getString("jar")), libraries),
+                new RoleOptions(List.of(), "", 0, json.getLong("heartbeatTimeoutMillis"), List.of(), false),
+                json.getInt("memoryMib"),
+                new CodePlace(
+                        json.getString("host"), json.getInt("port"), Path.of(json.getString("workDirectory")),
+                        URI.create(json.getString("rolesUrl"))));
     }
 
     private static void instance(Map<String, Object> json, InstanceKey key, long run) {

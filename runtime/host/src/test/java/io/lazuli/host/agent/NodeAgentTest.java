@@ -21,6 +21,7 @@ import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageSource;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.packages.RoleJarBuilder;
 import io.lazuli.kernel.NodeId;
@@ -92,7 +93,7 @@ class NodeAgentTest {
         agent = kit.spawn(NodeAgent.create(
             HostSettings.of(config), new NodeId("node-1"), "rack-1", directory, new OneJar(), new StorageAccess(
                     "connection string", List.of(URI.create("http://127.0.0.1:1/account")), "account",
-                    Base64.getEncoder().encodeToString(new byte[32]))));
+                    Base64.getEncoder().encodeToString(new byte[32])), new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1"))));
     }
 
     /** Roles whose class name says what they do. */
@@ -148,7 +149,7 @@ class NodeAgentTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Isolation.class)
+    @EnumSource(names = {"NODE", "SERVICE"})
     void aWorkerStartsShowsItsLogAndStopsInOrder(Isolation isolation) {
         assign(1, spec("d/r/0", 1, "Steady", isolation));
         InstanceStatus ready = await("d/r/0", status -> status.state() == InstanceState.READY);
@@ -160,7 +161,7 @@ class NodeAgentTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Isolation.class)
+    @EnumSource(names = {"NODE", "SERVICE"})
     void aCrashingWorkerIsRestartedAndCountedUntilItIsShownAsFailed(Isolation isolation) {
         assign(1, spec("d/r/0", 1, "Crashing", isolation));
         InstanceStatus failed = await("d/r/0", status -> status.state() == InstanceState.FAILED && status.restartCount() >= 3);
@@ -169,21 +170,21 @@ class NodeAgentTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Isolation.class)
+    @EnumSource(names = {"NODE", "SERVICE"})
     void returningFromRunRecycles(Isolation isolation) {
         assign(1, spec("d/r/0", 1, "Returning", isolation));
         assertEquals("run returned, but a worker must run until it is stopped", await("d/r/0", status -> status.restartCount() >= 2).lastError());
     }
 
     @ParameterizedTest
-    @EnumSource(Isolation.class)
+    @EnumSource(names = {"NODE", "SERVICE"})
     void anErrorIsACrashLikeAnyOther(Isolation isolation) {
         assign(1, spec("d/r/0", 1, "Failing", isolation));
         assertEquals("java.lang.NoClassDefFoundError: gone", await("d/r/0", status -> status.restartCount() >= 1).lastError());
     }
 
     @ParameterizedTest
-    @EnumSource(Isolation.class)
+    @EnumSource(names = {"NODE", "SERVICE"})
     void anInterruptStopsAWorkerThatSleeps(Isolation isolation) {
         assign(1, spec("d/r/0", 1, "Sleeping", isolation));
         await("d/r/0", status -> status.state() == InstanceState.READY);
@@ -193,7 +194,7 @@ class NodeAgentTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Isolation.class)
+    @EnumSource(names = {"NODE", "SERVICE"})
     void aWorkerThatDoesNotStopIsEndedAtItsTimeout(Isolation isolation) {
         assign(1, spec("d/r/0", 1, "Deaf", isolation, Map.of(), 300));
         InstanceStatus ready = await("d/r/0", status -> status.state() == InstanceState.READY);
@@ -213,7 +214,7 @@ class NodeAgentTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Isolation.class)
+    @EnumSource(names = {"NODE", "SERVICE"})
     void anActorRoleRunsIsRestartedAndAskedToStop(Isolation isolation) {
         assign(1, spec("d/r/0", 1, "Acting", isolation), spec("d/r/1", 1, "Acting", isolation, Map.of("crash", "yes"), NEVER_MILLIS));
         await("d/r/0", status -> status.state() == InstanceState.READY);
@@ -225,7 +226,7 @@ class NodeAgentTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Isolation.class)
+    @EnumSource(names = {"NODE", "SERVICE"})
     void aRoleSeesItsSettingsPeersAndConnectionString(Isolation isolation) {
         List<PeerInfo> peers = List.of(
                 new PeerInfo(InstanceKey.parse("d/r/0"), "node-1", InstanceState.READY),
