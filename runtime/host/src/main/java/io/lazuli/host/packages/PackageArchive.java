@@ -4,6 +4,7 @@ import io.lazuli.host.packages.InvalidPackageException.Code;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -75,17 +77,34 @@ final class PackageArchive implements AutoCloseable {
 
     /** The text of an entry, empty if there is none. */
     Optional<String> text(String name) throws IOException, InvalidPackageException {
+        Optional<byte[]> bytes = head(name, PackageLimits.MAX_SERVICE_CONF_BYTES + 1);
+        if (bytes.isPresent() && bytes.get().length > PackageLimits.MAX_SERVICE_CONF_BYTES) {
+            throw new InvalidPackageException(Code.TOO_LARGE, name + " has more than " + PackageLimits.MAX_SERVICE_CONF_BYTES + " bytes");
+        }
+        return bytes.map(PackageArchive::decode);
+    }
+
+    /** UTF-8, or what a byte order mark says. */
+    private static String decode(byte[] bytes) {
+        int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
+        String text = new String(bytes, mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    }
+
+    /** The first bytes of a file, empty if there is none. */
+    Optional<byte[]> head(String name, int maxBytes) throws IOException {
         ZipEntry entry = zip.getEntry(name);
-        if (entry == null) {
+        if (entry == null || entry.isDirectory()) {
             return Optional.empty();
         }
         try (InputStream in = zip.getInputStream(entry)) {
-            byte[] bytes = in.readNBytes(PackageLimits.MAX_SERVICE_CONF_BYTES + 1);
-            if (bytes.length > PackageLimits.MAX_SERVICE_CONF_BYTES) {
-                throw new InvalidPackageException(Code.TOO_LARGE, name + " has more than " + PackageLimits.MAX_SERVICE_CONF_BYTES + " bytes");
-            }
-            return Optional.of(new String(bytes, StandardCharsets.UTF_8));
+            return Optional.of(in.readNBytes(maxBytes));
         }
+    }
+
+    /** The first name of an entry that is wanted. */
+    Optional<String> find(Predicate<String> wanted) {
+        return zip.stream().map(ZipEntry::getName).filter(wanted).findFirst();
     }
 
     /** Unpacks the libraries of a package that was checked. @param directory exists and is empty */
@@ -105,7 +124,7 @@ final class PackageArchive implements AutoCloseable {
         return libraries;
     }
 
-    private static void checkName(String name) throws InvalidPackageException {
+    static void checkName(String name) throws InvalidPackageException {
         boolean unsafe = name.startsWith("/") || name.contains("\\") || name.contains("\0") || name.matches("[A-Za-z]:.*")
                 || List.of(name.split("/")).contains("..");
         if (unsafe) {

@@ -19,6 +19,17 @@ public final class PackageLimits {
     public static final int DEFAULT_MEMORY_MIB = 128;
     public static final long MAX_STOP_TIMEOUT_MILLIS = 600_000;
     public static final long DEFAULT_STOP_TIMEOUT_MILLIS = 30_000;
+    /** Of a program that {@code java} runs. */
+    public static final int DEFAULT_JAVA_PROGRAM_MEMORY_MIB = 512;
+    /** Of {@code start-timeout} and {@code heartbeat}. */
+    public static final long MIN_TIMEOUT_MILLIS = 1_000;
+    public static final long MAX_START_TIMEOUT_MILLIS = 3_600_000;
+    public static final long MAX_HEARTBEAT_MILLIS = 86_400_000;
+    public static final int MAX_HEALTH_PATH_CHARS = 256;
+    public static final int MAX_COMMAND_WORDS = 128;
+    public static final int MAX_COMMAND_CHARS = 4 << 10;
+    /** Names and values together. Operating systems bound the environment of a process. */
+    public static final int MAX_PROGRAM_SETTINGS_BYTES = 128 << 10;
 
     private PackageLimits() {}
 }

@@ -1,5 +1,6 @@
 package io.lazuli.host.packages;
 
+import io.lazuli.host.Isolation;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.ArrayList;
@@ -50,6 +51,9 @@ public record PackageManifest(List<RoleManifest> roles) implements WireMessage {
         Map<String, String> settings = new HashMap<>(role.settings());
         settings.putAll(overrides);
         RoleSettings.check(role.name(), settings);
+        if (role.isolation() == Isolation.PROCESS) {
+            ProgramVariables.check(role, settings);
+        }
         TreeSet<String> missing = new TreeSet<>(role.requiredSettings());
         missing.removeAll(settings.keySet());
         if (!missing.isEmpty()) {

@@ -1,6 +1,8 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.RoleKind;
+import com.sun.net.httpserver.HttpHandler;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.role.ActorRole;
 import io.lazuli.role.Role;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
@@ -19,6 +22,7 @@ import java.util.zip.ZipFile;
 /**
  * Reads and validates a role package: a jar with {@code META-INF/lazuli/service.conf}, the role classes (also offered to
  * the ServiceLoader under {@code META-INF/services/io.lazuli.role.Role}) and any libraries as {@code lib/*.jar}.
+ * Programs need no classes, and an executable jar needs no {@code service.conf}.
  *
  * <p>Validation loads the role classes in a class loader that is thrown away and does not initialise them, so no code of
  * the package runs. It blocks (files), and leaves nothing behind.
@@ -26,6 +30,9 @@ import java.util.zip.ZipFile;
 public final class RolePackage {
 
     static final String SERVICES_PATH = "META-INF/services/" + Role.class.getName();
+
+    /** Where Spring Boot's build plugins may move an application's resources. */
+    private static final String BOOT_CLASSES = "BOOT-INF/classes/";
 
     private RolePackage() {}
 
@@ -37,11 +44,17 @@ public final class RolePackage {
         Path scratch = Files.createTempDirectory("lazuli-package-");
         try (PackageArchive archive = PackageArchive.open(jar)) {
             archive.check();
-            String conf = archive.text(ServiceConf.PATH).orElseThrow(() -> new InvalidPackageException(
-                    Code.NO_SERVICE_CONF, "the package has no " + ServiceConf.PATH + ", which defines its roles"));
+            boolean executable = ExecutableJar.mainClass(archive).isPresent();
             List<String> offered = offeredClasses(archive.text(SERVICES_PATH));
-            PackageManifest manifest = ServiceConf.parse(
-                    conf, offered.size() == 1 ? Optional.of(offered.getFirst()) : Optional.empty());
+            ServiceConf.DefaultCode defaultCode = new ServiceConf.DefaultCode(
+                    offered.size() == 1 ? Optional.of(offered.getFirst()) : Optional.empty(), executable && offered.isEmpty());
+            PackageManifest manifest = ServiceConf.parse(serviceConf(archive, defaultCode.ownJar()), defaultCode);
+            for (RoleManifest role : manifest.roles()) {
+                if (role.isolation() == Isolation.PROCESS) {
+                    ProgramCommand.check(role, archive);
+                    ProgramVariables.check(role, role.settings());
+                }
+            }
             List<Path> libraries = archive.unpackLibraries(scratch);
             for (Path library : libraries) {
                 checkIsJar(library);
@@ -53,6 +66,28 @@ public final class RolePackage {
         }
     }
 
+    /** The package's own, or what stands for it in an executable jar. */
+    private static String serviceConf(PackageArchive archive, boolean executable) throws IOException, InvalidPackageException {
+        for (String path : List.of(ServiceConf.PATH, BOOT_CLASSES + ServiceConf.PATH)) {
+            Optional<String> text = archive.text(path);
+            if (text.isPresent()) {
+                return text.get();
+            }
+        }
+        if (executable) {
+            return "roles." + WebRoleInfo.MAIN_ROLE + ".kind = web";
+        }
+        if (archive.find(name -> name.startsWith("WEB-INF/")).isPresent()) {
+            throw new InvalidPackageException(Code.NO_SERVICE_CONF,
+                    "the package is a WAR, which needs a servlet container; build an executable jar with an embedded server");
+        }
+        String advice = archive.find(name -> ("/" + name).toLowerCase(Locale.ROOT).endsWith("/service.conf"))
+                .map(misplaced -> "it has '" + misplaced + "', but the path must be exactly the former, from the archive's top")
+                .orElse("add one, or deploy an executable jar (one with a Main-Class) that listens on $PORT");
+        throw new InvalidPackageException(Code.NO_SERVICE_CONF,
+                "the package has no " + ServiceConf.PATH + ", which defines its roles; " + advice);
+    }
+
     private static void checkClasses(PackageManifest manifest, List<String> offered, RoleJars jars)
             throws IOException, InvalidPackageException {
         try (RoleClassLoader loader = RoleClassLoader.of("validation", jars)) {
@@ -60,7 +95,9 @@ public final class RolePackage {
                 load(loader, name, SERVICES_PATH);
             }
             for (RoleManifest role : manifest.roles()) {
-                checkRoleClass(role, load(loader, role.roleClass(), "role '" + role.name() + "'"));
+                if (role.isolation() != Isolation.PROCESS) {
+                    checkRoleClass(role, load(loader, role.roleClass(), "role '" + role.name() + "'"));
+                }
             }
         }
     }
@@ -77,10 +114,17 @@ public final class RolePackage {
 
     private static void checkRoleClass(RoleManifest role, Class<?> type) throws InvalidPackageException {
         String who = "class " + type.getName() + " of role '" + role.name() + "'";
-        Class<? extends Role> wanted = role.kind() == RoleKind.WORKER ? WorkerRole.class : ActorRole.class;
+        Class<?> wanted = switch (role.kind()) {
+            case WORKER -> WorkerRole.class;
+            case ACTOR -> ActorRole.class;
+            case WEB -> HttpHandler.class;
+        };
         if (!wanted.isAssignableFrom(type)) {
             throw new InvalidPackageException(Code.WRONG_KIND, who + " does not implement " + wanted.getName() + ", which its kind '"
-                    + (role.kind() == RoleKind.WORKER ? "worker" : "actor") + "' asks for");
+                    + role.kind().name().toLowerCase(Locale.ROOT) + "' asks for");
+        }
+        if (role.options().heartbeatTimeoutMillis() > 0 && !Role.class.isAssignableFrom(type)) {
+            throw new InvalidPackageException(Code.WRONG_KIND, who + " has no context to give a 'heartbeat' to; implement WebRole");
         }
         try {
             boolean usable = Modifier.isPublic(type.getModifiers()) && !Modifier.isAbstract(type.getModifiers())

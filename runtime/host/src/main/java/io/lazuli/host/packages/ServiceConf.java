@@ -17,6 +17,7 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
@@ -43,26 +44,33 @@ final class ServiceConf {
 
     private static final Pattern ROLE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final Set<String> ROLE_KEYS = Set.of(
-            "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings");
+            "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
+            "command", "health", "start-timeout", "heartbeat", "routes");
     private static final Config DEFAULTS = ConfigFactory.parseMap(Map.of(
-            "isolation", "service", "instances", 1, "memory", PackageLimits.DEFAULT_MEMORY_MIB + " MiB",
-            "stop-timeout", PackageLimits.DEFAULT_STOP_TIMEOUT_MILLIS + " ms", "required-settings", List.of()));
+            "instances", 1, "stop-timeout", PackageLimits.DEFAULT_STOP_TIMEOUT_MILLIS + " ms", "required-settings", List.of()));
     private static final long MIB = 1L << 20;
 
     private ServiceConf() {}
 
-    /** @param onlyRoleClass the class of a role that names none: the one that the package offers to the ServiceLoader */
-    static PackageManifest parse(String text, Optional<String> onlyRoleClass) throws InvalidPackageException {
+    /**
+     * What a role runs that names neither a class nor a command, in this order.
+     *
+     * @param onlyRoleClass the one that the package offers to the ServiceLoader
+     * @param ownJar whether the package is an executable jar that offers no class
+     */
+    record DefaultCode(Optional<String> onlyRoleClass, boolean ownJar) {}
+
+    static PackageManifest parse(String text, DefaultCode defaultCode) throws InvalidPackageException {
         try {
             ConfigObject root = ConfigFactory.parseString(text, ConfigParseOptions.defaults()
                             .setSyntax(ConfigSyntax.CONF).setOriginDescription(PATH).setIncluder(new NoIncludes()))
                     .resolve(ConfigResolveOptions.noSystem()).root();
             refuseClashes(text);
-            return manifest(root, onlyRoleClass);
+            return manifest(root, defaultCode);
         } catch (ConfigException e) {
             throw invalid(oneLine(e.getMessage()));
         } catch (SettingsException e) {
-            throw new InvalidPackageException(Code.OUT_OF_RANGE, PATH + ": " + e.getMessage());
+            throw new InvalidPackageException(Code.OUT_OF_RANGE, PATH + ": " + oneLine(e.getMessage()));
         }
     }
 
@@ -77,7 +85,7 @@ final class ServiceConf {
         }
     }
 
-    private static PackageManifest manifest(ConfigObject root, Optional<String> onlyRoleClass) throws InvalidPackageException {
+    private static PackageManifest manifest(ConfigObject root, DefaultCode defaultCode) throws InvalidPackageException {
         refuseUnknownKeys(root, Set.of("roles"), "at its top");
         ConfigValue roles = root.get("roles");
         if (roles != null && roles.valueType() != ConfigValueType.OBJECT) {
@@ -93,12 +101,19 @@ final class ServiceConf {
         }
         List<RoleManifest> manifests = new ArrayList<>();
         for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(byName).entrySet()) {
-            manifests.add(role(entry.getKey(), entry.getValue(), onlyRoleClass));
+            manifests.add(role(entry.getKey(), entry.getValue(), defaultCode));
         }
-        return new PackageManifest(manifests);
+        boolean sharedHeap = manifests.stream().allMatch(role -> role.kind() != RoleKind.WEB && role.options().equals(RoleOptions.NONE));
+        return new PackageManifest(sharedHeap ? manifests : manifests.stream().map(ServiceConf::withOwnHeap).toList());
     }
 
-    private static RoleManifest role(String name, ConfigValue value, Optional<String> onlyRoleClass) throws InvalidPackageException {
+    private static RoleManifest withOwnHeap(RoleManifest role) {
+        RoleOptions read = role.options();
+        return role.withOptions(new RoleOptions(
+                read.command(), read.healthPath(), read.startTimeoutMillis(), read.heartbeatTimeoutMillis(), read.routes(), true));
+    }
+
+    private static RoleManifest role(String name, ConfigValue value, DefaultCode defaultCode) throws InvalidPackageException {
         if (!ROLE_NAME.matcher(name).matches()) {
             throw invalid("the name of a role must have 1 to 63 characters: a-z, 0-9 and hyphens, none at its start or end, not '" + name + "'");
         }
@@ -108,13 +123,11 @@ final class ServiceConf {
         refuseUnknownKeys(object, ROLE_KEYS, "in role '" + name + "'");
         SettingsReader reader = new SettingsReader(object.toConfig().withFallback(DEFAULTS).atPath("roles." + name))
                 .under("roles." + name);
-        String roleClass = reader.has("class") ? reader.string("class") : onlyRoleClass.orElseThrow(() -> invalid(
-                "role '" + name + "' needs a 'class', because the package does not name exactly one in " + RolePackage.SERVICES_PATH));
-        String kind = reader.oneOf("kind", "worker", "actor");
-        String isolation = reader.oneOf("isolation", "service", "node");
+        RoleKind kind = RoleKind.valueOf(reader.oneOf("kind", "worker", "actor", "web").toUpperCase(Locale.ROOT));
+        List<String> command = command(reader, kind, defaultCode);
+        String roleClass = command.isEmpty() ? roleClass(name, reader, defaultCode) : "";
         long instances = reader.longIn("instances", Integer.MIN_VALUE, Integer.MAX_VALUE);
         PackageManifest.checkInstances(name, instances);
-        long memoryBytes = reader.bytesIn("memory", PackageLimits.MIN_MEMORY_MIB * MIB, PackageLimits.MAX_MEMORY_MIB * MIB);
         long stopTimeoutMillis = reader.millisIn("stop-timeout", 0, PackageLimits.MAX_STOP_TIMEOUT_MILLIS);
         Map<String, String> settings = settings(name, object.get("settings"));
         Set<String> required = new HashSet<>(reader.strings("required-settings"));
@@ -122,8 +135,48 @@ final class ServiceConf {
             RoleSettings.checkName(name, setting);
         }
         return new RoleManifest(
-                name, RoleKind.valueOf(kind.toUpperCase(Locale.ROOT)), roleClass, (int) instances,
-                Isolation.valueOf(isolation.toUpperCase(Locale.ROOT)), (int) (memoryBytes / MIB), stopTimeoutMillis, settings, required);
+                name, kind, roleClass, (int) instances, isolation(reader, !command.isEmpty()), memoryMib(reader, command),
+                stopTimeoutMillis, settings, required, RoleConf.options(reader, kind, command));
+    }
+
+    /** Empty if the role is a class. */
+    private static List<String> command(SettingsReader reader, RoleKind kind, DefaultCode defaultCode) {
+        if (!reader.has("command")) {
+            return defaultCode.ownJar() && !reader.has("class") && kind != RoleKind.ACTOR ? ProgramCommand.OWN_JAR : List.of();
+        }
+        if (reader.has("class")) {
+            throw reader.wrong("command", "a role is either a 'class' or a 'command'; remove one of them");
+        }
+        if (kind == RoleKind.ACTOR) {
+            throw reader.wrong("command", "a program has kind = web or kind = worker; an actor needs a 'class'");
+        }
+        return ProgramCommand.read(reader);
+    }
+
+    private static String roleClass(String name, SettingsReader reader, DefaultCode defaultCode) throws InvalidPackageException {
+        return reader.has("class") ? reader.string("class") : defaultCode.onlyRoleClass().orElseThrow(() -> invalid(
+                "role '" + name + "' needs a 'class' or a 'command', because the package does not name exactly one class in "
+                        + RolePackage.SERVICES_PATH));
+    }
+
+    private static Isolation isolation(SettingsReader reader, boolean program) {
+        if (!reader.has("isolation")) {
+            return program ? Isolation.PROCESS : Isolation.SERVICE;
+        }
+        Isolation isolation = Isolation.valueOf(reader.oneOf("isolation", "service", "node", "process").toUpperCase(Locale.ROOT));
+        if (program != (isolation == Isolation.PROCESS)) {
+            throw reader.wrong("isolation", program
+                    ? "a program always is a process of its own; remove this key"
+                    : "'process' is for a 'command'; a class has 'service' or 'node'");
+        }
+        return isolation;
+    }
+
+    private static int memoryMib(SettingsReader reader, List<String> command) {
+        if (!reader.has("memory")) {
+            return ProgramCommand.isJava(command) ? PackageLimits.DEFAULT_JAVA_PROGRAM_MEMORY_MIB : PackageLimits.DEFAULT_MEMORY_MIB;
+        }
+        return (int) (reader.bytesIn("memory", PackageLimits.MIN_MEMORY_MIB * MIB, PackageLimits.MAX_MEMORY_MIB * MIB) / MIB);
     }
 
     private static Map<String, String> settings(String role, ConfigValue value) throws InvalidPackageException {

@@ -104,7 +104,7 @@ class RolePackageTest {
                         "roles { counter { class = t.Counter, kind = worker }\n counter { class = t.Other, kind = worker } }")),
                 wrong(Code.ROLE_NAME_CLASH, "'counter' is defined more than once", counter(
                         "roles { counter { class = t.Counter, kind = worker } }\n# }\nroles.\"counter\" : { instances = 2 }")),
-                wrong(Code.OUT_OF_RANGE, "roles.counter.kind: must be one of worker, actor", counter("roles { counter { class = t.Counter, kind = web } }")),
+                wrong(Code.OUT_OF_RANGE, "roles.counter.kind: must be one of worker, actor", counter("roles { counter { class = t.Counter, kind = wizard } }")),
                 wrong(Code.OUT_OF_RANGE, "roles.counter.kind: is missing", counter("roles { counter { class = t.Counter } }")),
                 wrong(Code.OUT_OF_RANGE, "isolation: must be one of service, node", counter(role("isolation = none"))),
                 wrong(Code.OUT_OF_RANGE, "0 to 1000 instances, not 1001", counter(role("instances = 1001"))),

@@ -1,0 +1,87 @@
+package io.lazuli.host.packages;
+
+import io.lazuli.host.packages.InvalidPackageException.Code;
+import io.lazuli.kernel.SettingsReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The rules for a role's {@code command}: a program and its arguments. */
+public final class ProgramCommand {
+
+    /** Runs the package as the executable jar that it is. */
+    static final List<String> OWN_JAR = List.of("java", "-jar", "$(" + ProgramVariables.PACKAGE + ")");
+
+    private static final String KEY = "command";
+    private static final Set<String> SHELLS = Set.of("sh", "bash", "/bin/sh", "/bin/bash");
+    private static final int MAX_FIRST_LINE_BYTES = 1_024;
+
+    private ProgramCommand() {}
+
+    /** Whether the node's own JDK runs it. */
+    public static boolean isJava(List<String> command) {
+        return !command.isEmpty() && command.getFirst().equals(OWN_JAR.getFirst());
+    }
+
+    /** Whether it is {@link #OWN_JAR}, with any options and arguments. */
+    public static boolean runsOwnJar(List<String> command) {
+        return isJava(command) && Collections.indexOfSubList(command, OWN_JAR.subList(1, OWN_JAR.size())) > 0;
+    }
+
+    static List<String> read(SettingsReader role) {
+        List<String> command = role.strings(KEY);
+        if (command.isEmpty() || command.getFirst().isBlank() || command.getFirst().startsWith("-")) {
+            throw role.wrong(KEY, "must begin with a program, as in [\"python3\", \"app.py\"]");
+        }
+        if (command.size() > PackageLimits.MAX_COMMAND_WORDS
+                || command.stream().mapToLong(String::length).sum() > PackageLimits.MAX_COMMAND_CHARS) {
+            throw role.wrong(KEY, "can have at most " + PackageLimits.MAX_COMMAND_WORDS + " words and "
+                    + PackageLimits.MAX_COMMAND_CHARS + " characters");
+        }
+        if (command.stream().anyMatch(word -> word.contains("\0"))) {
+            throw role.wrong(KEY, "must not contain the character NUL");
+        }
+        if (command.getFirst().chars().anyMatch(c -> c == '=' || Character.isISOControl(c))) {
+            throw role.wrong(KEY, "a program's name has no '=' and no control characters; variables belong in 'settings'");
+        }
+        return command;
+    }
+
+    /** Refuses what can start on no machine. */
+    static void check(RoleManifest role, PackageArchive archive) throws IOException, InvalidPackageException {
+        List<String> command = role.options().command();
+        String program = command.getFirst();
+        if (runsOwnJar(command)) {
+            ExecutableJar.check(archive);
+        }
+        if (firstLine(program, archive).isEmpty() && !program.startsWith("/") && !program.contains("$(")) {
+            if (program.contains(" ")) {
+                throw refused(role, program, "which is no file of the package; write each argument as a string of its own");
+            }
+            if (program.contains("/")) {
+                throw refused(role, program, "which is no file of the package");
+            }
+        }
+        boolean byShell = SHELLS.contains(program) && command.size() > 1;
+        String script = byShell ? command.get(1) : program;
+        String line = firstLine(script, archive).orElse("");
+        if (line.startsWith("\uFEFF")) {
+            throw refused(role, script, "which begins with a byte order mark; save it as UTF-8 without one");
+        }
+        if ((byShell || line.startsWith("#!")) && line.endsWith("\r")) {
+            throw refused(role, script, "which has Windows line ends (CRLF); save it with LF");
+        }
+    }
+
+    private static Optional<String> firstLine(String path, PackageArchive archive) throws IOException {
+        return archive.head(path.startsWith("./") ? path.substring(2) : path, MAX_FIRST_LINE_BYTES)
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8).split("\n", 2)[0]);
+    }
+
+    private static InvalidPackageException refused(RoleManifest role, String file, String why) {
+        return new InvalidPackageException(Code.INVALID_SERVICE_CONF, "role '" + role.name() + "' runs '" + file + "', " + why);
+    }
+}
