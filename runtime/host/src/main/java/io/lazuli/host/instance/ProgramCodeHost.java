@@ -1,0 +1,39 @@
+package io.lazuli.host.instance;
+
+import io.lazuli.host.StorageAccess;
+import io.lazuli.host.code.CodeEvent;
+import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.program.ProgramRun;
+import java.util.function.Consumer;
+
+/** Isolation {@code process}: the code is a program in a process group of its own. */
+final class ProgramCodeHost implements CodeHost {
+
+    private final InstanceLogs logs;
+    private final StorageAccess storage;
+    private final Consumer<CodeEvent> events;
+    private ProgramRun running;
+
+    /** @param events is called from other threads */
+    ProgramCodeHost(InstanceLogs logs, StorageAccess storage, Consumer<CodeEvent> events) {
+        this.logs = logs;
+        this.storage = storage;
+        this.events = events;
+    }
+
+    @Override
+    public void start(CodeSpec code) {
+        running = ProgramRun.start(code, logs, storage, events);
+    }
+
+    @Override
+    public void stop(CodeSpec code) {
+        running.stop();
+    }
+
+    @Override
+    public void end(CodeSpec code) {
+        running.kill();
+    }
+}

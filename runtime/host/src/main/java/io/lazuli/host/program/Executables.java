@@ -1,0 +1,57 @@
+package io.lazuli.host.program;
+
+import io.lazuli.host.packages.PackageFiles;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds programs in the package and on the machine; blocks. */
+final class Executables {
+
+    private static final Pattern SHEBANG = Pattern.compile("#![ \\t]*([^\\s\\x00]+)\\s");
+    private static final int MAX_SHEBANG_BYTES = 256;
+
+    private Executables() {}
+
+    /**
+     * @param searchPath as in {@code PATH}; it is searched after the working directory for a name without a slash
+     * @return a path that holds in the working directory
+     * @throws FileNotFoundException with a sentence for the user
+     */
+    static String locate(String program, Path workDirectory, String searchPath) throws IOException {
+        String path = program.contains("/") ? program : search(program, workDirectory, ".:" + searchPath).orElseThrow(
+                () -> new FileNotFoundException("'" + program + "' was not found in the package or on the PATH of this node"));
+        Path file = PackageFiles.resolve(workDirectory, path);
+        if (!isExecutable(file)) {
+            throw new FileNotFoundException(
+                    "'" + program + (Files.exists(file) ? "' is not an executable file" : "' was not found on this node"));
+        }
+        if (Files.isReadable(file)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                Matcher shebang = SHEBANG.matcher(new String(in.readNBytes(MAX_SHEBANG_BYTES), StandardCharsets.UTF_8));
+                if (shebang.lookingAt() && !isExecutable(PackageFiles.resolve(workDirectory, shebang.group(1)))) {
+                    throw new FileNotFoundException(
+                            "the interpreter " + shebang.group(1) + " of '" + program + "' was not found on this node");
+                }
+            }
+        }
+        return path;
+    }
+
+    static Optional<String> search(String name, Path workDirectory, String searchPath) {
+        return Arrays.stream(searchPath.split(":")).filter(directory -> !directory.isEmpty())
+                .map(directory -> directory + "/" + name)
+                .filter(path -> isExecutable(PackageFiles.resolve(workDirectory, path))).findFirst();
+    }
+
+    private static boolean isExecutable(Path file) {
+        return Files.isRegularFile(file) && Files.isExecutable(file);
+    }
+}

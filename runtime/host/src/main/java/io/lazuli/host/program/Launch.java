@@ -1,0 +1,109 @@
+package io.lazuli.host.program;
+
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.packages.ProgramCommand;
+import io.lazuli.host.packages.ProgramVariables;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a program is started with. Touches no files. @param environment all of it */
+record Launch(String program, List<String> arguments, Map<String, String> environment) {
+
+    /** In the working directory, so that what a JVM leaves there is deleted with it. */
+    static final String JAVA_TEMPORARY_DIRECTORY = ".tmp";
+    static final String DEFAULT_PATH = "/usr/local/bin:/usr/bin:/bin";
+
+    private static final List<String> INHERITED = List.of("HOME", "USER", "LOGNAME", "TZ", "TMPDIR");
+    private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
+    private static final String UTF_8_LOCALE = System.getProperty("os.name").startsWith("Mac") ? "en_US.UTF-8" : "C.UTF-8";
+    private static final Pattern REFERENCE = Pattern.compile("(\\$?)\\$\\(([A-Za-z0-9._-]+)\\)");
+
+    static Launch of(CodeSpec code, String connectionString, Map<String, String> nodeEnvironment) {
+        Map<String, String> environment = defaults(nodeEnvironment);
+        environment.putAll(code.settings());
+        environment.putAll(reserved(code, connectionString));
+        List<String> command = code.options().command();
+        List<String> arguments = new ArrayList<>(command.stream().skip(1).map(word -> expand(word, environment)).toList());
+        if (!ProgramCommand.isJava(command)) {
+            return new Launch(expand(command.getFirst(), environment), arguments, environment);
+        }
+        arguments.addAll(0, List.of(
+                "-Xmx" + code.memoryMib() + "m", "-XX:+ExitOnOutOfMemoryError",
+                "-Djava.io.tmpdir=" + code.place().workDirectory().toAbsolutePath().resolve(JAVA_TEMPORARY_DIRECTORY)));
+        return new Launch(JAVA_HOME.resolve("bin/java").toString(), arguments, environment);
+    }
+
+    /** What settings may replace. */
+    private static Map<String, String> defaults(Map<String, String> nodeEnvironment) {
+        Map<String, String> variables = new TreeMap<>(nodeEnvironment);
+        variables.keySet().retainAll(INHERITED);
+        variables.put("PATH", JAVA_HOME.resolve("bin") + ":" + nodeEnvironment.getOrDefault("PATH", DEFAULT_PATH));
+        variables.put("JAVA_HOME", JAVA_HOME.toString());
+        variables.put("LANG", UTF_8_LOCALE);
+        variables.put("PYTHONUNBUFFERED", "1");
+        return variables;
+    }
+
+    private static Map<String, String> reserved(CodeSpec code, String connectionString) {
+        Map<String, String> variables = new TreeMap<>(Map.of(
+                ProgramVariables.STORAGE, connectionString,
+                ProgramVariables.INSTANCE_ID, code.key().toString(),
+                ProgramVariables.ROLES_URL, code.place().rolesUrl().toString(),
+                ProgramVariables.PACKAGE, code.jars().jar().toAbsolutePath().toString(),
+                ProgramVariables.MEMORY_MIB, Integer.toString(code.memoryMib())));
+        if (!ProgramCommand.runsOwnJar(code.options().command())) {
+            variables.put(ProgramVariables.PACKAGE_DIR, code.place().workDirectory().toAbsolutePath().toString());
+        }
+        if (code.kind() == RoleKind.WEB) {
+            ProgramVariables.PORTS.forEach(name -> variables.put(name, Integer.toString(code.place().port())));
+            ProgramVariables.HOSTS.forEach(name -> variables.put(name, code.place().host()));
+        }
+        return variables;
+    }
+
+    /** {@code $(NAME)} becomes the variable's value if there is one; {@code $$(NAME)} becomes {@code $(NAME)}. */
+    static String expand(String word, Map<String, String> environment) {
+        return REFERENCE.matcher(word).replaceAll(found -> Matcher.quoteReplacement(
+                found.group(1).isEmpty() ? environment.getOrDefault(found.group(2), found.group()) : found.group().substring(1)));
+    }
+
+    /**
+     * What makes a shell become the program. Shells drop names such as {@code a.b} and change others such as {@code IFS}, so
+     * {@code env} sets them all. With {@code -S} it takes the values from numbered variables. BusyBox has no {@code -S}; there
+     * they are on its command line for a moment. The braces keep a script that was cut off from running.
+     */
+    String script(String executable) {
+        StringBuilder script = new StringBuilder("{\n");
+        StringJoiner byEnv = new StringJoiner(" ", "-i ", "");
+        StringJoiner byShell = new StringJoiner(" ");
+        int number = 0;
+        for (Map.Entry<String, String> variable : environment.entrySet()) {
+            String carrier = "V" + number++;
+            script.append("export " + carrier + "=" + quote(variable.getValue()) + "\n");
+            byEnv.add(variable.getKey() + "=${" + carrier + "}");
+            byShell.add(quote(variable.getKey()) + "=\"$" + carrier + "\"");
+        }
+        script.append("set -- " + quote(executable));
+        arguments.forEach(argument -> script.append(" " + quote(argument)));
+        return script + "\nif [ \"$(V=1 env -S '-i a.b=${V}' 2>/dev/null)\" = a.b=1 ]; then\n"
+                + "exec env -S " + quote(byEnv.toString()) + " \"$@\" </dev/null\nfi\n"
+                + "exec env -i " + byShell + " \"$@\" </dev/null\n}\n";
+    }
+
+    private static String quote(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    /** Without the secrets. */
+    @Override
+    public String toString() {
+        return "Launch[" + program + "]";
+    }
+}

@@ -1,0 +1,103 @@
+package io.lazuli.host.program;
+
+import io.lazuli.host.program.ProcFiles.Listener;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds out who listens where a web program shall. Blocks. */
+final class ProgramPort {
+
+    /** {@code HIDDEN}: somebody listens, and the machine does not say who. */
+    enum Owner { NOBODY, PROGRAM, STRANGER, HIDDEN }
+
+    private record OpenFiles(Set<String> names, boolean complete) {}
+
+    private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
+
+    private final Machine machine;
+    private final String host;
+    private final int port;
+
+    ProgramPort(Machine machine, String host, int port) {
+        this.machine = machine;
+        this.host = host;
+        this.port = port;
+    }
+
+    boolean isTaken() throws IOException {
+        if (machine.hasProc()) {
+            return !sockets().isEmpty();
+        }
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MILLIS);
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
+    Owner owner(Process leader) throws IOException {
+        if (!machine.hasProc()) {
+            return isTaken() ? Owner.HIDDEN : Owner.NOBODY;
+        }
+        List<String> before = sockets();
+        if (before.isEmpty()) {
+            return Owner.NOBODY;
+        }
+        OpenFiles own = openFiles(leader);
+        if (own.names().containsAll(before)) {
+            return Owner.PROGRAM;
+        }
+        // The program may have closed its socket in between.
+        if (!sockets().containsAll(before)) {
+            return Owner.NOBODY;
+        }
+        return own.complete() ? Owner.STRANGER : Owner.HIDDEN;
+    }
+
+    /** The other addresses and ports on which the program listens, for people; none without {@code /proc}. */
+    List<String> elsewhere(Process leader) throws IOException {
+        if (!machine.hasProc()) {
+            return List.of();
+        }
+        InetAddress address = InetAddress.getByName(host);
+        Set<String> own = openFiles(leader).names();
+        return ProcFiles.listeners().stream().filter(listener -> own.contains(listener.name()) && !serves(listener, address))
+                .map(listener -> listener.address().getHostAddress() + " port " + listener.port()).toList();
+    }
+
+    private List<String> sockets() throws IOException {
+        InetAddress address = InetAddress.getByName(host);
+        return ProcFiles.listeners().stream().filter(listener -> serves(listener, address)).map(Listener::name).toList();
+    }
+
+    private boolean serves(Listener listener, InetAddress address) {
+        return listener.port() == port && (listener.address().isAnyLocalAddress() || listener.address().equals(address));
+    }
+
+    private static OpenFiles openFiles(Process leader) throws IOException {
+        Set<Long> members = ProcFiles.membersOf(leader.pid());
+        Set<Long> pids = new HashSet<>(members);
+        leader.descendants().forEach(descendant -> pids.add(descendant.pid()));
+        Set<String> names = new HashSet<>();
+        boolean complete = true;
+        for (long pid : pids) {
+            Optional<Set<String>> files = ProcFiles.openFilesOf(pid);
+            files.ifPresent(names::addAll);
+            // The files of a zombie are hidden too, but it has none.
+            complete &= files.isPresent() || !members.contains(pid);
+        }
+        return new OpenFiles(names, complete);
+    }
+
+    @Override
+    public String toString() {
+        return host + " port " + port;
+    }
+}

@@ -1,0 +1,188 @@
+package io.lazuli.host.program;
+
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.StorageAccess;
+import io.lazuli.host.code.CodeEvent;
+import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.code.Errors;
+import io.lazuli.host.log.InstanceLog;
+import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.host.packages.PackageFiles;
+import io.lazuli.host.packages.ProgramCommand;
+import io.lazuli.host.program.ProgramPort.Owner;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * One run of a program, from unpacking to the end of its last process. A thread of its own does all of it and gives the
+ * events; the last is always {@code Ended}. The instance's supervisor keeps the start and stop timeouts.
+ */
+public final class ProgramRun {
+
+    private static final long POLL_MILLIS = 100;
+    private static final long WATCHER_CHECK_MILLIS = 1_000;
+    /** How often a program that does not listen yet is searched for other ports. */
+    private static final int POLLS_PER_HINT = 20;
+    /** For killed processes to go, and again for the rest of their output. */
+    private static final long MAX_CLEAN_UP_MILLIS = 2_000;
+
+    private final CodeSpec code;
+    private final Machine machine;
+    private final InstanceLog log;
+    private final Consumer<CodeEvent> events;
+    private final ProgramPort port;
+    private final Semaphore news = new Semaphore(0);
+    private volatile boolean stopping;
+    private volatile boolean killing;
+
+    private ProgramRun(CodeSpec code, Machine machine, InstanceLog log, Consumer<CodeEvent> events) {
+        this.code = code;
+        this.machine = machine;
+        this.log = log;
+        this.events = events;
+        this.port = new ProgramPort(machine, code.place().host(), code.place().port());
+    }
+
+    /** Returns at once, as all methods do. */
+    public static ProgramRun start(CodeSpec code, InstanceLogs logs, StorageAccess storage, Consumer<CodeEvent> events) {
+        return start(code, logs, storage, events, Machine.THIS);
+    }
+
+    static ProgramRun start(
+            CodeSpec code, InstanceLogs logs, StorageAccess storage, Consumer<CodeEvent> events, Machine machine) {
+        ProgramRun run = new ProgramRun(code, machine, logs.of(code.key()), events);
+        // Not virtual: a thread that waits for a pipe keeps its carrier.
+        Thread.ofPlatform().daemon().name("program " + code.key()).start(() -> run.live(storage));
+        return run;
+    }
+
+    /** SIGTERM for all its processes. */
+    public void stop() {
+        stopping = true;
+        news.release();
+    }
+
+    /** SIGKILL for all its processes. */
+    public void kill() {
+        killing = true;
+        stop();
+    }
+
+    private void live(StorageAccess storage) {
+        String reason = "the node failed while it ran the program";
+        try (log) {
+            String script = prepare(Launch.of(code, storage.connectionString(), System.getenv()));
+            if (code.kind() == RoleKind.WEB && port.isTaken()) {
+                reason = takenByStranger();
+            } else if (!stopping) {
+                reason = execute(script);
+            }
+        } catch (FileNotFoundException | InvalidPackageException e) {
+            reason = "the program cannot start: " + e.getMessage();
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            reason = "the node cannot run the program: " + Errors.describe(e);
+        } finally {
+            events.accept(new CodeEvent.Ended(code.run(), stopping ? "" : reason));
+        }
+    }
+
+    /** Fills the working directory. @return the script that starts the program there */
+    private String prepare(Launch launch) throws IOException, InvalidPackageException {
+        Path directory = code.place().workDirectory();
+        if (ProgramCommand.isJava(code.options().command())) {
+            Files.createDirectory(directory.resolve(Launch.JAVA_TEMPORARY_DIRECTORY));
+        }
+        if (!ProgramCommand.runsOwnJar(code.options().command())) {
+            PackageFiles.unpack(code.jars().jar(), directory, () -> stopping);
+        }
+        return launch.script(Executables.locate(launch.program(), directory, launch.environment().get("PATH")));
+    }
+
+    /** @return why it has ended, unless it was asked to */
+    private String execute(String script) throws IOException, InterruptedException {
+        try (ProcessGroup group = new ProcessGroup(machine, code.place().workDirectory())) {
+            group.run(script);
+            Process leader = group.leader();
+            var unused = leader.onExit().thenRun(news::release);
+            ProgramOutput output = new ProgramOutput();
+            Thread copier = Thread.ofPlatform().daemon().name("output " + code.key())
+                    .start(() -> output.copy(group.output(), log));
+            events.accept(new CodeEvent.Placed(code.run(), leader.pid()));
+            boolean stranger = code.kind() == RoleKind.WEB && awaitListener(group) == Owner.STRANGER;
+            if (!stranger) {
+                serve(group);
+            }
+            group.kill();
+            for (long waited = 0; waited < MAX_CLEAN_UP_MILLIS && group.isAlive(); waited += POLL_MILLIS) {
+                pause(group, POLL_MILLIS);
+            }
+            copier.join(MAX_CLEAN_UP_MILLIS);
+            if (stranger) {
+                return takenByStranger();
+            }
+            return stopping ? "" : ProgramExit.describe(leader.exitValue(), output.tail(), code.memoryMib());
+        }
+    }
+
+    /** @return {@code NOBODY} only if the program has ended or shall stop */
+    private Owner awaitListener(ProcessGroup group) throws IOException, InterruptedException {
+        Owner before = Owner.NOBODY;
+        boolean hinted = false;
+        for (long polls = 1; !stopping; polls++) {
+            boolean ended = !group.leader().isAlive();
+            Owner owner = port.owner(group.leader());
+            // A process that forks or ends while /proc is read looks like a stranger or hides its files, but not twice.
+            boolean settled = owner == Owner.NOBODY ? ended : owner == Owner.PROGRAM || owner == before;
+            if (settled) {
+                return owner;
+            }
+            before = owner;
+            hinted = hinted || (polls % POLLS_PER_HINT == 0 && hintAtOtherPorts(group));
+            pause(group, POLL_MILLIS);
+        }
+        return Owner.NOBODY;
+    }
+
+    private boolean hintAtOtherPorts(ProcessGroup group) throws IOException {
+        List<String> others = port.elsewhere(group.leader());
+        if (!others.isEmpty()) {
+            log.write("WARNING", "the program listens on " + String.join(", ", others) + "; it is Ready only when it listens on "
+                    + port + ", see the variables HOST and PORT");
+        }
+        return !others.isEmpty();
+    }
+
+    /** Returns when what is left of the group is to be killed. */
+    private void serve(ProcessGroup group) throws IOException, InterruptedException {
+        if (!stopping && group.leader().isAlive()) {
+            events.accept(new CodeEvent.Ready(code.run()));
+        }
+        while (!stopping && group.leader().isAlive()) {
+            pause(group, WATCHER_CHECK_MILLIS);
+        }
+        if (stopping && !killing) {
+            group.terminate();
+            // A start script ends at once, but the server below it has the whole stop timeout.
+            while (!killing && group.isAlive()) {
+                pause(group, POLL_MILLIS);
+            }
+        }
+    }
+
+    private void pause(ProcessGroup group, long maxMillis) throws IOException, InterruptedException {
+        if (!news.tryAcquire(maxMillis, TimeUnit.MILLISECONDS)) {
+            group.keepWatched();
+        }
+    }
+
+    private String takenByStranger() {
+        return "another process listens on " + port + "; the next run gets another port";
+    }
+}

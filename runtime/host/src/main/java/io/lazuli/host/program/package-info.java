@@ -1,0 +1,24 @@
+/**
+ * Runs programs as instances. A run has three child processes of the node, each in a session of its own, so that signals from
+ * the node's terminal reach none of them:
+ *
+ * <pre>
+ * node ─ script ─▶ sh, which becomes the program ─ output ─▶ cat ─▶ node
+ * node ─ names of signals ─▶ watcher (sh) ─ kill ─▶ the program's process group
+ * </pre>
+ *
+ * <ul>
+ * <li><b>The watcher kills the group when its input ends.</b> The kernel closes that pipe however the node dies. The program
+ *     starts only after its watcher, and a watcher that dies is replaced. A process that leaves the group escapes it.
+ * <li><b>Command and environment travel as a script through a pipe.</b> The JDK would encode them for the node's locale, and
+ *     other users can read command lines. Each step uses {@code exec}, so the pid and the exit code are the program's own.
+ * <li><b>Output passes through {@code cat}.</b> The JDK closes a child's pipes when that child ends. The server below a start
+ *     script would then die of SIGPIPE while it shuts down.
+ * <li><b>Each run gets its own copy of the package as its working directory.</b> Relative paths work, and no run can change
+ *     the files of another. This costs time and disk at each start. A jar that runs itself is not unpacked.
+ * <li><b>A web program is Ready when one of its processes owns the listening socket.</b> Otherwise requests could go to a
+ *     stranger. Without Linux' {@code /proc} the port must refuse connections before the start and accept them after it.
+ * <li><b>A program inherits only a fixed list of the node's variables.</b> This is no sandbox: it runs as the node's user.
+ * </ul>
+ */
+package io.lazuli.host.program;
