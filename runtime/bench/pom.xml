@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-node</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId></dependency>
   </dependencies>

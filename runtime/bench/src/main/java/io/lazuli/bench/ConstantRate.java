@@ -1,0 +1,52 @@
+package io.lazuli.bench;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/** Sends requests by a fixed schedule. Latency counts from when a request was due, so a stall shows in all that it delays. */
+final class ConstantRate {
+
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private ConstantRate() {}
+
+    /** Sorted. One more second at the start makes the connections, and is not counted. */
+    static long[] latenciesNanos(URI url, int connections, int perSecond, int seconds)
+            throws InterruptedException, ExecutionException {
+        long[] latencies = new long[perSecond * (seconds + 1)];
+        long startNanos = System.nanoTime();
+        List<Callable<Void>> clients = IntStream.range(0, connections).<Callable<Void>>mapToObj(first -> () -> {
+            try (HttpConnection connection = new HttpConnection(url)) {
+                byte[] request = connection.request("GET", url.getPath(), "", "");
+                for (int i = first; i < latencies.length; i += connections) {
+                    long dueNanos = startNanos + i * SECOND_NANOS / perSecond;
+                    while (dueNanos - System.nanoTime() > 0) {
+                        LockSupport.parkNanos(dueNanos - System.nanoTime());
+                    }
+                    int status = connection.exchange(request);
+                    if (status != 200) {
+                        throw new IOException(url + " answered " + status);
+                    }
+                    latencies[i] = System.nanoTime() - dueNanos;
+                }
+            }
+            return null;
+        }).toList();
+        try (ExecutorService threads = Executors.newFixedThreadPool(connections)) {
+            for (Future<Void> client : threads.invokeAll(clients)) {
+                client.get();
+            }
+        }
+        return Arrays.stream(latencies).skip(perSecond).sorted().toArray();
+    }
+}

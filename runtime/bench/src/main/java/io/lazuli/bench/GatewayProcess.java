@@ -1,0 +1,50 @@
+package io.lazuli.bench;
+
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.gateway.Gateway;
+import io.lazuli.gateway.GatewayPlace;
+import io.lazuli.gateway.GatewaySettings;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.Route;
+import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
+import io.lazuli.kernel.Clock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A gateway alone in a JVM, before one origin. It ends with its standard input. */
+final class GatewayProcess {
+
+    static final String LOOPBACK = "127.0.0.1";
+
+    /** As {@code runtime/bin/lazuli} starts a node. */
+    private static final List<String> NODE_OPTIONS = List.of(
+            "-XX:+UseSerialGC", "-Xms160m", "-Xmn96m", "-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-XX:+PerfDisableSharedMem",
+            "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED");
+
+    private GatewayProcess() {}
+
+    static List<String> command(int port, int originPort, int eventLoops, Path logDirectory) {
+        List<String> command = new ArrayList<>(NODE_OPTIONS);
+        command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of(
+                "-Dlazuli.gateway.event-loops=" + eventLoops, "-Dlazuli.log.dir=" + logDirectory,
+                "-cp", System.getProperty("java.class.path"), GatewayProcess.class.getName(), "" + port, "" + originPort));
+        return command;
+    }
+
+    public static void main(String[] args) throws IOException {
+        GatewayPlace place = new GatewayPlace("bench", "bench", LOOPBACK, Integer.parseInt(args[0]), 0, "", false);
+        WebInstance origin =
+                new WebInstance(new InstanceKey("bench", "web", 0), LOOPBACK, Integer.parseInt(args[1]), InstanceState.READY, "");
+        GatewaySettings settings = GatewaySettings.of(ConfigFactory.load());
+        try (Gateway gateway = Gateway.start(settings, place, Clock.system(), () -> true).toCompletableFuture().join()) {
+            gateway.update(List.of(new WebRoleInfo("bench", "web", List.of(Route.parse(LOOPBACK)), "")), List.of(origin));
+            gateway.listen().toCompletableFuture().join();
+            System.in.readAllBytes();
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.lazuli.gateway;
+
+import io.lazuli.gateway.http.AnswerDecoder;
+import io.lazuli.gateway.http.HopByHop;
+import io.lazuli.gateway.http.RequestHead;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.LastHttpContent;
+
+/** Passes the answer to one request on, in the framing that the client understands. */
+final class AnswerRelay {
+
+    private static final int MAX_STATUS = 999;
+    private static final String EVENT_STREAM = "text/event-stream";
+
+    enum Progress { MORE, COMPLETE, INVALID }
+
+    private final ProxyLoop loop;
+    private final ClientConnection client;
+    private final RequestHead request;
+    private int status;
+    private boolean chunked;
+    private boolean eventStream;
+    private long upstreamIdleNanos;
+
+    AnswerRelay(ProxyLoop loop, ClientConnection client, RequestHead request) {
+        this.loop = loop;
+        this.client = client;
+        this.request = request;
+    }
+
+    /** @param message from the {@code AnswerDecoder} */
+    Progress pass(Object message) {
+        if (message instanceof ByteBuf tunnelled) {
+            loop.encoder.body(client.channel(), tunnelled, false);
+            return Progress.MORE;
+        }
+        if (message instanceof HttpResponse head) {
+            return passHead(head);
+        }
+        HttpContent content = (HttpContent) message;
+        if (content.decoderResult().isFailure()) {
+            return Progress.INVALID;
+        }
+        loop.encoder.body(client.channel(), content.content(), chunked);
+        if (content instanceof LastHttpContent last && begun() && !tunnel()) {
+            endBody(last.trailingHeaders());
+            return Progress.COMPLETE;
+        }
+        return Progress.MORE;
+    }
+
+    private Progress passHead(HttpResponse head) {
+        int code = head.status().code();
+        HttpHeaders headers = head.headers();
+        if (head.decoderResult().isFailure() || code < HttpResponseStatus.CONTINUE.code() || code > MAX_STATUS
+                || HopByHop.hasUnknownCoding(headers)) {
+            return Progress.INVALID;
+        }
+        if (code >= HttpResponseStatus.OK.code()) {
+            passFinalHead(head);
+        } else if (code == HttpResponseStatus.SWITCHING_PROTOCOLS.code()) {
+            if (!request.webSocket() || !HopByHop.upgradesToWebSocket(headers)) {
+                return Progress.INVALID;
+            }
+            status = code;
+            HopByHop.replace(headers, false, true);
+            client.beginTunnel(head);
+        } else if (code != HttpResponseStatus.CONTINUE.code() && !request.http10()) {
+            HopByHop.replace(headers, false, false);
+            loop.encoder.answerHead(client.channel(), head);
+        }
+        return Progress.MORE;
+    }
+
+    private void passFinalHead(HttpResponse head) {
+        HttpHeaders headers = head.headers();
+        status = head.status().code();
+        // An instance that answers early may leave the rest of the body unread, and take it for the next request.
+        upstreamIdleNanos = client.requestComplete() ? HopByHop.idleNanos(head, loop.times.upstreamIdleNanos()) : 0;
+        if (headers.contains(HttpHeaderNames.TRANSFER_ENCODING) || status == HttpResponseStatus.NO_CONTENT.code()) {
+            headers.remove(HttpHeaderNames.CONTENT_LENGTH);
+        }
+        boolean openEnded = !AnswerDecoder.hasNoBody(status, request.isHead())
+                && !headers.contains(HttpHeaderNames.CONTENT_LENGTH);
+        chunked = openEnded && !request.http10();
+        eventStream = openEnded
+                && headers.get(HttpHeaderNames.CONTENT_TYPE, "").regionMatches(true, 0, EVENT_STREAM, 0, EVENT_STREAM.length());
+        HopByHop.replace(headers, chunked, false);
+        client.beginAnswer(head, openEnded && !chunked);
+    }
+
+    void endBody(HttpHeaders trailers) {
+        if (chunked) {
+            loop.encoder.lastChunk(client.channel(), trailers);
+        }
+    }
+
+    /** Whether the client has been sent a final status. */
+    boolean begun() {
+        return status != 0;
+    }
+
+    int status() {
+        return status;
+    }
+
+    boolean tunnel() {
+        return status == HttpResponseStatus.SWITCHING_PROTOCOLS.code();
+    }
+
+    /** Whether this is a WebSocket or an event stream, which do not end by themselves. */
+    boolean stream() {
+        return eventStream || tunnel();
+    }
+
+    /** How long the connection to the instance may be kept afterwards. */
+    long upstreamIdleNanos() {
+        return upstreamIdleNanos;
+    }
+}

@@ -1,0 +1,311 @@
+package io.lazuli.gateway;
+
+import io.lazuli.gateway.http.Page;
+import io.lazuli.gateway.http.RequestHead;
+import io.lazuli.gateway.routing.Attempts;
+import io.lazuli.gateway.routing.RouteTable;
+import io.lazuli.gateway.routing.ServedRole;
+import io.lazuli.gateway.routing.Upstream;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import java.util.concurrent.TimeUnit;
+
+/** One request on its way through one or more instances, until its answer has ended. Runs on the client's event loop. */
+final class Exchange {
+
+    /** In the log only, as nginx has it. */
+    private static final int STATUS_CLIENT_LEFT = 499;
+
+    private enum State { CHOOSING, WAITING, CONNECTING, SENT, ENDED }
+
+    private final ProxyLoop loop;
+    private final SharedState shared;
+    private final ClientConnection client;
+    private final RequestHead request;
+    private final String requestId;
+    private final String strippedPrefix;
+    private final long startNanos;
+    private final Attempts attempts = new Attempts();
+    private final ReplayBuffer replay;
+    private final AnswerRelay answer;
+    private State state = State.CHOOSING;
+    private ServedRole role;
+    /** Both are set while CONNECTING and SENT. */
+    private Upstream upstream;
+    private UpstreamConnection connection;
+    private String lastInstance = "";
+    private long bodyBytes;
+    private boolean answerWasPaused;
+
+    Exchange(ProxyLoop loop, ClientConnection client, RequestHead request, String requestId, RouteTable.Match match) {
+        this.loop = loop;
+        this.client = client;
+        this.request = request;
+        this.requestId = requestId;
+        shared = loop.shared;
+        role = match.role();
+        strippedPrefix = match.strippedPrefix();
+        startNanos = loop.nowNanos();
+        replay = new ReplayBuffer(loop.limits, shared.replayBytes);
+        answer = new AnswerRelay(loop, client, request);
+    }
+
+    void begin() {
+        if (request.bodyBytes() > loop.limits.bodyBytes()) {
+            fail(Page.bodyTooLarge(loop.limits.bodyBytes()));
+        } else {
+            dispatch(startNanos);
+        }
+    }
+
+    private void dispatch(long nowNanos) {
+        upstream = attempts.acquire(role, nowNanos);
+        if (upstream == null) {
+            awaitInstance(nowNanos);
+            return;
+        }
+        enter(State.CONNECTING);
+        // Kept connections may have died together with the one that failed.
+        connection = attempts.sends() == 0 ? loop.pool.take(upstream, nowNanos) : null;
+        if (connection != null) {
+            send();
+            return;
+        }
+        UpstreamConnection created = new UpstreamConnection();
+        connection = created;
+        ChannelFuture connected = created.connect(loop.pool.bootstrap(upstream));
+        if (connected.isDone()) {
+            // If no socket could be made, a listener would be called on another thread.
+            client.channel().eventLoop().execute(() -> connectEnded(created));
+        } else {
+            connected.addListener(done -> connectEnded(created));
+        }
+    }
+
+    private void connectEnded(UpstreamConnection created) {
+        if (connection != created) {
+            return;
+        }
+        if (created.channel().isActive()) {
+            send();
+            flushRequest();
+        } else {
+            tryAnother();
+        }
+    }
+
+    private void awaitInstance(long nowNanos) {
+        long limitNanos = loop.times.instanceWaitNanos();
+        if (attempts.waitedNanos(nowNanos) < limitNanos && role.expectsInstance(limitNanos, nowNanos)
+                && (state == State.WAITING || shared.waitingRequests.tryAcquire())) {
+            state = State.WAITING;
+        } else {
+            fail(shared.pages.unavailable(role));
+        }
+    }
+
+    private void tryAnother() {
+        attempts.failed(upstream, loop.nowNanos());
+        leaveUpstream();
+        enter(State.CHOOSING);
+        dispatchAgain();
+    }
+
+    private void dispatchAgain() {
+        role = shared.table.role(role.info());
+        dispatch(loop.nowNanos());
+        flushRequest();
+    }
+
+    private void send() {
+        enter(State.SENT);
+        attempts.sent();
+        lastInstance = upstream.name();
+        client.progressed();
+        connection.serve(this, request);
+        loop.encoder.requestHead(connection.channel(), request, request.target().below(strippedPrefix));
+        if (request.bodyBytes() != 0) {
+            client.reading(true);
+            forward(replay.content(), client.requestComplete());
+        }
+        if (!request.idempotent() || request.bodyBytes() > loop.limits.replayBodyBytes()
+                || attempts.sends() == Attempts.MAX_SENDS) {
+            replay.discard();
+        }
+        if (request.expectsContinue() && attempts.sends() == 1) {
+            loop.encoder.answerHead(client.channel(), new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+            flushAnswer();
+        }
+    }
+
+    void bodyReceived(ByteBuf content) {
+        bodyBytes += content.readableBytes();
+        if (bodyBytes > loop.limits.bodyBytes()) {
+            fail(Page.bodyTooLarge(loop.limits.bodyBytes()));
+            return;
+        }
+        replay.add(content);
+        if (state == State.SENT) {
+            forward(content, client.requestComplete());
+        } else if (!client.requestComplete()) {
+            client.reading(false);
+        }
+    }
+
+    /** Writes a part of the body, or bytes of a WebSocket. */
+    void forward(ByteBuf content, boolean last) {
+        loop.encoder.body(connection.channel(), content, request.chunked());
+        if (last && request.chunked()) {
+            loop.encoder.lastChunk(connection.channel(), EmptyHttpHeaders.INSTANCE);
+        }
+        replay.discardIfOverLimit();
+        if (!last && connection.congested()) {
+            client.reading(false);
+        }
+    }
+
+    void flushRequest() {
+        if (state == State.SENT) {
+            connection.channel().flush();
+        }
+    }
+
+    void upstreamDrained() {
+        client.progressed();
+        client.reading(true);
+    }
+
+    void answerReceived(Object message) {
+        replay.discard();
+        switch (answer.pass(message)) {
+            case MORE -> {
+                if (client.congested()) {
+                    answerWasPaused = true;
+                    connection.reading(false);
+                }
+            }
+            case COMPLETE -> {
+                long nowNanos = loop.nowNanos();
+                // After a pause the instance may have finished long ago, and its idle time runs since then.
+                long idleSinceNanos = answerWasPaused ? startNanos : nowNanos;
+                loop.pool.keep(upstream, connection, idleSinceNanos + answer.upstreamIdleNanos(), nowNanos);
+                connection = null;
+                end(answer.status());
+                client.endAnswer();
+            }
+            case INVALID -> fail(shared.pages.failed(HttpResponseStatus.BAD_GATEWAY, role, "sent no valid HTTP answer"));
+        }
+    }
+
+    void flushAnswer() {
+        client.progressed();
+        client.channel().flush();
+    }
+
+    void clientDrained() {
+        if (state == State.SENT) {
+            connection.reading(true);
+        }
+    }
+
+    void upstreamEnded() {
+        if (answer.tunnel()) {
+            endStream();
+        } else if (!replay.discarded() && client.channel().isActive()) {
+            tryAnother();
+        } else {
+            fail(shared.pages.failed(HttpResponseStatus.BAD_GATEWAY, role, "closed the connection without an answer"));
+        }
+    }
+
+    void clientLeft() {
+        if (state == State.SENT && answer.tunnel()) {
+            connection.closeWhenFlushed(loop.times.streamGraceNanos());
+            connection = null;
+        }
+        end(answer.begun() ? answer.status() : STATUS_CLIENT_LEFT);
+    }
+
+    /** Acts on the time that has passed, and on changes of instances. */
+    void review(long nowNanos) {
+        long silentNanos = client.silentNanos(nowNanos);
+        if (state == State.WAITING) {
+            dispatchAgain();
+        } else if (answer.stream()) {
+            if (upstream.withdrawnFor(loop.times.streamGraceNanos(), nowNanos)
+                    || silentNanos >= loop.times.streamSilenceNanos()) {
+                endStream();
+            }
+        } else if (upstream.standing() == Upstream.Standing.LOST && !replay.discarded()
+                && (state == State.CONNECTING || !shared.table.role(role.info()).ready().isEmpty())) {
+            tryAnother();
+        } else if (silentNanos >= loop.times.silenceNanos()) {
+            boolean awaitsBody = state == State.SENT && !client.requestComplete() && backlogBytes() == 0;
+            fail(awaitsBody || client.backlogBytes() > 0 ? Pages.CLIENT_TOO_SLOW
+                    : shared.pages.failed(HttpResponseStatus.GATEWAY_TIMEOUT, role, "did not answer in time"));
+        }
+    }
+
+    void stop(boolean force) {
+        if (answer.stream()) {
+            endStream();
+        } else if (force) {
+            fail(Pages.STOPPED);
+        }
+    }
+
+    /** Of the request, waiting for the instance. */
+    long backlogBytes() {
+        return state == State.SENT ? connection.backlogBytes() : replay.content().readableBytes();
+    }
+
+    void fail(Page page) {
+        end(page.status().code());
+        if (answer.begun()) {
+            client.cutAnswer();
+        } else {
+            client.answer(page);
+        }
+    }
+
+    private void endStream() {
+        answer.endBody(EmptyHttpHeaders.INSTANCE);
+        end(answer.status());
+        client.endAnswer();
+    }
+
+    private void end(int status) {
+        if (state == State.ENDED) {
+            return;
+        }
+        enter(State.ENDED);
+        replay.discard();
+        shared.log.add(role.info().deployment(), new LoggedRequest(
+                shared.clock.epochMillis(), request.method().name(), RequestLog.printable(request.target().path()), status,
+                TimeUnit.NANOSECONDS.toMicros(loop.nowNanos() - startNanos), role.info().role(), lastInstance, requestId));
+        leaveUpstream();
+    }
+
+    private void leaveUpstream() {
+        UpstreamConnection open = connection;
+        connection = null;
+        if (open != null) {
+            open.close();
+        }
+        if (upstream != null) {
+            upstream.release();
+            upstream = null;
+        }
+    }
+
+    private void enter(State next) {
+        if (state == State.WAITING) {
+            shared.waitingRequests.release();
+        }
+        state = next;
+    }
+}

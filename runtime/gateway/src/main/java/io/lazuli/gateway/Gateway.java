@@ -1,0 +1,128 @@
+package io.lazuli.gateway;
+
+import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
+import io.lazuli.kernel.Clock;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.EventExecutor;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.internal.VertxInternal;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The HTTP proxy in front of web roles. Only {@link #close} blocks. Stages may complete on an event loop. */
+public final class Gateway implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
+    private static final long CLOSE_TIMEOUT_SECONDS = 10;
+
+    private final VertxInternal vertx;
+    private final SharedState shared;
+    private final Map<EventExecutor, ProxyLoop> loops = new HashMap<>();
+    private final Listener ownListener;
+    private final Optional<Listener> sharedListener;
+
+    private Gateway(GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
+        shared = new SharedState(settings, place, clock, nodeReady);
+        vertx = (VertxInternal) Vertx.vertx(new VertxOptions()
+                .setPreferNativeTransport(true).setEventLoopPoolSize(settings.eventLoops())
+                .setWorkerPoolSize(1).setInternalBlockingPoolSize(1)
+                .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false)));
+        SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
+        for (EventExecutor executor : vertx.nettyEventLoopGroup()) {
+            loops.put(executor, new ProxyLoop(vertx, (EventLoop) executor, shared, random.split()));
+        }
+        Consumer<Channel> accept = channel -> loops.get(channel.eventLoop()).accept(channel);
+        boolean shares = place.sharedPort() != 0;
+        boolean samePort = shares && place.sharedPort() == place.port();
+        ownListener = new Listener(vertx, place.host(), place.port(), samePort, accept);
+        sharedListener = shares && !samePort ? Optional.of(new Listener(vertx, place.host(), place.sharedPort(), true, accept))
+                : Optional.empty();
+        if (shares && !vertx.isNativeTransportEnabled()) {
+            LOG.info("One node at a time listens on port {}: this machine has no native transport", place.sharedPort());
+        }
+    }
+
+    /**
+     * Binds no port yet.
+     *
+     * @param nodeReady answers {@code /ready}; called on event loops
+     */
+    public static CompletionStage<Gateway> start(
+            GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
+        return CompletableFuture.supplyAsync(
+                () -> new Gateway(settings, place, clock, nodeReady),
+                task -> Thread.ofPlatform().name("gateway-start").start(task));
+    }
+
+    /** Binds the node's own port, unless it is bound. Fails with an {@link IOException} whose message is for people. */
+    public CompletionStage<Void> listen() {
+        return ownListener.bind();
+    }
+
+    /** As {@link #listen} for the shared port. Does nothing if there is none, or if it is the own port. */
+    public CompletionStage<Void> listenShared() {
+        return sharedListener.map(Listener::bind).orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    /** Replaces all that the gateway knows. It holds for every request that begins after the call. One caller at a time. */
+    public void update(List<WebRoleInfo> roles, List<WebInstance> instances) {
+        shared.log.keepOnly(roles.stream().map(WebRoleInfo::deployment).collect(Collectors.toSet()));
+        shared.table = shared.table.update(roles, instances, shared.clock.nanos());
+        loops.values().forEach(ProxyLoop::reviewSoon);
+    }
+
+    /** Completes when the instance is not listed as Ready and has no request. Until then every call returns the same stage. */
+    public CompletionStage<Void> idle(WebInstance instance) {
+        return shared.table.idle(instance);
+    }
+
+    /** @param afterSequence of an earlier page; negative for the newest entries; beyond the newest it means the oldest */
+    public RequestPage requests(String deployment, long afterSequence, int maxEntries) {
+        return shared.log.page(deployment, afterSequence, maxEntries);
+    }
+
+    /**
+     * Stops accepting for good, and lets requests under way finish for at most 4 s.
+     *
+     * @param quickly whether unused connections and streams are closed at once
+     */
+    public CompletionStage<Void> stop(boolean quickly) {
+        long sinceNanos = shared.clock.nanos();
+        // The listeners close first: a client that is told to connect again must reach another gateway.
+        return all(Stream.concat(Stream.of(ownListener), sharedListener.stream()).map(Listener::close)).thenCompose(closed -> {
+            shared.stopping = true;
+            return all(loops.values().stream().map(loop -> loop.stop(quickly, sinceNanos)));
+        });
+    }
+
+    private static CompletableFuture<Void> all(Stream<CompletableFuture<Void>> stages) {
+        return CompletableFuture.allOf(stages.toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Closes all connections and ends the threads. Waits for that, unless it is called on one of them. */
+    @Override
+    public void close() {
+        CompletableFuture<Void> closed = vertx.close().toCompletionStage().toCompletableFuture();
+        if (!Context.isOnVertxThread()) {
+            closed.completeOnTimeout(null, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+        }
+    }
+}

@@ -1,0 +1,12 @@
+package io.lazuli.gateway;
+
+/**
+ * Where a gateway runs.
+ *
+ * @param host the address that it listens on
+ * @param sharedPort the port that the gateways of one machine share; 0 for none; may equal {@code port}
+ * @param cloudDomain empty if the cloud has none
+ * @param development whether error pages tell details
+ */
+public record GatewayPlace(
+        String node, String cloudId, String host, int port, int sharedPort, String cloudDomain, boolean development) {}

@@ -1,0 +1,58 @@
+package io.lazuli.gateway;
+
+import com.typesafe.config.Config;
+import io.lazuli.gateway.http.AddressRange;
+import io.lazuli.kernel.SettingsReader;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The keys below {@code lazuli.gateway}, which {@code reference.conf} explains. */
+public record GatewaySettings(int eventLoops, List<AddressRange> trustedProxies, Limits limits, Times times) {
+
+    private static final int MAX_DEFAULT_EVENT_LOOPS = 8;
+    private static final int MAX_COUNT = 1_000_000;
+
+    public record Limits(
+            int connections, int headBytes, long bodyBytes, long bufferMemoryBytes, int replayBodyBytes, long replayMemoryBytes,
+            int waitingRequests, int logEntriesPerDeployment, int logEntries) {}
+
+    public record Times(
+            long instanceWaitNanos, long headNanos, long clientIdleNanos, long connectNanos, long silenceNanos,
+            long streamSilenceNanos, long streamGraceNanos, long upstreamIdleNanos) {}
+
+    public static GatewaySettings of(Config config) {
+        SettingsReader keys = new SettingsReader(config).under("lazuli.gateway");
+        int loops = keys.intIn("event-loops", 0, 256);
+        return new GatewaySettings(
+                loops > 0 ? loops : Math.min(Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_EVENT_LOOPS),
+                keys.strings("trusted-proxies").stream().map(text -> range(keys, text)).toList(),
+                new Limits(
+                        keys.intIn("max-connections", 1, MAX_COUNT),
+                        (int) keys.bytesIn("max-head-size", 1 << 10, 1 << 20),
+                        keys.bytesIn("max-body-size", 0, 1L << 50),
+                        keys.bytesIn("buffer-memory", 1 << 10, 1L << 40),
+                        (int) keys.bytesIn("replay.max-body-size", 0, 64 << 20),
+                        keys.bytesIn("replay.memory", 0, 1L << 40),
+                        keys.intIn("max-waiting-requests", 0, MAX_COUNT),
+                        keys.intIn("request-log.entries-per-deployment", 1, MAX_COUNT),
+                        keys.intIn("request-log.entries", 1, MAX_COUNT)),
+                new Times(
+                        TimeUnit.MILLISECONDS.toNanos(keys.millisIn("instance-wait", 0, TimeUnit.MINUTES.toMillis(10))),
+                        nanos(keys, "head-timeout"),
+                        nanos(keys, "client-idle-timeout"),
+                        nanos(keys, "connect-timeout"),
+                        nanos(keys, "silence-timeout"),
+                        nanos(keys, "stream-silence-timeout"),
+                        nanos(keys, "stream-grace"),
+                        nanos(keys, "upstream-idle-timeout")));
+    }
+
+    private static AddressRange range(SettingsReader keys, String text) {
+        return AddressRange.parse(text).orElseThrow(
+                () -> keys.wrong("trusted-proxies", "must list IP addresses or ranges such as 10.0.0.0/8, not '" + text + "'"));
+    }
+
+    private static long nanos(SettingsReader keys, String key) {
+        return TimeUnit.MILLISECONDS.toNanos(keys.millisIn(key, 100, TimeUnit.DAYS.toMillis(1)));
+    }
+}

@@ -1,0 +1,107 @@
+package io.lazuli.gateway;
+
+import io.lazuli.gateway.http.Page;
+import io.lazuli.gateway.http.RequestHead;
+import io.lazuli.gateway.http.RequestTarget;
+import io.lazuli.gateway.routing.RouteTable;
+import io.lazuli.gateway.routing.ServedRole;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.Route;
+import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/** What the gateway says when no instance answers. Errors of roles and names of other deployments appear in development only. */
+final class Pages {
+
+    static final Page TOO_MANY_CONNECTIONS =
+            Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "The gateway is busy: it has too many connections.");
+    static final Page CLIENT_TOO_SLOW = Page.error(HttpResponseStatus.REQUEST_TIMEOUT, "The request did not arrive in time.");
+    static final Page INVALID_CHUNK = Page.error(HttpResponseStatus.BAD_REQUEST, "The chunks of the body are not valid HTTP.");
+    static final Page STOPPED = Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "This gateway has stopped.");
+
+    private static final String READY_PATH = "/ready";
+    private static final String IDENTITY_PATH = "/.lazuli/gateway";
+    private static final int MAX_LISTED = 100;
+
+    private final GatewayPlace place;
+    private final BooleanSupplier nodeReady;
+
+    Pages(GatewayPlace place, BooleanSupplier nodeReady) {
+        this.place = place;
+        this.nodeReady = nodeReady;
+    }
+
+    /** For a request that no role takes. */
+    Page unrouted(RequestHead request, RouteTable table) {
+        RequestTarget target = request.target();
+        boolean own = !table.hasHost(target.host()) && (request.method().equals(HttpMethod.GET) || request.isHead());
+        if (own && target.path().equals(READY_PATH)) {
+            return nodeReady.getAsBoolean() ? new Page(HttpResponseStatus.OK, "ready\n")
+                    : new Page(HttpResponseStatus.SERVICE_UNAVAILABLE, "not ready\n");
+        }
+        if (own && target.path().equals(IDENTITY_PATH)) {
+            return new Page(HttpResponseStatus.OK, place.cloudId() + " " + place.node());
+        }
+        String text = "No web role has the address " + target.host() + RequestLog.printable(target.path());
+        return Page.error(HttpResponseStatus.NOT_FOUND, place.development() ? text + "\n\n" + deployed(table, target) : text);
+    }
+
+    private String deployed(RouteTable table, RequestTarget target) {
+        String port = target.port().isEmpty() ? "" : ":" + target.port();
+        List<String> lines = new ArrayList<>();
+        for (WebRoleInfo role : table.roles()) {
+            for (Route route : role.allRoutes(place.cloudDomain())) {
+                lines.add(role.deployment() + "/" + role.role() + "  http://" + route.host() + port + route.pathPrefix());
+            }
+        }
+        return lines.isEmpty() ? "No web role is deployed." : "Deployed:\n" + listed(lines);
+    }
+
+    Page unavailable(ServedRole role) {
+        String text = subject(role) + " " + whyUnavailable(role) + ".";
+        if (place.development()) {
+            List<String> lines = new ArrayList<>();
+            if (!role.info().problem().isEmpty()) {
+                lines.add(role.info().problem());
+            }
+            role.instances().stream().sorted(Comparator.comparing(WebInstance::key)).forEach(instance ->
+                    lines.add((instance.key() + "  " + instance.state().word() + "  " + instance.lastError()).strip()));
+            text += (lines.isEmpty() ? "" : "\n\n" + listed(lines)) + hint(role);
+        }
+        return Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE, text);
+    }
+
+    private static String whyUnavailable(ServedRole role) {
+        if (!role.ready().isEmpty()) {
+            return "has no instance that accepts connections";
+        }
+        return role.instances().isEmpty() ? "has no running instance" : role.instances().stream()
+                .map(WebInstance::state).distinct().sorted().map(InstanceState::word)
+                .collect(Collectors.joining(" or ", "has no ready instance. Its instances are ", ""));
+    }
+
+    /** @param what the role did, such as "did not answer in time" */
+    Page failed(HttpResponseStatus status, ServedRole role, String what) {
+        return Page.error(status, subject(role) + " " + what + "." + (place.development() ? hint(role) : ""));
+    }
+
+    private static String subject(ServedRole role) {
+        return "The role " + role.info().role() + " of " + role.info().deployment();
+    }
+
+    private static String hint(ServedRole role) {
+        return "\n\nSee 'lazuli ps' and 'lazuli logs " + role.info().deployment() + "'.";
+    }
+
+    private static String listed(List<String> lines) {
+        String shown = lines.stream().limit(MAX_LISTED).collect(Collectors.joining("\n  ", "  ", ""));
+        return lines.size() <= MAX_LISTED ? shown : shown + "\n  and " + (lines.size() - MAX_LISTED) + " more";
+    }
+}

@@ -1,0 +1,164 @@
+package io.lazuli.gateway;
+
+import io.lazuli.gateway.http.MessageEncoder;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.vertx.core.internal.VertxInternal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The connections of one event loop. A request and its connections stay on one loop, so they need no locks. No request
+ * has a timer: the loop reviews all its connections at intervals, and after each update.
+ */
+final class ProxyLoop {
+
+    /** How long a gateway that stops waits for the next request of a kept connection, to answer it with "close". */
+    private static final long STOP_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long STOP_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    private static final long REVIEW_INTERVAL_MILLIS = 100;
+    /** Connections above the limit that stay open until their client has read the 503. More are just closed. */
+    private static final int MAX_REFUSED_CONNECTIONS = 256;
+
+    final SharedState shared;
+    final GatewaySettings.Limits limits;
+    final GatewaySettings.Times times;
+    final ConnectionPool pool;
+    final MessageEncoder encoder = new MessageEncoder();
+
+    private final EventLoop eventLoop;
+    private final SplittableRandom random;
+    private final Set<ClientConnection> clients = new LinkedHashSet<>();
+    private final Semaphore refusedConnections = new Semaphore(MAX_REFUSED_CONNECTIONS);
+    private final AtomicBoolean reviewRequested = new AtomicBoolean();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private boolean timerSet;
+    private boolean stopping;
+    private boolean stoppingQuickly;
+    private long stoppingSinceNanos;
+
+    ProxyLoop(VertxInternal vertx, EventLoop eventLoop, SharedState shared, SplittableRandom random) {
+        this.eventLoop = eventLoop;
+        this.shared = shared;
+        this.random = random;
+        limits = shared.settings.limits();
+        times = shared.settings.times();
+        pool = new ConnectionPool(vertx, eventLoop, times.connectNanos());
+        eventLoop.terminationFuture().addListener(ended -> stopped.complete(null));
+    }
+
+    long nowNanos() {
+        return shared.clock.nanos();
+    }
+
+    String newRequestId() {
+        return HexFormat.of().toHexDigits(random.nextLong());
+    }
+
+    void accept(Channel channel) {
+        if (channel.remoteAddress() == null) {
+            channel.close();
+        } else if (shared.connections.tryAcquire()) {
+            open(channel, shared.connections);
+        } else if (refusedConnections.tryAcquire()) {
+            open(channel, refusedConnections).refuse(Pages.TOO_MANY_CONNECTIONS);
+        } else {
+            channel.close();
+        }
+    }
+
+    private ClientConnection open(Channel channel, Semaphore permits) {
+        ClientConnection client = new ClientConnection(this, channel);
+        clients.add(client);
+        channel.closeFuture().addListener(closed -> {
+            clients.remove(client);
+            permits.release();
+        });
+        setTimer();
+        return client;
+    }
+
+    /** For any thread. */
+    void reviewSoon() {
+        if (reviewRequested.compareAndSet(false, true)) {
+            execute(() -> {
+                reviewRequested.set(false);
+                review();
+            });
+        }
+    }
+
+    /** For any thread. */
+    CompletableFuture<Void> stop(boolean quickly, long sinceNanos) {
+        execute(() -> {
+            if (!stopping) {
+                stopping = true;
+                stoppingSinceNanos = sinceNanos;
+            }
+            stoppingQuickly |= quickly;
+            review();
+        });
+        return stopped;
+    }
+
+    private void execute(Runnable task) {
+        try {
+            eventLoop.execute(task);
+        } catch (RejectedExecutionException closed) {
+            stopped.complete(null);
+        }
+    }
+
+    /** A gateway without connections does not wake up. */
+    private void setTimer() {
+        if (!timerSet && !(clients.isEmpty() && pool.isEmpty())) {
+            timerSet = true;
+            eventLoop.schedule(() -> {
+                timerSet = false;
+                setTimer();
+                review();
+            }, REVIEW_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void review() {
+        long nowNanos = nowNanos();
+        pool.closeExpired(nowNanos);
+        long bufferedBytes = 0;
+        for (ClientConnection client : new ArrayList<>(clients)) {
+            client.review(nowNanos);
+            if (stopping && (stoppingQuickly || nowNanos - stoppingSinceNanos >= STOP_GRACE_NANOS)) {
+                client.stop(nowNanos - stoppingSinceNanos >= STOP_TIMEOUT_NANOS);
+            }
+            bufferedBytes += client.bufferedBytes();
+        }
+        long excessBytes = bufferedBytes - limits.bufferMemoryBytes() / shared.settings.eventLoops();
+        if (excessBytes > 0) {
+            shed(excessBytes, nowNanos);
+        }
+        if (stopping && clients.stream().allMatch(ClientConnection::lingers)) {
+            stopped.complete(null);
+        }
+    }
+
+    private void shed(long excessBytes, long nowNanos) {
+        Iterator<ClientConnection> slowest = clients.stream().filter(client -> client.bufferedBytes() > 0)
+                .sorted(Comparator.comparingLong(client -> -client.silentNanos(nowNanos))).toList().iterator();
+        for (long left = excessBytes; left > 0 && slowest.hasNext(); ) {
+            ClientConnection client = slowest.next();
+            left -= client.bufferedBytes();
+            client.channel().close();
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.lazuli.gateway;
+
+import io.lazuli.gateway.routing.RouteTable;
+import io.lazuli.kernel.Clock;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+
+/** What all event loops of a gateway have in common. Thread-safe. */
+final class SharedState {
+
+    final GatewaySettings settings;
+    final Clock clock;
+    final Pages pages;
+    final RequestLog log;
+    final Semaphore connections;
+    final Semaphore waitingRequests;
+    final AtomicLong replayBytes = new AtomicLong();
+    volatile RouteTable table;
+    volatile boolean stopping;
+
+    SharedState(GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
+        this.settings = settings;
+        this.clock = clock;
+        pages = new Pages(place, () -> !stopping && nodeReady.getAsBoolean());
+        log = new RequestLog(settings.limits().logEntriesPerDeployment(), settings.limits().logEntries());
+        connections = new Semaphore(settings.limits().connections());
+        waitingRequests = new Semaphore(settings.limits().waitingRequests());
+        table = new RouteTable(place.cloudDomain());
+    }
+}

@@ -1,0 +1,106 @@
+package io.lazuli.gateway;
+
+import io.lazuli.gateway.http.AnswerDecoder;
+import io.lazuli.gateway.http.RequestHead;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.epoll.EpollChannelOption;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+
+/** A connection to an instance. It serves one exchange, or waits in the pool. */
+final class UpstreamConnection extends Connection {
+
+    private final AnswerDecoder decoder = new AnswerDecoder();
+    private Channel channel;
+    private Exchange exchange;
+    private long expiresAtNanos;
+
+    ChannelFuture connect(Bootstrap bootstrap) {
+        ChannelFuture connected = bootstrap.handler(new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel created) {
+                created.pipeline().addLast(decoder, UpstreamConnection.this);
+            }
+        }).connect();
+        channel = connected.channel();
+        return connected;
+    }
+
+    @Override
+    Channel channel() {
+        return channel;
+    }
+
+    void serve(Exchange next, RequestHead request) {
+        exchange = next;
+        decoder.expectAnswerTo(request);
+    }
+
+    void rest(long untilNanos) {
+        exchange = null;
+        expiresAtNanos = untilNanos;
+        reading(true);
+    }
+
+    /** Bytes that nobody asked for would be taken for the answer to the next request. */
+    boolean usable(long nowNanos) {
+        return nowNanos - expiresAtNanos < 0 && channel.isActive() && channel.isWritable() && decoder.bufferedBytes() == 0;
+    }
+
+    void close() {
+        exchange = null;
+        if (channel.isRegistered()) {
+            channel.close();
+        }
+    }
+
+    /** Lets the instance read what is written first, but no longer than the time-out. */
+    void closeWhenFlushed(long timeoutNanos) {
+        exchange = null;
+        reading(false);
+        ScheduledFuture<?> timeout = channel.eventLoop().schedule(this::close, timeoutNanos, TimeUnit.NANOSECONDS);
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
+            timeout.cancel(false);
+            close();
+        });
+    }
+
+    @Override
+    void received(Object message) {
+        if (exchange == null) {
+            close();
+        } else {
+            exchange.answerReceived(message);
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (exchange != null) {
+            exchange.flushAnswer();
+            if (channel.isActive()) {
+                // A server without TCP_NODELAY holds the rest of its answer back until this part is acknowledged.
+                channel.config().setOption(EpollChannelOption.TCP_QUICKACK, true);
+            }
+        }
+    }
+
+    @Override
+    void drained() {
+        if (exchange != null) {
+            exchange.upstreamDrained();
+        }
+    }
+
+    @Override
+    void ended() {
+        if (exchange != null) {
+            exchange.upstreamEnded();
+        }
+    }
+}

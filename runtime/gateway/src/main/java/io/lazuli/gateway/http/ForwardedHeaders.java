@@ -1,0 +1,104 @@
+package io.lazuli.gateway.http;
+
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.util.AsciiString;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Tells applications who is at the other end of one client connection. Only a trusted proxy may speak for others. */
+public final class ForwardedHeaders {
+
+    public static final AsciiString REQUEST_ID = AsciiString.cached("X-Request-Id");
+
+    private static final AsciiString FORWARDED = AsciiString.cached("Forwarded");
+    private static final AsciiString FOR = AsciiString.cached("X-Forwarded-For");
+    private static final AsciiString HOST = AsciiString.cached("X-Forwarded-Host");
+    private static final AsciiString PORT = AsciiString.cached("X-Forwarded-Port");
+    private static final AsciiString PROTO = AsciiString.cached("X-Forwarded-Proto");
+    private static final AsciiString PREFIX = AsciiString.cached("X-Forwarded-Prefix");
+    /** With underscores too: CGI and WSGI servers give both spellings the same name. */
+    private static final Pattern CLAIM = Pattern.compile("(?i)x[-_](forwarded[-_].*|real[-_]ip|request[-_]id)");
+    private static final Pattern USABLE_ID = Pattern.compile("[!-~]{1,64}");
+    private static final Pattern QUOTABLE = Pattern.compile("[A-Za-z0-9._~:\\[\\]-]+");
+
+    private final String address;
+    private final boolean trusted;
+
+    public ForwardedHeaders(InetAddress client, List<AddressRange> trustedProxies) {
+        address = NetUtil.toAddressString(client);
+        trusted = trustedProxies.stream().anyMatch(range -> range.contains(client));
+    }
+
+    /** The id that a trusted proxy gave the request, else {@code newId}. */
+    public String requestId(HttpHeaders headers, String newId) {
+        return trusted && USABLE_ID.matcher(headers.get(REQUEST_ID, "")).matches() ? headers.get(REQUEST_ID) : newId;
+    }
+
+    /** @param strippedPrefix what the gateway takes off the path; may be empty */
+    public void addTo(RequestHead request, String strippedPrefix, String requestId) {
+        HttpHeaders headers = request.headers();
+        RequestTarget target = request.target();
+        if (!trusted) {
+            removeClaims(headers);
+        }
+        boolean described = headers.contains(PROTO) || headers.contains(HOST) || headers.contains(FORWARDED);
+        if (!headers.contains(FORWARDED) && (described || headers.contains(FOR))) {
+            headers.add(FORWARDED, elementOfProxy(headers, target));
+        }
+        append(headers, FORWARDED, element(address, target.authority(), "http"));
+        append(headers, FOR, address);
+        if (!headers.contains(HOST)) {
+            headers.add(HOST, target.authority());
+        }
+        if (!described) {
+            headers.add(PROTO, "http");
+            if (!headers.contains(PORT)) {
+                headers.add(PORT, target.port().isEmpty() ? "80" : target.port());
+            }
+        }
+        if (!strippedPrefix.isEmpty() && !headers.contains(PREFIX)) {
+            headers.add(PREFIX, strippedPrefix);
+        }
+        headers.set(REQUEST_ID, requestId);
+    }
+
+    /** An application that prefers {@code Forwarded} must learn of HTTPS also from a proxy that sends the other headers. */
+    private static String elementOfProxy(HttpHeaders headers, RequestTarget target) {
+        String proto = first(headers, PROTO, "").equalsIgnoreCase("https") ? "https" : "http";
+        return element(first(headers, FOR, "unknown"), first(headers, HOST, target.authority()), proto);
+    }
+
+    private static String first(HttpHeaders headers, AsciiString name, String fallback) {
+        String value = headers.get(name, "").split(",", 2)[0].strip();
+        return QUOTABLE.matcher(value).matches() ? value : fallback;
+    }
+
+    private static String element(String client, String authority, String proto) {
+        String node = client;
+        if (client.contains(":")) {
+            node = !client.startsWith("[") && NetUtil.isValidIpV6Address(client) ? "\"[" + client + "]\"" : "\"" + client + "\"";
+        }
+        return "for=" + node + ";host=\"" + authority + "\";proto=" + proto;
+    }
+
+    private static void append(HttpHeaders headers, AsciiString name, String value) {
+        headers.set(name, headers.contains(name) ? String.join(", ", headers.getAll(name)) + ", " + value : value);
+    }
+
+    private static void removeClaims(HttpHeaders headers) {
+        List<CharSequence> claims = new ArrayList<>();
+        for (Iterator<Map.Entry<CharSequence, CharSequence>> all = headers.iteratorCharSequence(); all.hasNext(); ) {
+            CharSequence name = all.next().getKey();
+            if (AsciiString.toLowerCase(name.charAt(0)) == 'x' && CLAIM.matcher(name).matches()) {
+                claims.add(name);
+            }
+        }
+        claims.forEach(headers::remove);
+        headers.remove(FORWARDED);
+    }
+}

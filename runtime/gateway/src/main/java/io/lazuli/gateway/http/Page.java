@@ -1,0 +1,36 @@
+package io.lazuli.gateway.http;
+
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import java.nio.charset.StandardCharsets;
+
+/** An answer of the gateway itself. It is plain text, so nothing in it can be taken for markup. */
+public record Page(HttpResponseStatus status, String text) {
+
+    public static Page error(HttpResponseStatus status, String explanation) {
+        return new Page(status, status + "\n\n" + explanation + "\n");
+    }
+
+    public static Page bodyTooLarge(long maxBytes) {
+        return error(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "The body of a request has at most " + maxBytes + " bytes.");
+    }
+
+    public byte[] body() {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    public HttpResponse head() {
+        HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, status);
+        head.headers()
+                .add("Content-Type", "text/plain; charset=utf-8")
+                .addInt("Content-Length", body().length)
+                .add("X-Content-Type-Options", "nosniff")
+                .add("Cache-Control", "no-store");
+        if (status.equals(HttpResponseStatus.SERVICE_UNAVAILABLE)) {
+            head.headers().add("Retry-After", "1");
+        }
+        return head;
+    }
+}

@@ -1,0 +1,66 @@
+package io.lazuli.gateway.http;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a request asks for. Nothing in it is decoded.
+ *
+ * @param authority host and port as the client sent them; may be empty
+ * @param host in lower case, without a port and a trailing dot
+ * @param port empty if the client named none
+ * @param query with its question mark, or empty
+ */
+public record RequestTarget(String authority, String host, String port, String path, String query) {
+
+    private static final int MAX_AUTHORITY_CHARS = 260;
+    private static final Pattern ABSOLUTE_FORM = Pattern.compile("(?is)https?://([^/?]+)/?(.*)");
+
+    /** @param target of the request line; if it is a whole URL, its authority counts instead of {@code hostHeader} */
+    static RequestTarget parse(String target, String hostHeader) throws Refusal {
+        for (int i = 0; i < target.length(); i++) {
+            if (target.charAt(i) <= ' ' || target.charAt(i) == 0x7f) {
+                throw Refusal.badRequest("The address has a control character.");
+            }
+        }
+        if (target.startsWith("/") || target.equals("*")) {
+            return of(hostHeader, target);
+        }
+        Matcher url = ABSOLUTE_FORM.matcher(target);
+        if (!url.matches()) {
+            throw Refusal.badRequest("The address is neither a path nor an HTTP URL.");
+        }
+        return of(url.group(1), "/" + url.group(2));
+    }
+
+    private static RequestTarget of(String authority, String pathAndQuery) throws Refusal {
+        int colon = authority.indexOf(':', authority.indexOf(']') + 1);
+        String name = (colon < 0 ? authority : authority.substring(0, colon)).toLowerCase(Locale.ROOT);
+        String port = colon < 0 ? "" : authority.substring(colon + 1);
+        boolean validName = name.startsWith("[") && name.endsWith("]")
+                ? consistsOf(name.substring(1, name.length() - 1), "0123456789abcdef:.")
+                : consistsOf(name, "abcdefghijklmnopqrstuvwxyz.0123456789-_~");
+        if (!validName || !consistsOf(port, "0123456789") || authority.length() > MAX_AUTHORITY_CHARS) {
+            throw Refusal.badRequest("The Host is not a name or address with an optional port.");
+        }
+        int question = pathAndQuery.indexOf('?');
+        int pathEnd = question < 0 ? pathAndQuery.length() : question;
+        String host = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
+        return new RequestTarget(authority, host, port, pathAndQuery.substring(0, pathEnd), pathAndQuery.substring(pathEnd));
+    }
+
+    private static boolean consistsOf(String text, String allowed) {
+        for (int i = 0; i < text.length(); i++) {
+            if (allowed.indexOf(text.charAt(i)) < 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Path and query without a prefix that the path is known to have. */
+    public String below(String prefix) {
+        return (path.length() == prefix.length() ? "/" : path.substring(prefix.length())) + query;
+    }
+}

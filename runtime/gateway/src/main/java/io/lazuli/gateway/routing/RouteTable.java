@@ -1,0 +1,138 @@
+package io.lazuli.gateway.routing;
+
+import io.lazuli.host.RoleNetwork;
+import io.lazuli.host.Route;
+import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/** Which role takes which requests. A table does not change; its successor takes its upstreams over. */
+public final class RouteTable {
+
+    /** @param strippedPrefix the start of the path that the role does not get; mostly empty */
+    public record Match(ServedRole role, String strippedPrefix) {}
+
+    private record Entry(String prefix, Match match) {
+
+        boolean takes(String path) {
+            return prefix.equals(Route.ALL_PATHS)
+                    || path.startsWith(prefix) && (path.length() == prefix.length() || path.charAt(prefix.length()) == '/');
+        }
+    }
+
+    private final String cloudDomain;
+    private final Map<String, ServedRole> roles = new TreeMap<>();
+    /** Longest prefix first. */
+    private final Map<String, List<Entry>> entriesByHost = new HashMap<>();
+    /** Also those that are no longer listed, while they have requests. */
+    private final Map<Upstream.Id, Upstream> upstreams = new HashMap<>();
+
+    /** An empty table. */
+    public RouteTable(String cloudDomain) {
+        this.cloudDomain = cloudDomain.toLowerCase(Locale.ROOT);
+    }
+
+    /** The next table. Instances that it withdraws get no more requests through this table either. */
+    public RouteTable update(List<WebRoleInfo> infos, List<WebInstance> instances, long nowNanos) {
+        RouteTable next = new RouteTable(cloudDomain);
+        handUpstreamsTo(next, instances, nowNanos);
+        Map<String, List<WebInstance>> instancesByRole = instances.stream()
+                .collect(Collectors.groupingBy(instance -> name(instance.key().deployment(), instance.key().role())));
+        for (WebRoleInfo info : infos) {
+            String name = name(info.deployment(), info.role());
+            List<WebInstance> own = instancesByRole.getOrDefault(name, List.of());
+            List<Upstream> ready = own.stream().filter(instance -> instance.port() > 0)
+                    .map(instance -> next.upstreams.get(Upstream.Id.of(instance))).filter(Upstream::ready).distinct().toList();
+            ServedRole before = role(info);
+            OptionalLong servedAtNanos = before.serves() ? OptionalLong.of(nowNanos) : before.servedAtNanos();
+            next.roles.put(name, new ServedRole(info, own, ready, servedAtNanos, before.turn()));
+        }
+        next.roles.values().forEach(next::addRoutes);
+        next.entriesByHost.values().forEach(entries -> entries.sort(Comparator.comparingInt(entry -> -entry.prefix().length())));
+        return next;
+    }
+
+    private void handUpstreamsTo(RouteTable next, List<WebInstance> instances, long nowNanos) {
+        Map<Upstream.Id, Upstream.Standing> listed = instances.stream().filter(instance -> instance.port() > 0)
+                .collect(Collectors.toMap(
+                        Upstream.Id::of, instance -> Upstream.Standing.of(instance.state()),
+                        (one, other) -> Collections.min(List.of(one, other))));
+        listed.forEach((id, standing) -> {
+            Upstream upstream = upstreams.containsKey(id) ? upstreams.get(id) : new Upstream(id, nowNanos);
+            upstream.stand(standing, nowNanos);
+            next.upstreams.put(id, upstream);
+        });
+        upstreams.forEach((id, upstream) -> {
+            if (!listed.containsKey(id)) {
+                upstream.stand(Upstream.Standing.LOST, nowNanos);
+                if (upstream.requests() > 0) {
+                    next.upstreams.put(id, upstream);
+                }
+            }
+        });
+    }
+
+    private void addRoutes(ServedRole role) {
+        for (Route route : role.info().allRoutes(cloudDomain)) {
+            entriesByHost.computeIfAbsent(route.host().toLowerCase(Locale.ROOT), host -> new ArrayList<>())
+                    .add(new Entry(route.pathPrefix(), new Match(role, "")));
+        }
+    }
+
+    /** Null if no role takes the request. */
+    public Match match(String host, String path) {
+        List<Entry> entries = entriesByHost.get(host);
+        if (entries == null) {
+            return path.startsWith(RoleNetwork.ROLES_PATH) ? matchByName(path) : null;
+        }
+        for (Entry entry : entries) {
+            if (entry.takes(path)) {
+                return entry.match();
+            }
+        }
+        return null;
+    }
+
+    private Match matchByName(String path) {
+        String[] segments = path.substring(RoleNetwork.ROLES_PATH.length()).split("/", 3);
+        String name = segments.length < 2 ? "" : name(segments[0], segments[1]);
+        ServedRole role = roles.get(name);
+        return role == null ? null : new Match(role, RoleNetwork.ROLES_PATH + name);
+    }
+
+    public boolean hasHost(String host) {
+        return entriesByHost.containsKey(host);
+    }
+
+    /** The role of this name; without instances if the table does not have it. */
+    public ServedRole role(WebRoleInfo info) {
+        ServedRole role = roles.get(name(info.deployment(), info.role()));
+        return role != null ? role : new ServedRole(info, List.of(), List.of(), OptionalLong.empty(), new AtomicInteger());
+    }
+
+    /** Sorted by name. */
+    public List<WebRoleInfo> roles() {
+        return roles.values().stream().map(ServedRole::info).toList();
+    }
+
+    public CompletionStage<Void> idle(WebInstance instance) {
+        Upstream upstream = upstreams.get(Upstream.Id.of(instance));
+        return upstream == null ? CompletableFuture.completedFuture(null) : upstream.idle();
+    }
+
+    private static String name(String deployment, String role) {
+        return deployment + "/" + role;
+    }
+}

@@ -1,0 +1,137 @@
+package io.lazuli.gateway.routing;
+
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.WebInstance;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** One instance at one address, with the requests that all event loops have under way on it. Thread-safe. */
+public final class Upstream {
+
+    /** A dead instance has the fewest requests, and would else be everybody's first choice. */
+    static final long AVOID_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    public record Id(InstanceKey key, String host, int port) {
+
+        static Id of(WebInstance instance) {
+            return new Id(instance.key(), instance.host(), instance.port());
+        }
+    }
+
+    /** Ordered from best to worst. */
+    public enum Standing {
+        READY,
+        /** Finishes its requests and gets no new ones. */
+        DRAINING,
+        /** Dead or silent: no answer is expected from it. */
+        LOST;
+
+        static Standing of(InstanceState state) {
+            return switch (state) {
+                case READY -> READY;
+                case STARTING, STOPPING, STOPPED, CYCLING, FAILED -> DRAINING;
+                case UNHEALTHY -> LOST;
+            };
+        }
+    }
+
+    private final Id id;
+    private final String name;
+    private final AtomicInteger requests = new AtomicInteger();
+    private volatile Standing standing = Standing.DRAINING;
+    private volatile long withdrawnAtNanos;
+    private volatile long avoidedUntilNanos;
+    private CompletableFuture<Void> idle;
+
+    Upstream(Id id, long nowNanos) {
+        this.id = id;
+        name = id.key().role() + "/" + id.key().index();
+        avoidedUntilNanos = nowNanos;
+    }
+
+    public Id id() {
+        return id;
+    }
+
+    /** Such as {@code web/3}. */
+    public String name() {
+        return name;
+    }
+
+    public Standing standing() {
+        return standing;
+    }
+
+    public boolean ready() {
+        return standing == Standing.READY;
+    }
+
+    public boolean withdrawnFor(long nanos, long nowNanos) {
+        return !ready() && nowNanos - withdrawnAtNanos >= nanos;
+    }
+
+    void stand(Standing next, long nowNanos) {
+        if (ready()) {
+            withdrawnAtNanos = nowNanos;
+        }
+        standing = next;
+        reportIfIdle();
+    }
+
+    /** Counts before it checks: either this sees a withdrawal, or {@link #idle} sees the request. */
+    boolean acquire() {
+        requests.incrementAndGet();
+        if (ready()) {
+            return true;
+        }
+        release();
+        return false;
+    }
+
+    public void release() {
+        if (requests.decrementAndGet() == 0 && !ready()) {
+            reportIfIdle();
+        }
+    }
+
+    int requests() {
+        return requests.get();
+    }
+
+    void avoid(long nowNanos) {
+        avoidedUntilNanos = nowNanos + AVOID_NANOS;
+    }
+
+    boolean avoided(long nowNanos) {
+        return nowNanos - avoidedUntilNanos < 0;
+    }
+
+    synchronized CompletionStage<Void> idle() {
+        if (isIdle()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (idle == null) {
+            idle = new CompletableFuture<>();
+        }
+        return idle;
+    }
+
+    private boolean isIdle() {
+        return !ready() && requests() == 0;
+    }
+
+    private void reportIfIdle() {
+        CompletableFuture<Void> waiting;
+        synchronized (this) {
+            if (idle == null || !isIdle()) {
+                return;
+            }
+            waiting = idle;
+            idle = null;
+        }
+        waiting.complete(null);
+    }
+}

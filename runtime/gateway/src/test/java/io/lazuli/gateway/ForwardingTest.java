@@ -1,0 +1,198 @@
+package io.lazuli.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.WebInstance;
+import java.io.EOFException;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ForwardingTest extends GatewayFixture {
+
+    @Test
+    void theInstanceGetsTheRequestAsSentWithTrueForwardedHeaders() throws Exception {
+        start("");
+        Wire client = client().send("""
+                POST /a%2Fb/../\u00c3\u00a4?q=1 HTTP/1.1
+                Host: Shop.LOCALHOST.:8080
+                Connection: Upgrade, HTTP2-Settings, X-Hop, Content-Length, Host
+                Upgrade: h2c
+                HTTP2-Settings: AAEA
+                X-Hop: 1
+                X-Forwarded-For: 192.0.2.1
+                X_Forwarded_Proto: https
+                X-Real-IP: 192.0.2.1
+                Forwarded: for=192.0.2.1
+                X-Request-Id: mine
+                Content-Length: 2
+
+                hi""");
+        Wire instance = first.accept();
+        Wire.Head request = instance.head();
+        String id = request.get("X-Request-Id");
+        assertEquals("POST /a%2Fb/../\u00c3\u00a4?q=1 HTTP/1.1", request.line());
+        assertEquals(Map.of(
+                "Host", "Shop.LOCALHOST.:8080", "Content-Length", "2", "X-Forwarded-For", LOOPBACK, "X-Forwarded-Proto", "http",
+                "X-Forwarded-Host", "Shop.LOCALHOST.:8080", "X-Forwarded-Port", "8080", "X-Request-Id", id,
+                "Forwarded", "for=127.0.0.1;host=\"Shop.LOCALHOST.:8080\";proto=http"), request.headers());
+        assertNotEquals("mine", id);
+        assertEquals("hi", instance.body(request));
+
+        passMillis(7);
+        instance.send("HTTP/1.1 201 Made\nSet-Cookie: a\nSet-Cookie: b\nConnection: close, Hop\nHop: 1\nContent-Length: 0\n\n");
+        assertEquals(new Wire.Head("HTTP/1.1 201 Made", Map.of("Set-Cookie", "a|b", "Content-Length", "0", "X-Request-Id", id)),
+                client.head());
+        assertEquals(new LoggedRequest(1_000_007, "POST", "/a%2Fb/../%C3%A4", 201, 7000, "web", "web/0", id), lastLogged());
+    }
+
+    @Test
+    void aTrustedProxySpeaksForItsClient() throws Exception {
+        start("trusted-proxies = [\"127.0.0.0/8\"]");
+        client().request("GET /", "X-Forwarded-For: 2001:db8::1", "X-Forwarded-Proto: https", "X-Request-Id: abc");
+        Wire.Head request = first.accept().head();
+        assertEquals("2001:db8::1, 127.0.0.1", request.get("X-Forwarded-For"));
+        assertEquals("https", request.get("X-Forwarded-Proto"));
+        assertNull(request.get("X-Forwarded-Port"));
+        assertEquals("abc", request.get("X-Request-Id"));
+        assertTrue(request.get("Forwarded").startsWith("for=\"[2001:db8::1]\";host=\"shop.localhost\";proto=https, for=127"));
+    }
+
+    @Test
+    void aRoleIsReachedByPathAndByAWholeUrl() throws Exception {
+        start("");
+        get(LOOPBACK, "/.lazuli/roles/shop/web/cart?x");
+        Wire.Head byPath = first.accept().head();
+        assertEquals("GET /cart?x HTTP/1.1", byPath.line());
+        assertEquals("/.lazuli/roles/shop/web", byPath.get("X-Forwarded-Prefix"));
+        get("other", "HTTP://shop.example.test:81?x");
+        Wire.Head byUrl = first.accept().head();
+        assertEquals("GET /?x HTTP/1.1", byUrl.line());
+        assertEquals("shop.example.test:81", byUrl.get("Host"));
+    }
+
+    @Test
+    void anInstanceMayHaveAHostName() throws Exception {
+        start("");
+        list(new WebInstance(first.ready().key(), "localhost", first.ready().port(), InstanceState.READY, ""));
+        client().request("GET /ready");
+        assertEquals("GET /ready HTTP/1.1", first.accept().head().line());
+    }
+
+    @Test
+    void pipelinedRequestsAndAnswersWithoutABodyKeepBothConnectionsInStep() throws Exception {
+        start("");
+        Wire client = client().send("HEAD / HTTP/1.1\nHost: nobody\n\nHEAD / HTTP/1.1\nHost: shop.localhost\n\n");
+        client.request("GET /1").request("GET /2").request("GET /3");
+        Wire instance = first.asked().send("HTTP/1.1 200 OK\nContent-Length: 9\n\n");
+        assertEquals("GET /1 HTTP/1.1", instance.head().line());
+        instance.send("HTTP/1.1 204 No Content\n\n").head();
+        instance.send("HTTP/1.1 304 Not Modified\nContent-Length: 9\n\n").head();
+        instance.send("HTTP/1.1 100 Continue\n\nHTTP/1.1 102 Processing\n\nHTTP/1.1 103 Early Hints\n\n").ok("last");
+        assertEquals(404, client.head().status());
+        assertEquals("9", client.head().get("Content-Length"));
+        for (int status : List.of(204, 304, 102, 103)) {
+            assertEquals(status, client.head().status());
+        }
+        assertEquals("last", client.expect(200));
+    }
+
+    @Test
+    void aConnectionWithStrayBytesIsNotUsedAgain() throws Exception {
+        start("");
+        client().request("HEAD /");
+        assertEquals("", first.asked().ok("a body after all").rest());
+    }
+
+    @Test
+    void http10WorksOnBothSides() throws Exception {
+        start("");
+        Wire client = client().request("GET /");
+        first.asked().send("HTTP/1.0 200 OK\n\nuntil the end".getBytes(StandardCharsets.US_ASCII)).close();
+        assertEquals("until the end", client.expect(200));
+
+        client.send("GET /.lazuli/roles/shop/web HTTP/1.0\nConnection: keep-alive\n\n");
+        Wire instance = first.asked().ok("");
+        assertEquals("keep-alive", client.head().get("Connection"));
+        client.send("GET / HTTP/1.0\nHost: shop.localhost\nConnection: keep-alive\n\n");
+        instance.head();
+        instance.send("HTTP/1.1 200 OK\nTransfer-Encoding: chunked\nContent-Length: 1\n\n2\nab\n0\n\n");
+        assertEquals("close", client.head().get("Connection"));
+        assertEquals("ab", client.rest());
+    }
+
+    @Test
+    void aTruncatedAnswerNeverLooksComplete() throws Exception {
+        start("");
+        for (String rest : List.of("Content-Length: 9\n\nab", "Transfer-Encoding: chunked\n\n2\nab\n", "\nab")) {
+            Wire client = client().request("GET /");
+            Wire instance = first.asked().send("HTTP/1.1 200 OK\n" + rest);
+            Wire.Head head = client.head();
+            if (rest.startsWith("\n")) {
+                instance.reset();
+            }
+            instance.close();
+            assertThrows(EOFException.class, () -> client.body(head), rest);
+            assertEquals(502, lastLogged().status());
+        }
+        Wire old = client().send("GET / HTTP/1.0\nHost: shop.localhost\n\n");
+        first.asked().send("HTTP/1.1 200 OK\nTransfer-Encoding: chunked\n\n2\nab\n").close();
+        assertThrows(SocketException.class, old::rest);
+    }
+
+    @Test
+    void whatIsNoAnswerGives502() throws Exception {
+        start("");
+        for (String answer : List.of("hello\n", "HTTP/1.1 101 Unasked\n\n", "HTTP/1.1 200 OK\nTransfer-Encoding: gzip\n\n")) {
+            Wire client = client().request("GET /");
+            first.asked().send(answer);
+            assertTrue(client.expect(502).contains("no valid HTTP"), answer);
+        }
+    }
+
+    @Test
+    void theGatewayAsksForTheBodyItself() throws Exception {
+        start("");
+        Wire client = client().request("POST /", "Expect: 100-continue", "Content-Length: 2");
+        client.expect(100);
+        client.send("hi");
+        Wire instance = first.accept();
+        assertNull(instance.head().get("Expect"));
+        assertEquals("hi", instance.read(2));
+    }
+
+    @Test
+    void unusedConnectionsAreDroppedBeforeTheInstanceDoesIt() throws Exception {
+        start("");
+        Wire client = client().request("GET /");
+        Wire instance = first.asked().send("HTTP/1.1 204 OK\nKeep-Alive: max=9, timeout=5\n\n");
+        client.expect(204);
+        passMillis(2000);
+        client.request("GET /");
+        instance.head();
+        instance.ok("");
+        client.expect(200);
+        passMillis(1000);
+        assertEquals("", instance.rest());
+    }
+
+    @Test
+    void aClientThatLeavesFreesItsInstance() throws Exception {
+        start("");
+        Wire client = client().request("POST /", "Transfer-Encoding: chunked").send("1\na\n");
+        Wire instance = first.asked();
+        assertEquals("a", instance.chunk());
+        client.close();
+        assertEquals("", instance.rest());
+        assertEquals(499, lastLogged().status());
+        list();
+        await(gateway.idle(first.ready()));
+    }
+}

@@ -1,0 +1,156 @@
+package io.lazuli.gateway;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.ManualClock;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
+
+/** A gateway with one event loop and a clock that stands still, before two instances that the test plays itself. */
+@Timeout(180)
+abstract class GatewayFixture {
+
+    static final String LOOPBACK = "127.0.0.1";
+    static final WebRoleInfo SHOP = new WebRoleInfo("shop", "web", List.of(), "");
+
+    final ManualClock clock = new ManualClock(1_000_000);
+    final AtomicBoolean nodeReady = new AtomicBoolean(true);
+    Origin first;
+    Origin second;
+    Gateway gateway;
+    int port;
+
+    private final List<AutoCloseable> open = new CopyOnWriteArrayList<>();
+
+    final class Origin {
+
+        private final int index;
+        private final ServerSocket server = closedLater(new ServerSocket(0, 50, InetAddress.getByName(LOOPBACK)));
+
+        Origin(int index) throws IOException {
+            this.index = index;
+            server.setSoTimeout(Wire.PATIENCE_MILLIS);
+        }
+
+        WebInstance as(InstanceState state) {
+            return instance(index, server.getLocalPort(), state);
+        }
+
+        WebInstance ready() {
+            return as(InstanceState.READY);
+        }
+
+        Wire accept() throws IOException {
+            return closedLater(new Wire(server.accept()));
+        }
+
+        /** A new connection whose first head has been read. */
+        Wire asked() throws IOException {
+            Wire wire = accept();
+            wire.head();
+            return wire;
+        }
+    }
+
+    @BeforeEach
+    void listen() throws IOException {
+        first = new Origin(0);
+        second = new Origin(1);
+    }
+
+    @AfterEach
+    void closeAll() throws Exception {
+        for (AutoCloseable closeable : open.reversed()) {
+            closeable.close();
+        }
+    }
+
+    <T extends AutoCloseable> T closedLater(T closeable) {
+        open.add(closeable);
+        return closeable;
+    }
+
+    /** With the first instance Ready. */
+    void start(String settings) throws Exception {
+        start(settings, true, clock);
+    }
+
+    void start(String settings, boolean development, Clock time) throws Exception {
+        port = reservePort();
+        gateway = create(settings, new GatewayPlace("node-1", "cloud", LOOPBACK, port, 0, "example.test", development), time);
+        await(gateway.listen());
+        list(first.ready());
+    }
+
+    Gateway create(String settings, GatewayPlace place, Clock time) throws Exception {
+        Config config = ConfigFactory.parseString("lazuli.gateway { event-loops = 1, connect-timeout = 60s\n" + settings + "}")
+                .withFallback(ConfigFactory.defaultReference());
+        return closedLater(await(Gateway.start(GatewaySettings.of(config), place, time, nodeReady::get)));
+    }
+
+    /** A port that refuses connections. On Linux a gateway can listen on it while it is given to nobody else. */
+    int reservePort() throws IOException {
+        Socket socket = closedLater(new Socket());
+        socket.setReuseAddress(true);
+        socket.bind(new InetSocketAddress(LOOPBACK, 0));
+        if (!System.getProperty("os.name").equals("Linux")) {
+            socket.close();
+        }
+        return socket.getLocalPort();
+    }
+
+    static WebInstance instance(int index, int port, InstanceState state) {
+        return new WebInstance(new InstanceKey("shop", "web", index), LOOPBACK, port, state, "");
+    }
+
+    void list(WebInstance... instances) {
+        gateway.update(List.of(SHOP), List.of(instances));
+    }
+
+    Wire client() throws IOException {
+        return closedLater(new Wire(new Socket(LOOPBACK, port)));
+    }
+
+    Wire get(String host, String path) throws IOException {
+        return client().send("GET " + path + " HTTP/1.1\nHost: " + host + "\n\n");
+    }
+
+    /** Returns when the event loop has handled what was sent to it before. */
+    void settle() throws IOException {
+        for (int round = 0; round < 2; round++) {
+            try (Wire probe = get(LOOPBACK, "/.lazuli/gateway")) {
+                probe.expect(200);
+            }
+        }
+    }
+
+    void passMillis(long millis) throws IOException {
+        settle();
+        clock.advanceMillis(millis);
+    }
+
+    LoggedRequest lastLogged() throws IOException {
+        settle();
+        return gateway.requests("shop", -1, 1).requests().getFirst();
+    }
+
+    static <T> T await(CompletionStage<T> stage) throws Exception {
+        return stage.toCompletableFuture().get(Wire.PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,68 @@
+package io.lazuli.gateway.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ParserPropertiesTest {
+
+    private static final long SEED = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
+    private static final int CASES = 5000;
+
+    private final Random random = new Random(SEED);
+
+    @BeforeEach
+    void printSeed() {
+        System.out.println("-Dlazuli.fuzz.seed=" + SEED);
+    }
+
+    private String mix(String... parts) {
+        return random.ints(random.nextInt(7), 0, parts.length).mapToObj(i -> parts[i]).collect(Collectors.joining());
+    }
+
+    @Test
+    void aTargetIsRefusedOrKeptUnchangedWithAHostThatCanBeQuoted() {
+        int accepted = 0;
+        for (int i = 0; i < CASES; i++) {
+            String sent = mix("/", "/", "?", "http://", "a", "%", "*", "@", "\0", "\u00e4");
+            try {
+                RequestTarget target = RequestTarget.parse(sent, mix("A", "b", ".", ":", "8", "[", "]", "[::1]", "\"", "\\"));
+                assertTrue(target.authority().matches("[\\w.:\\[\\]]*"), target.toString());
+                assertTrue(target.path().matches("\\*|/[^?\0]*"), target.toString());
+                assertTrue(sent.startsWith("http") || sent.equals(target.below("")), sent);
+                accepted++;
+            } catch (Refusal refusal) {
+                assertEquals(400, refusal.page().status().code());
+            }
+        }
+        assertTrue(accepted > 0);
+    }
+
+    @Test
+    void aRangeHoldsExactlyTheAddressesWithItsPrefix() throws IOException {
+        for (int i = 0; i < CASES; i++) {
+            byte[] address = new byte[random.nextBoolean() ? 4 : 16];
+            random.nextBytes(address);
+            int prefixBits = random.nextInt(address.length * 8 + 1);
+            String text = InetAddress.getByAddress(address).getHostAddress() + "/" + prefixBits;
+            int flipped = random.nextInt(address.length * 8);
+            address[flipped / 8] ^= (byte) (0x80 >> flipped % 8);
+            AddressRange range = AddressRange.parse(text).orElseThrow();
+            assertEquals(flipped >= prefixBits, range.contains(InetAddress.getByAddress(address)), text);
+        }
+    }
+
+    @Test
+    void anyTextIsAValidRangeOrNone() {
+        for (int i = 0; i < CASES; i++) {
+            String text = mix("10.0.0.1", "::", ":", "/", "8", "999", "f", ".", " ", "-");
+            assertTrue(AddressRange.parse(text).map(range -> range.hostBits() >= 0).orElse(true), text);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.lazuli.gateway.routing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.Route;
+import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RouteTableTest {
+
+    private static final List<WebRoleInfo> ROLES = List.of(
+            role("web"), role("api", "/api", "own.test/v1"), role("files", "/api/files"));
+    private static final List<WebInstance> INSTANCES = IntStream.range(0, 3)
+            .mapToObj(i -> new WebInstance(new InstanceKey("shop", "web", i), "node", 1 + i, InstanceState.READY, "")).toList();
+
+    private final RouteTable table = new RouteTable("cloud.test").update(ROLES, INSTANCES, 0);
+
+    private static WebRoleInfo role(String name, String... routes) {
+        return new WebRoleInfo("shop", name, Stream.of(routes).map(Route::parse).toList(), "");
+    }
+
+    private String roleAt(String host, String path) {
+        RouteTable.Match match = table.match(host, path);
+        return match == null ? null : match.role().info().role();
+    }
+
+    private Upstream acquire(long nowNanos) {
+        return new Attempts().acquire(table.role(ROLES.getFirst()), nowNanos);
+    }
+
+    @Test
+    void theLongestPrefixOfWholeSegmentsWins() {
+        assertEquals("web", roleAt("shop.localhost", "/apiary"));
+        assertEquals("api", roleAt("shop.localhost", "/api"));
+        assertEquals("files", roleAt("shop.cloud.test", "/api/files/1"));
+        assertEquals("api", roleAt("api-shop.localhost", "/"));
+        assertNull(roleAt("own.test", "/v2"));
+    }
+
+    @Test
+    void rolesAreFoundByPathOnlyUnderAHostWithoutRoutes() {
+        assertEquals("api", roleAt("localhost", "/.lazuli/roles/shop/api/x"));
+        assertEquals("web", roleAt("shop.localhost", "/.lazuli/roles/shop/api/x"));
+        assertNull(roleAt("own.test", "/.lazuli/roles/shop/api/x"));
+        assertNull(roleAt("localhost", "/.lazuli/roles/shop"));
+    }
+
+    @Test
+    void theLeastLoadedIsChosenUnlessItHasJustFailed() {
+        Upstream free = acquire(0);
+        assertEquals(3, Stream.of(free, acquire(0), acquire(0)).distinct().count());
+        for (int i = 0; i < 3; i++) {
+            free.release();
+            assertSame(free, acquire(0));
+        }
+        free.release();
+        new Attempts().failed(free, 0);
+        assertNotEquals(free, acquire(1));
+        assertSame(free, acquire(Upstream.AVOID_NANOS));
+    }
+
+    @Test
+    void idleInstancesTakeTurns() {
+        assertEquals(3, Stream.generate(() -> acquire(0)).limit(3).peek(Upstream::release).distinct().count());
+    }
+
+    @Test
+    void anUnlistedInstanceGetsNothingThroughAnOldTableAndIsIdleAfterItsLastRequest() {
+        Upstream busy = acquire(0);
+        RouteTable later = table.update(ROLES, List.of(), 0).update(List.of(), List.of(), 0);
+        assertNull(acquire(0));
+        CompletableFuture<Void> idle = later.idle(INSTANCES.get(busy.id().key().index())).toCompletableFuture();
+        assertFalse(idle.isDone());
+        busy.release();
+        assertTrue(idle.isDone());
+    }
+}
