@@ -7,11 +7,12 @@ import java.util.List;
 /** {@code lazuli.host.*}; ranges and meanings are in this module's {@code reference.conf}. */
 public record HostSettings(
         int maxInstances, long reportDelayMillis, RestartSettings restart, long interruptAfterMillis, long logMaxBytes,
-        RoleHostSettings roleHost, QueueSettings queue) {
+        RoleHostSettings roleHost, QueueSettings queue, PortSettings ports, HealthSettings health) {
 
     private static final long SECOND = 1_000;
     private static final long MINUTE = 60 * SECOND;
     private static final long HOUR = 60 * MINUTE;
+    private static final int MAX_PORT = 65_535;
 
     /** When an instance that ended is started again. */
     public record RestartSettings(long minBackoffMillis, long maxBackoffMillis, long resetAfterMillis, int failedAfter) {}
@@ -27,6 +28,14 @@ public record HostSettings(
     /** How roles reach the storage service. */
     public record QueueSettings(long retryForMillis, long minBackoffMillis, long maxBackoffMillis, long requestTimeoutMillis) {}
 
+    /** The ports of web instances, both ends included. */
+    public record PortSettings(int first, int last, long reuseAfterMillis) {}
+
+    /** @param startTimeoutMillis of roles that name none */
+    public record HealthSettings(
+            long startTimeoutMillis, long intervalMillis, long timeoutMillis, long unhealthyAfterMillis,
+            long recycleAfterMillis) {}
+
     /** @throws io.lazuli.kernel.SettingsException if a value is missing or out of its range */
     public static HostSettings of(Config config) {
         SettingsReader reader = new SettingsReader(config).under("lazuli.host");
@@ -37,7 +46,25 @@ public record HostSettings(
                 reader.millisIn("interrupt-after", 0, 10 * MINUTE),
                 reader.bytesIn("log.max-bytes", 64L << 10, 1L << 30),
                 roleHost(reader),
-                queue(reader));
+                queue(reader),
+                ports(reader),
+                health(reader));
+    }
+
+    private static PortSettings ports(SettingsReader reader) {
+        int first = reader.intIn("ports.first", 1_024, MAX_PORT);
+        return new PortSettings(
+                first, reader.intIn("ports.last", first, MAX_PORT), reader.millisIn("ports.reuse-after", 0, HOUR));
+    }
+
+    private static HealthSettings health(SettingsReader reader) {
+        long unhealthyAfterMillis = reader.millisIn("health.unhealthy-after", 10, HOUR);
+        return new HealthSettings(
+                reader.millisIn("health.start-timeout", SECOND, 24 * HOUR),
+                reader.millisIn("health.interval", 10, MINUTE),
+                reader.millisIn("health.timeout", 10, MINUTE),
+                unhealthyAfterMillis,
+                reader.millisIn("health.recycle-after", unhealthyAfterMillis, 24 * HOUR));
     }
 
     private static RestartSettings restart(SettingsReader reader) {

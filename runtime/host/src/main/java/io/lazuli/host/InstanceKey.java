@@ -1,7 +1,19 @@
 package io.lazuli.host;
 
+import java.util.regex.Pattern;
+
 /** Names one instance: {@code deployment/role/index}. */
 public record InstanceKey(String deployment, String role, int index) implements Comparable<InstanceKey> {
+
+    private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+
+    /** For use in a path or URL. @throws IllegalArgumentException if no deployment or role can have this name */
+    public static String checkedName(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("not the name of a deployment or role: '" + name + "'");
+        }
+        return name;
+    }
 
     /** @throws IllegalArgumentException if the text is not {@code deployment/role/index} */
     public static InstanceKey parse(String text) {

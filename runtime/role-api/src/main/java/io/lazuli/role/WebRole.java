@@ -7,6 +7,10 @@ import com.sun.net.httpserver.HttpHandler;
  * {@link HttpHandler#handle} is called for every path, on a virtual thread per request, many at a time. Bodies stream both
  * ways. The exchange is closed when the method returns. An exception from it is logged and fails that request only.
  *
+ * <p>The client gets status 500 for an exception before the answer's head, and a cut connection for one within the body.
+ * An answer of unknown length is therefore complete only when the method returns. Before Java 24 the threads are platform
+ * threads, because the JDK's server pins virtual ones there.
+ *
  * <p>A class that needs no context may implement {@link HttpHandler} alone.
  */
 public non-sealed interface WebRole extends Role, HttpHandler {

@@ -11,7 +11,7 @@ package io.lazuli.role;
  */
 public non-sealed interface WorkerRole extends Role {
 
-    /** Prepares; the instance is Ready when it returns. */
+    /** Prepares, within the role's start timeout (default 5 min); the instance is Ready when it returns. */
     default void onStart(RoleContext context) throws Exception {}
 
     /** Works until {@link RoleContext#stopping()} or an interrupt tells it to stop. */

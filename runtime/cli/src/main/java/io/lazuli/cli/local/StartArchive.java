@@ -7,6 +7,7 @@ import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -20,11 +21,14 @@ import java.util.stream.Stream;
 /**
  * The class data archive from which nodes start two to three times faster. It fits one distribution and one JDK, so it is
  * recorded on the machine: a node of a throw-away cloud is started, used a little and stopped. Nodes start without it too,
- * so nothing here may fail a command.
+ * so nothing here may fail a command. Role hosts have an archive of their own, which a program of the node's records.
  */
 public final class StartArchive {
 
     private static final String NAME = "node.jsa";
+    private static final String ROLE_HOST_NAME = "role-host.jsa";
+    /** It limits its own time. */
+    private static final String ROLE_HOST_RECORDER = "io.lazuli.host.process.RoleHostArchive";
     /** Away from the ports of the clouds that are started by hand. */
     private static final int REHEARSAL_PORT_OFFSET = 5_000;
     private static final long READY_TIMEOUT_MILLIS = 60_000;
@@ -41,15 +45,23 @@ public final class StartArchive {
             return;
         }
         Path archive = Path.of(directory, NAME);
+        Path roleHostArchive = Path.of(directory, ROLE_HOST_NAME);
+        Path libraries = Path.of(home, "lib");
         try (FileChannel lock = FileChannel.open(
                 Path.of(directory, "lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            if (lock.tryLock() == null || isCurrent(archive, Path.of(home, "lib"))) {
+            if (lock.tryLock() == null || (isCurrent(archive, libraries) && isCurrent(roleHostArchive, libraries))) {
                 return;
             }
             note.accept("lazuli: preparing fast starts for this JDK (once)");
-            record(archive);
+            deleteUnfinished(Path.of(directory));
+            if (!isCurrent(archive, libraries)) {
+                record(archive);
+            }
+            if (!isCurrent(roleHostArchive, libraries)) {
+                recordRoleHost(roleHostArchive, libraries);
+            }
         } catch (IOException | UncheckedIOException | CliException e) {
-            note.accept("lazuli: nodes will start more slowly, because fast starts could not be prepared: "
+            note.accept("lazuli: nodes or roles will start more slowly, because fast starts could not be prepared: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
     }
@@ -85,6 +97,34 @@ public final class StartArchive {
         } finally {
             Files.deleteIfExists(fresh);
             delete(directory);
+        }
+    }
+
+    private static void recordRoleHost(Path archive, Path libraries) throws IOException {
+        Path scratch = Files.createTempDirectory("lazuli-rehearsal");
+        Path fresh = archive.resolveSibling(ROLE_HOST_NAME + "." + ProcessHandle.current().pid());
+        Path log = archive.resolveSibling("role-host.log");
+        try {
+            Process recorder = new ProcessBuilder(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1", "-cp", libraries + "/*", ROLE_HOST_RECORDER, fresh.toString(), scratch.toString())
+                    .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+            if (recorder.onExit().join().exitValue() != 0 || Files.notExists(fresh)) {
+                throw new CliException("a role host that was started for it failed; see " + log);
+            }
+            DurableFiles.moveInto(fresh, archive);
+        } finally {
+            Files.deleteIfExists(fresh);
+            delete(scratch);
+        }
+    }
+
+    /** What a recording left that was killed. */
+    private static void deleteUnfinished(Path directory) throws IOException {
+        try (DirectoryStream<Path> unfinished = Files.newDirectoryStream(directory, "*.jsa.*")) {
+            for (Path file : unfinished) {
+                Files.deleteIfExists(file);
+            }
         }
     }
 

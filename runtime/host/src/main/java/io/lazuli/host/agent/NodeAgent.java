@@ -5,12 +5,10 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
-import io.lazuli.host.Isolation;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeAgentProtocol.Assign;
 import io.lazuli.host.NodeAgentProtocol.Command;
 import io.lazuli.host.NodeAgentProtocol.LocalCommand;
-import io.lazuli.host.NodeAgentProtocol.PeerInfo;
 import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
@@ -22,6 +20,7 @@ import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.instance.RoleInstance;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.PackageCache;
+import io.lazuli.host.place.Places;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.kernel.Clock;
@@ -29,12 +28,10 @@ import io.lazuli.kernel.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -61,7 +58,7 @@ import org.slf4j.Logger;
  * NodeAgent
  *  ├─ RoleInstance, one per instance: supervises from outside of the role's code
  *  │   └─ RoleActorSupervisor (actor roles with isolation node) ─ the role's actor
- *  └─ RoleHost, one per deployment with isolation service: owns the role-host process
+ *  └─ RoleHost, one per role with isolation service: owns the role-host process
  * </pre>
  *
  * <p>Bounded: instances by {@code max-instances}, subscribers by {@link #MAX_SUBSCRIBERS}; changes are gathered for
@@ -77,8 +74,6 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private record InstanceHeard(RoleInstance.Event event) implements LocalCommand {}
 
     private record InstanceTerminated(InstanceKey key, ActorRef<RoleInstance.Command> instance) implements LocalCommand {}
-
-    private record RoleHostTerminated(String deployment, ActorRef<RoleHost.Command> host) implements LocalCommand {}
 
     private record SubscriberGone(ActorRef<NodeReport> subscriber) implements LocalCommand {}
 
@@ -99,15 +94,13 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final AtomicReference<Set<String>> packagesUsed = new AtomicReference<>(Set.of());
     private final PeerBoard peers = new PeerBoard();
     private final RoleInstance.Surroundings instanceSurroundings;
-    private final RoleHost.Surroundings roleHostSurroundings;
+    private final RoleHosts roleHosts;
     private final ActorRef<RoleInstance.Event> instanceEvents;
     private final Map<InstanceKey, Running> running = new TreeMap<>();
-    private final Map<String, ActorRef<RoleHost.Command>> roleHosts = new HashMap<>();
     private final Set<ActorRef<NodeReport>> subscribers = new LinkedHashSet<>();
     private final Set<ActorRef<Done>> waitingForAllStopped = new HashSet<>();
     private long controllerEpoch;
     private List<InstanceSpec> assigned = List.of();
-    private List<PeerInfo> assignedPeers = List.of();
     private boolean leaving;
 
     private NodeAgent(
@@ -123,9 +116,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         Path logDirectory = dataDirectory.resolve("log/instances");
         this.logs = new InstanceLogs(logDirectory, settings.logMaxBytes());
         CodeRunner runner = new CodeRunner(logs, peers, new QueueClient(storage, settings.queue()));
-        this.instanceSurroundings = new RoleInstance.Surroundings(
-                settings, packages, runner, logs, Clock.system(), network, dataDirectory.resolve("host/work"));
-        this.roleHostSurroundings = new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work"));
+        Places places = new Places(settings.ports(), network, dataDirectory.resolve("host/instances"), blocking);
+        this.instanceSurroundings =
+                new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places, storage);
+        this.roleHosts = new RoleHosts(
+                context, new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work")));
         this.instanceEvents = context.messageAdapter(RoleInstance.Event.class, InstanceHeard::new);
         context.getSystem().receptionist().tell(Receptionist.register(NodeAgentProtocol.SERVICE_KEY, context.getSelf()));
     }
@@ -150,7 +145,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 .onMessage(StopAll.class, this::onStopAll)
                 .onMessage(InstanceHeard.class, this::onInstanceHeard)
                 .onMessage(InstanceTerminated.class, this::onInstanceTerminated)
-                .onMessage(RoleHostTerminated.class, this::onRoleHostTerminated)
+                .onMessage(RoleHosts.Terminated.class, this::onRoleHostTerminated)
                 .onMessage(SubscriberGone.class, this::onSubscriberGone)
                 .onMessage(ReportNow.class, this::onReportNow)
                 .onMessage(Reconcile.class, this::onReconcile)
@@ -161,8 +156,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         if (assign.controllerEpoch() >= controllerEpoch && !leaving) {
             controllerEpoch = assign.controllerEpoch();
             assigned = assign.instances();
-            setPeers(assign.peers());
-            resizeRoleHosts();
+            peers.set(assign.peers());
+            roleHosts.setPeers(assign.peers());
             reconcile();
         }
         assign.replyTo().tell(report());
@@ -225,10 +220,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     /** Without having been closed: it failed, and its process ended with it. Its instances are started anew as above. */
-    private Behavior<Command> onRoleHostTerminated(RoleHostTerminated terminated) {
-        if (roleHosts.remove(terminated.deployment(), terminated.host())) {
-            getContext().getLog().error("The owner of the role host of {} failed", terminated.deployment());
-            inRoleHost(terminated.deployment()).forEach(instance -> getContext().stop(instance.instance()));
+    private Behavior<Command> onRoleHostTerminated(RoleHosts.Terminated terminated) {
+        if (roleHosts.forget(terminated)) {
+            getContext().getLog().error("The owner of the role host of {} failed", terminated.role());
+            running.values().stream().filter(instance -> terminated.role().hosts(instance.spec()))
+                    .forEach(instance -> getContext().stop(instance.instance()));
         }
         return this;
     }
@@ -251,6 +247,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private void reconcile() {
         notePackagesUsed();
+        roleHosts.reconcile(assigned, running.values().stream().map(Running::spec).toList());
         Map<InstanceKey, AssignmentPlan.Held> held = new TreeMap<>();
         running.forEach((key, instance) -> held.put(key, new AssignmentPlan.Held(instance.spec().generation(), instance.stopping())));
         AssignmentPlan plan = AssignmentPlan.of(assigned, held, settings.maxInstances());
@@ -264,7 +261,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private void start(InstanceSpec spec) {
         Behavior<RoleInstance.Command> behavior = switch (spec.isolation()) {
             case NODE -> RoleInstance.inNode(spec, instanceSurroundings, instanceEvents);
-            case SERVICE, PROCESS -> RoleInstance.inRoleHost(spec, instanceSurroundings, instanceEvents, roleHost(spec.key().deployment()));
+            case SERVICE -> RoleInstance.inRoleHost(spec, instanceSurroundings, instanceEvents, roleHosts.of(spec));
+            case PROCESS -> RoleInstance.asProgram(spec, instanceSurroundings, instanceEvents);
         };
         ActorRef<RoleInstance.Command> instance = getContext().spawnAnonymous(behavior);
         getContext().watchWith(instance, new InstanceTerminated(spec.key(), instance));
@@ -281,55 +279,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private void forget(InstanceKey key) {
-        Running instance = running.remove(key);
-        boolean lastInRoleHost = instance.spec().isolation() == Isolation.SERVICE && inRoleHost(key.deployment()).isEmpty()
-                && assigned.stream().noneMatch(spec -> spec.isolation() == Isolation.SERVICE && spec.key().deployment().equals(key.deployment()));
-        if (lastInRoleHost) {
-            Optional.ofNullable(roleHosts.remove(key.deployment())).ifPresent(host -> host.tell(new RoleHost.Close()));
-        }
+        running.remove(key);
         changed();
         retainPackages();
         answerIfAllStopped();
-    }
-
-    private ActorRef<RoleHost.Command> roleHost(String deployment) {
-        return roleHosts.computeIfAbsent(deployment, name -> {
-            ActorRef<RoleHost.Command> host = getContext().spawnAnonymous(RoleHost.create(name, heapMib(name), roleHostSurroundings));
-            getContext().watchWith(host, new RoleHostTerminated(name, host));
-            host.tell(new RoleHost.SetPeers(peersOf(name)));
-            return host;
-        });
-    }
-
-    private void resizeRoleHosts() {
-        roleHosts.forEach((deployment, host) -> host.tell(new RoleHost.Resize(heapMib(deployment))));
-    }
-
-    /** The sum of what each role of the deployment that has instances here asks for. */
-    private int heapMib(String deployment) {
-        Map<String, Integer> byRole = new HashMap<>();
-        assigned.stream()
-                .filter(spec -> spec.isolation() == Isolation.SERVICE && spec.key().deployment().equals(deployment))
-                .forEach(spec -> byRole.merge(spec.key().role(), spec.memoryMib(), Math::max));
-        return byRole.values().stream().mapToInt(Integer::intValue).sum();
-    }
-
-    private void setPeers(List<PeerInfo> now) {
-        if (!now.equals(assignedPeers)) {
-            assignedPeers = now;
-            peers.set(now);
-            roleHosts.forEach((deployment, host) -> host.tell(new RoleHost.SetPeers(peersOf(deployment))));
-        }
-    }
-
-    private List<PeerInfo> peersOf(String deployment) {
-        return assignedPeers.stream().filter(peer -> peer.key().deployment().equals(deployment)).toList();
-    }
-
-    private List<Running> inRoleHost(String deployment) {
-        return running.values().stream()
-                .filter(instance -> instance.spec().isolation() == Isolation.SERVICE && instance.spec().key().deployment().equals(deployment))
-                .toList();
     }
 
     /** Before an instance that may open its package is started, so that {@link PackageCache#retain} does not take that away. */

@@ -5,6 +5,9 @@ public interface CodeEvents {
 
     void ready();
 
+    /** It has given no heartbeat for as long as its role allows. */
+    void hung();
+
     /**
      * The code has ended, or is given up; called once, last.
      *

@@ -1,9 +1,11 @@
 package io.lazuli.host.code;
 
+import com.sun.net.httpserver.HttpHandler;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogger;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.queue.QueueClient;
+import io.lazuli.role.WorkerRole;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -20,13 +22,16 @@ public final class CodeRunner {
         this.queues = queues;
     }
 
-    /** Starts a worker, or an actor role by way of {@code spawner}; returns at once. */
+    /** Starts a worker or a handler, or an actor role by way of {@code spawner}; returns at once. */
     public InstanceCode start(CodeSpec spec, CodeEvents events, Consumer<Behavior<RoleActorSupervisor.Command>> spawner) {
         InstanceLog log = logs.of(spec.key());
         InstanceContext context = new InstanceContext(spec, peers, new InstanceLogger(spec.key().toString(), log), queues);
+        long heartbeatMillis = spec.options().heartbeatTimeoutMillis();
+        CodeEvents watched = heartbeatMillis > 0 ? new HeartbeatWatch(heartbeatMillis, context, events) : events;
         return switch (spec.kind()) {
-            case WORKER, WEB -> WorkerCode.start(spec, context, log, events);
-            case ACTOR -> ActorCode.start(spec, context, log, events, spawner);
+            case WORKER -> WorkerCode.start(spec, context, log, watched, WorkerRole.class::cast);
+            case WEB -> WorkerCode.start(spec, context, log, watched, role -> new WebWorker(spec, (HttpHandler) role, log));
+            case ACTOR -> ActorCode.start(spec, context, log, watched, spawner);
         };
     }
 }

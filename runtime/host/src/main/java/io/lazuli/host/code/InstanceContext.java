@@ -4,6 +4,8 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleQueue;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What one run of an instance is given. */
 final class InstanceContext implements RoleContext {
@@ -21,6 +24,8 @@ final class InstanceContext implements RoleContext {
     private final PeerBoard peers;
     private final System.Logger logger;
     private final QueueClient queues;
+    private final CodePlace place;
+    private final AtomicBoolean heartbeat = new AtomicBoolean();
     private volatile boolean stopping;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
@@ -30,6 +35,7 @@ final class InstanceContext implements RoleContext {
         this.peers = peers;
         this.logger = logger;
         this.queues = queues;
+        this.place = spec.place();
     }
 
     @Override
@@ -97,6 +103,28 @@ final class InstanceContext implements RoleContext {
     @Override
     public RoleQueue queue(String name) {
         return queues.queue(name, stopped);
+    }
+
+    @Override
+    public void heartbeat() {
+        if (!heartbeat.get()) {
+            heartbeat.set(true);
+        }
+    }
+
+    @Override
+    public Path workDirectory() {
+        return place.workDirectory();
+    }
+
+    @Override
+    public URI url(String deployment, String role) {
+        return place.rolesUrl().resolve("../" + InstanceKey.checkedName(deployment) + "/" + InstanceKey.checkedName(role) + "/");
+    }
+
+    /** Whether there was a heartbeat since the last call. */
+    boolean takeHeartbeat() {
+        return heartbeat.getAndSet(false);
     }
 
     /** Runs what was to follow {@link #stopped} on a thread of its own: role code must not hold up whoever stops it. */

@@ -2,15 +2,14 @@ package io.lazuli.host.code;
 
 import io.lazuli.host.packages.CodeRun;
 import io.lazuli.host.packages.RoleClassLoader;
-import io.lazuli.role.Role;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 
 /** A role object and the class loader that it lives in. Closing it leaves the object usable as far as its classes are loaded. */
-record LoadedRole<R extends Role>(R role, RoleClassLoader loader) implements AutoCloseable {
+record LoadedRole<R>(R role, RoleClassLoader loader) implements AutoCloseable {
 
     /** Runs code of the package (initialisers, constructor), with the thread's context class loader set. */
-    static <R extends Role> LoadedRole<R> load(CodeSpec spec, Class<R> kind) throws Exception {
+    static <R> LoadedRole<R> load(CodeSpec spec, Class<R> kind) throws Exception {
         RoleClassLoader loader = RoleClassLoader.of(new CodeRun(spec.key(), spec.generation(), spec.run()), spec.jars());
         try {
             Thread.currentThread().setContextClassLoader(loader);

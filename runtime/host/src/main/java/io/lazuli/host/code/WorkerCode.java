@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /**
  * One run of a worker on one virtual thread: load, onStart, run, onStop. Asked to stop, the worker sees it at once and is
@@ -24,16 +25,19 @@ final class WorkerCode implements InstanceCode {
     private boolean interruptible = true;
     private final Thread thread;
 
-    private WorkerCode(CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events) {
+    private WorkerCode(
+            CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events, Function<Object, WorkerRole> asWorker) {
         this.spec = spec;
         this.context = context;
         this.log = log;
         this.events = events;
-        this.thread = Thread.ofVirtual().name(spec.key().toString()).unstarted(this::live);
+        this.thread = Thread.ofVirtual().name(spec.key().toString()).unstarted(() -> live(asWorker));
     }
 
-    static WorkerCode start(CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events) {
-        WorkerCode code = new WorkerCode(spec, context, log, events);
+    /** @param asWorker is given the object of the role's class */
+    static WorkerCode start(
+            CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events, Function<Object, WorkerRole> asWorker) {
+        WorkerCode code = new WorkerCode(spec, context, log, events, asWorker);
         code.thread.start();
         return code;
     }
@@ -46,19 +50,21 @@ final class WorkerCode implements InstanceCode {
 
     @Override
     public void end() {
+        context.stop();
         thread.interrupt();
         finish("did not stop in time and was given up", true);
     }
 
-    private void live() {
+    private void live(Function<Object, WorkerRole> asWorker) {
         RoleOutput.to(log);
         log.write("INFO", "starting, run " + spec.run());
         String error = "";
-        try (LoadedRole<WorkerRole> loaded = LoadedRole.load(spec, WorkerRole.class)) {
-            loaded.role().onStart(context);
-            error = work(loaded.role());
+        try (LoadedRole<Object> loaded = LoadedRole.load(spec, Object.class)) {
+            WorkerRole role = asWorker.apply(loaded.role());
+            role.onStart(context);
+            error = work(role);
             endWork();
-            cleanUp(loaded.role());
+            cleanUp(role);
         } catch (Throwable e) {
             endWork();
             error = failed("failed", e);

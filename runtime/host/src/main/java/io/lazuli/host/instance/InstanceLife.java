@@ -16,6 +16,8 @@ import java.util.List;
  *     └──── ended ───────┴───▶ CYCLING, or FAILED if it was the n-th quick end in a row
  *
  *  FAILED: the next run starts after the longest back-off, and FAILED is shown until one is READY.
+ *  UNHEALTHY: it was READY and is failing; READY again when it is ready.
+ *  Recycled code is stopped as any other, but is shown as CYCLING, and a next run follows.
  * </pre>
  *
  * <p>A run is <em>quick</em> if it ended before it had been READY for {@code reset-after}. The back-off doubles with each
@@ -52,6 +54,9 @@ public final class InstanceLife {
     private boolean codeRuns = true;
     private boolean ready;
     private long readyAtMillis;
+    private boolean recycling;
+    /** Why the current run is not READY yet. It is no error once the run is. */
+    private String startProblem = "";
     private int quickEnds;
     private String lastError = "";
 
@@ -66,14 +71,37 @@ public final class InstanceLife {
     }
 
     public List<Step> ready(long run, long nowMillis) {
-        if (run == this.run && codeRuns && !ready) {
+        if (isWanted(run)) {
+            readyAtMillis = ready ? readyAtMillis : nowMillis;
             ready = true;
-            readyAtMillis = nowMillis;
-            if (state != InstanceState.STOPPING) {
-                enter(InstanceState.READY, nowMillis);
-            }
+            startProblem = "";
+            enter(InstanceState.READY, nowMillis);
         }
         return List.of();
+    }
+
+    /** The run does not serve, but may come to. A slow start does not hide why the run before it ended. */
+    public void failing(long run, String why, long nowMillis) {
+        if (isWanted(run) && ready) {
+            lastError = oneLine(why);
+            enter(InstanceState.UNHEALTHY, nowMillis);
+        } else if (isWanted(run) && lastError.isEmpty()) {
+            startProblem = oneLine(why);
+        }
+    }
+
+    /** The run is to be replaced. @param why stays the last error, however the code ends */
+    public List<Step> recycle(long run, String why, long nowMillis) {
+        if (!isWanted(run)) {
+            return List.of();
+        }
+        recycling = true;
+        startProblem = "";
+        lastError = oneLine(why);
+        if (state != InstanceState.FAILED) {
+            enter(InstanceState.CYCLING, nowMillis);
+        }
+        return List.of(new Step.StopCode(run));
     }
 
     /** The code of a run has ended. @param error why, for people; ignored when it was asked to stop */
@@ -85,7 +113,9 @@ public final class InstanceLife {
         if (state == InstanceState.STOPPING) {
             return finish(nowMillis);
         }
-        lastError = oneLine(error);
+        lastError = recycling ? lastError : oneLine(error);
+        recycling = false;
+        startProblem = "";
         boolean quick = !ready || nowMillis - readyAtMillis < settings.resetAfterMillis();
         quickEnds = quick ? quickEnds + 1 : 1;
         boolean failed = quick && quickEnds >= settings.failedAfter();
@@ -114,13 +144,15 @@ public final class InstanceLife {
         if (!codeRuns) {
             return finish(nowMillis);
         }
+        startProblem = "";
         enter(InstanceState.STOPPING, nowMillis);
-        return List.of(new Step.StopCode(run));
+        return recycling ? List.of() : List.of(new Step.StopCode(run));
     }
 
     public List<Step> stopTimeout(long nowMillis) {
         if (state != InstanceState.STOPPING) {
-            return List.of();
+            boolean overdue = recycling && codeRuns;
+            return overdue ? List.of(new Step.EndCode(run), ended(run, lastError, nowMillis).getFirst()) : List.of();
         }
         codeRuns = false;
         lastError = "did not stop in time and was ended";
@@ -143,7 +175,7 @@ public final class InstanceLife {
 
     /** One line, empty if there was none. */
     public String lastError() {
-        return lastError;
+        return startProblem.isEmpty() ? lastError : startProblem;
     }
 
     /** The number of the newest run. */
@@ -153,6 +185,11 @@ public final class InstanceLife {
 
     boolean isCurrent(long run) {
         return run == this.run && codeRuns;
+    }
+
+    /** Whether this run goes on and has not been asked to stop. */
+    boolean isWanted(long run) {
+        return isCurrent(run) && !recycling && state != InstanceState.STOPPING;
     }
 
     private List<Step> finish(long nowMillis) {

@@ -34,6 +34,11 @@ final class NodeCodeHost implements CodeHost {
             }
 
             @Override
+            public void hung() {
+                events.accept(new CodeEvent.Hung(code.run()));
+            }
+
+            @Override
             public void ended(String error, boolean givenUp) {
                 events.accept(new CodeEvent.Ended(code.run(), error));
             }

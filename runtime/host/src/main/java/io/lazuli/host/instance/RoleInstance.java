@@ -4,7 +4,7 @@ import io.lazuli.host.HostSettings;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
-import io.lazuli.host.RoleNetwork;
+import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeRunner;
@@ -15,13 +15,15 @@ import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.PackageCache;
 import io.lazuli.host.packages.RoleJars;
+import io.lazuli.host.place.Places;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -36,7 +38,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * Supervises one instance from outside of its code: does what {@link InstanceLife} decides, and tells the node agent of
  * every change. Nothing survives it; when it ends, for whatever reason, its code is ended. Holds no messages back: the
- * only things that wait are one back-off, one package, or one stop timeout.
+ * only things that wait are one back-off, one package, one place, one health check, or one stop timeout.
  */
 public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
 
@@ -49,7 +51,15 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
 
     private record PackageOpened(long run, RoleJars jars) implements Command {}
 
-    private record PackageFailed(long run, Throwable failure) implements Command {}
+    private record PlaceTaken(long run, RoleJars jars, CodePlace place) implements Command {}
+
+    private record CannotStart(long run, String why) implements Command {}
+
+    private record StartTick(long run) implements Command {}
+
+    private record CheckDue(long run) implements Command {}
+
+    private record Checked(long run, HealthProbe.Result result) implements Command {}
 
     private record SpawnRoleActor(Behavior<RoleActorSupervisor.Command> supervisor) implements Command {}
 
@@ -69,8 +79,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
 
     /** What the instances of a node have in common. */
     public record Surroundings(
-            HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, RoleNetwork network,
-            Path workDirectory) {}
+            HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, Places places,
+            StorageAccess storage) {}
 
     private static final DispatcherSelector ROLE_DISPATCHER = DispatcherSelector.fromConfig("lazuli.host.role-dispatcher");
     private static final long NO_PID = 0;
@@ -81,8 +91,12 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     private final ActorRef<Event> agent;
     private final CodeHost host;
     private final InstanceLife life;
-    /** What runs now, empty while there is nothing but a package to wait for. */
+    /** What runs now, empty while there is nothing but a package or a place to wait for. */
     private Optional<CodeSpec> code = Optional.empty();
+    /** Of the current run, from when it is asked for. */
+    private Optional<CompletionStage<CodePlace>> place = Optional.empty();
+    /** Of the newest run that had code; null before the first. */
+    private RunHealth health;
     private long pid = NO_PID;
 
     private RoleInstance(
@@ -115,6 +129,14 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 new ServiceCodeHost(roleHost, context.messageAdapter(CodeEvent.class, CodeHeard::new)));
     }
 
+    /** Runs the role's command as a process of its own. */
+    public static Behavior<Command> asProgram(InstanceSpec spec, Surroundings surroundings, ActorRef<Event> agent) {
+        return create(spec, surroundings, agent, context -> {
+            ActorRef<Command> self = context.getSelf();
+            return new ProgramCodeHost(surroundings.logs(), surroundings.storage(), event -> self.tell(new CodeHeard(event)));
+        });
+    }
+
     private static Behavior<Command> create(
             InstanceSpec spec, Surroundings surroundings, ActorRef<Event> agent, Function<ActorContext<Command>, CodeHost> host) {
         return Behaviors.setup(context -> Behaviors.withTimers(
@@ -127,20 +149,20 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 .onMessage(Command.class, this::onCommand)
                 .onSignal(PostStop.class, signal -> {
                     code.ifPresent(host::end);
+                    forgetRun();
                     return this;
                 })
                 .build();
     }
 
     private Behavior<Command> onCommand(Command command) {
-        InstanceState before = life.state();
-        long pidBefore = pid;
+        InstanceStatus before = status();
         boolean finished = perform(decide(command, surroundings.clock().epochMillis()));
         if (finished) {
             agent.tell(new Finished(getContext().getSelf(), status()));
             return Behaviors.stopped();
         }
-        if (life.state() != before || pid != pidBefore) {
+        if (!status().equals(before)) {
             report();
         }
         return this;
@@ -156,14 +178,25 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
             case CodeHeard heard -> onCode(heard.event(), nowMillis);
             case PackageOpened opened -> {
                 if (life.isCurrent(opened.run())) {
-                    startCode(opened.run(), opened.jars());
+                    takePlace(opened.run(), opened.jars());
                 }
                 yield List.of();
             }
-            case PackageFailed failed -> {
-                Throwable cause = Failures.cause(failed.failure());
-                yield ended(failed.run(), "the node cannot get the package: " + Errors.describe(cause), nowMillis);
+            case PlaceTaken taken -> {
+                if (life.isCurrent(taken.run())) {
+                    startCode(taken.run(), taken.jars(), taken.place());
+                }
+                yield List.of();
             }
+            case CannotStart failed -> ended(failed.run(), failed.why(), nowMillis);
+            case StartTick tick -> judge(tick.run(), RunHealth::startTick, nowMillis);
+            case CheckDue due -> {
+                if (life.isWanted(due.run())) {
+                    check(code.orElseThrow());
+                }
+                yield List.of();
+            }
+            case Checked checked -> judge(checked.run(), run -> run.checked(checked.result()), nowMillis);
             case SpawnRoleActor spawn -> {
                 getContext().spawnAnonymous(spawn.supervisor(), ROLE_DISPATCHER);
                 yield List.of();
@@ -180,21 +213,52 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 pid = current ? placed.pid() : pid;
                 yield List.of();
             }
-            case CodeEvent.Ready ready -> life.ready(ready.run(), nowMillis);
-            case CodeEvent.Ended ended -> {
+            case CodeEvent.Ready ready -> judge(ready.run(), RunHealth::codeReady, nowMillis);
+            case CodeEvent.Hung hung -> judge(hung.run(), RunHealth::hung, nowMillis);
+            case CodeEvent.HostSilent heard -> {
                 if (current) {
-                    code = Optional.empty();
+                    health.hostSilent(heard.silent());
                 }
-                yield ended(ended.run(), ended.error(), nowMillis);
+                yield List.of();
             }
+            case CodeEvent.Ended ended -> ended(ended.run(), ended.error(), nowMillis);
         };
+    }
+
+    private List<InstanceLife.Step> judge(long run, Function<RunHealth, List<RunHealth.Verdict>> news, long nowMillis) {
+        if (!life.isWanted(run)) {
+            return List.of();
+        }
+        List<InstanceLife.Step> steps = new ArrayList<>();
+        for (RunHealth.Verdict verdict : news.apply(health)) {
+            switch (verdict) {
+                case RunHealth.Verdict.Healthy healthy -> {
+                    timers.cancel(StartTick.class);
+                    steps.addAll(life.ready(run, nowMillis));
+                }
+                case RunHealth.Verdict.Failing failing -> life.failing(run, failing.why(), nowMillis);
+                case RunHealth.Verdict.Recycle recycle -> steps.addAll(life.recycle(run, recycle.why(), nowMillis));
+                case RunHealth.Verdict.Check check ->
+                        timers.startSingleTimer(CheckDue.class, new CheckDue(run), Duration.ofMillis(check.afterMillis()));
+            }
+        }
+        return steps;
+    }
+
+    private void check(CodeSpec running) {
+        CodePlace where = running.place();
+        long timeoutMillis = surroundings.settings().health().timeoutMillis();
+        getContext().pipeToSelf(
+                HealthProbe.check(pid, where.host(), where.port(), spec.options().healthPath(), timeoutMillis),
+                (result, failure) -> new Checked(
+                        running.run(), failure == null ? result : HealthProbe.Result.failed(Errors.describe(failure))));
     }
 
     private List<InstanceLife.Step> ended(long run, String error, long nowMillis) {
         boolean current = life.isCurrent(run);
         List<InstanceLife.Step> steps = life.ended(run, error, nowMillis);
         if (current) {
-            pid = NO_PID;
+            forgetRun();
             log(life.state() == InstanceState.STOPPED ? "stopped" : "ended: " + life.lastError());
         }
         return steps;
@@ -207,14 +271,16 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
             switch (step) {
                 case InstanceLife.Step.StartCode start -> getContext().pipeToSelf(
                         surroundings.packages().open(spec.packageDigest()),
-                        (jars, failure) -> failure == null ? new PackageOpened(start.run(), jars) : new PackageFailed(start.run(), failure));
+                        (jars, failure) -> failure == null ? new PackageOpened(start.run(), jars) : new CannotStart(
+                                start.run(), "the node cannot get the package: " + Errors.describe(Failures.cause(failure))));
                 case InstanceLife.Step.StopCode stop -> {
                     code.ifPresent(host::stop);
                     timers.startSingleTimer(StopTimeout.class, new StopTimeout(), Duration.ofMillis(spec.stopTimeoutMillis()));
                 }
                 case InstanceLife.Step.EndCode end -> {
                     code.ifPresent(host::end);
-                    code = Optional.empty();
+                    forgetRun();
+                    log("ended: " + life.lastError());
                 }
                 case InstanceLife.Step.WaitBackoff wait ->
                         timers.startSingleTimer(BackoffOver.class, new BackoffOver(), Duration.ofMillis(wait.millis()));
@@ -224,14 +290,29 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         return finished;
     }
 
-    private void startCode(long run, RoleJars jars) {
+    private void takePlace(long run, RoleJars jars) {
+        place = Optional.of(surroundings.places().take(spec.key(), spec.kind()));
+        getContext().pipeToSelf(place.get(), (taken, failure) -> failure == null
+                ? new PlaceTaken(run, jars, taken)
+                : new CannotStart(run, String.valueOf(Failures.cause(failure).getMessage())));
+    }
+
+    private void startCode(long run, RoleJars jars, CodePlace taken) {
         CodeSpec starting = new CodeSpec(
                 spec.key(), spec.generation(), run, spec.kind(), spec.roleClass(), spec.settings(), spec.stopTimeoutMillis(),
-                surroundings.settings().interruptAfterMillis(), jars, spec.options(), spec.memoryMib(), new CodePlace(
-                        surroundings.network().host(), 0, surroundings.workDirectory(),
-                        surroundings.network().rolesOf(spec.key().deployment())));
+                surroundings.settings().interruptAfterMillis(), jars, spec.options(), spec.memoryMib(), taken);
         code = Optional.of(starting);
+        health = new RunHealth(surroundings.settings().health(), spec.kind(), spec.options(), taken.port());
+        timers.startTimerWithFixedDelay(StartTick.class, new StartTick(run), Duration.ofMillis(health.startTickMillis()));
         host.start(starting);
+    }
+
+    private void forgetRun() {
+        timers.cancelAll();
+        place.ifPresent(surroundings.places()::release);
+        place = Optional.empty();
+        code = Optional.empty();
+        pid = NO_PID;
     }
 
     private void report() {
@@ -240,7 +321,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
 
     private InstanceStatus status() {
         return new InstanceStatus(
-                spec.key(), spec.generation(), life.state(), life.restartCount(), life.sinceMillis(), life.lastError(), pid);
+                spec.key(), spec.generation(), life.state(), life.restartCount(), life.sinceMillis(), life.lastError(), pid,
+                code.map(running -> running.place().port()).orElse(0));
     }
 
     /** A line of the supervisor's in the instance's log, written while no code of the instance runs. */

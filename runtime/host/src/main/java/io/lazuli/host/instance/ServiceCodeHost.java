@@ -5,7 +5,7 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.process.RoleHost;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Isolation {@code service}: the code runs in the role host of its deployment. */
+/** Isolation {@code service}: the code runs in the host of its role. */
 final class ServiceCodeHost implements CodeHost {
 
     private final ActorRef<RoleHost.Command> roleHost;

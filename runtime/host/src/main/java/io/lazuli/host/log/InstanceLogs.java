@@ -1,5 +1,7 @@
 package io.lazuli.host.log;
 
+import static io.lazuli.host.InstanceKey.checkedName;
+
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol.LogPage;
 import java.io.FileNotFoundException;
@@ -10,18 +12,15 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
- * The logs of a node's instances: {@code <directory>/<deployment>/<role>.<index>.log}, and {@code role-host.log} beside
- * them for what a deployment's role host said outside of any instance. Reads pages of them; blocks.
+ * The logs of a node's instances: {@code <directory>/<deployment>/<role>.<index>.log}, and {@code <role>.host.log} beside
+ * them for what a role's host said outside of any instance. Reads pages of them; blocks.
  */
 public final class InstanceLogs {
 
     public static final int MAX_PAGE_BYTES = 1 << 20;
 
-    /** What deployments and roles may be named; anything else is no file of ours. */
-    private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final int MAX_ATTEMPTS = 3;
 
     private final Path directory;
@@ -39,8 +38,8 @@ public final class InstanceLogs {
     }
 
     /** The caller closes it. */
-    public InstanceLog ofRoleHost(String deployment) {
-        return new InstanceLog(directory.resolve(checked(deployment)).resolve("role-host.log"), maxBytes);
+    public InstanceLog ofRoleHost(String deployment, String role) {
+        return new InstanceLog(directory.resolve(checkedName(deployment)).resolve(checkedName(role) + ".host.log"), maxBytes);
     }
 
     /**
@@ -119,13 +118,6 @@ public final class InstanceLogs {
         if (key.index() < 0) {
             throw new IllegalArgumentException("no instance has the index " + key.index());
         }
-        return directory.resolve(checked(key.deployment())).resolve(checked(key.role()) + "." + key.index() + ".log");
-    }
-
-    private static String checked(String name) {
-        if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("not the name of a deployment or role: '" + name + "'");
-        }
-        return name;
+        return directory.resolve(checkedName(key.deployment())).resolve(checkedName(key.role()) + "." + key.index() + ".log");
     }
 }

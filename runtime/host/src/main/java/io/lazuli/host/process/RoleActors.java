@@ -11,7 +11,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** The small local actor system of a role host, started with its first actor role. Safe for use by several threads. */
 final class RoleActors {
 
-    private static final Config SETTINGS = ConfigFactory.parseString("""
+    private static final String SETTINGS = """
             pekko {
               loglevel = INFO
               stdout-loglevel = WARNING
@@ -21,7 +21,7 @@ final class RoleActors {
               jvm-exit-on-fatal-error = on
               daemonic = on
             }
-            """);
+            """;
 
     private ActorSystem<Spawn> system;
 
@@ -29,7 +29,8 @@ final class RoleActors {
 
     synchronized void spawn(Behavior<RoleActorSupervisor.Command> supervisor) {
         if (system == null) {
-            Config config = SETTINGS.withFallback(ConfigFactory.defaultReference(RoleActors.class.getClassLoader())).resolve();
+            Config config = ConfigFactory.parseString(SETTINGS)
+                    .withFallback(ConfigFactory.defaultReference(RoleActors.class.getClassLoader())).resolve();
             system = ActorSystem.create(
                     guardian(), "roles", BootstrapSetup.create(config).withClassloader(RoleActors.class.getClassLoader()));
         }

@@ -22,8 +22,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Owns the role-host process of one deployment on this node: started when the first instance wants to run, ended when the
- * deployment has no instances here any more, killed when it gives no sign of life.
+ * Owns the role-host process of one role on this node: started when the first instance wants to run, ended when the
+ * role has no instances here any more, killed when it gives no sign of life.
  *
  * <pre>
  *         StartCode            Up                    exited, for whatever reason: every instance in it hears Ended
@@ -76,9 +76,12 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
     private static final long NO_PID = 0;
 
     private final String deployment;
+    private final String role;
     private final Surroundings surroundings;
     private final TimerScheduler<Command> timers;
     private final Map<InstanceKey, Hosted> hosted = new HashMap<>();
+    /** What came while the process was being killed waits for the next one. */
+    private final Map<InstanceKey, StartCode> waiting = new HashMap<>();
     private List<PeerInfo> peers = List.of();
     private int heapMib;
     /** Null while there is none. */
@@ -90,17 +93,19 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
     private int missedHeartbeats;
 
     private RoleHost(
-            ActorContext<Command> context, TimerScheduler<Command> timers, String deployment, int heapMib, Surroundings surroundings) {
+            ActorContext<Command> context, TimerScheduler<Command> timers, String deployment, String role, int heapMib,
+            Surroundings surroundings) {
         super(context);
         this.timers = timers;
         this.deployment = deployment;
+        this.role = role;
         this.heapMib = heapMib;
         this.surroundings = surroundings;
     }
 
-    public static Behavior<Command> create(String deployment, int heapMib, Surroundings surroundings) {
+    public static Behavior<Command> create(String deployment, String role, int heapMib, Surroundings surroundings) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new RoleHost(context, timers, deployment, heapMib, surroundings)));
+                timers -> new RoleHost(context, timers, deployment, role, heapMib, surroundings)));
     }
 
     @Override
@@ -120,11 +125,13 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         switch (command) {
             case StartCode start -> start(start);
             case StopCode stop -> {
+                stopWaiting(stop.key());
                 if (hosts(stop.key(), stop.run())) {
                     process.tell(new RoleHostMessage.StopCode(stop.key(), stop.run()));
                 }
             }
             case EndCode end -> {
+                stopWaiting(end.key());
                 if (hosts(end.key(), end.run())) {
                     hosted.remove(end.key());
                     killFor(end.key());
@@ -163,16 +170,29 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
 
     private void start(StartCode start) {
         if (process == null) {
-            startProcess();
+            startProcess(start.code().memoryMib());
+        } else if (process.isKilled()) {
+            waiting.put(start.code().key(), start);
+            return;
         }
         hosted.put(start.code().key(), new Hosted(start.code().run(), start.replyTo()));
         if (pid != NO_PID) {
             start.replyTo().tell(new CodeEvent.Placed(start.code().run(), pid));
         }
+        if (!up || missedHeartbeats > 0) {
+            start.replyTo().tell(new CodeEvent.HostSilent(start.code().run(), true));
+        }
         process.tell(new RoleHostMessage.StartCode(start.code()));
     }
 
-    private void startProcess() {
+    private void stopWaiting(InstanceKey key) {
+        StartCode start = waiting.remove(key);
+        if (start != null) {
+            start.replyTo().tell(new CodeEvent.Ended(start.code().run(), ""));
+        }
+    }
+
+    private void startProcess(int memoryMib) {
         HostSettings settings = surroundings.settings();
         int number = ++processNumber;
         pid = NO_PID;
@@ -182,7 +202,8 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         ActorRef<Command> self = getContext().getSelf();
         process = RoleHostProcess.start(
                 RoleHostCommandLine.of(settings.roleHost(), heapMib), surroundings.workDirectory().resolve(deployment),
-                surroundings.logs().ofRoleHost(deployment), new RoleHostProcess.Listener() {
+                surroundings.logs().ofRoleHost(deployment, role), new RoleHostExit(memoryMib, heapMib),
+                new RoleHostProcess.Listener() {
                     @Override
                     public void started(long pid) {
                         self.tell(new Started(number, pid));
@@ -210,9 +231,21 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         switch (message) {
             case RoleHostMessage.Up isUp -> {
                 up = true;
+                tellSilent(false);
                 timers.cancel(StartTimeout.class);
             }
-            case RoleHostMessage.Heartbeat beat -> heartbeat = true;
+            case RoleHostMessage.Heartbeat beat -> {
+                heartbeat = true;
+                if (missedHeartbeats > 0) {
+                    missedHeartbeats = 0;
+                    tellSilent(false);
+                }
+            }
+            case RoleHostMessage.CodeHung hung -> {
+                if (hosts(hung.key(), hung.run())) {
+                    hosted.get(hung.key()).replyTo().tell(new CodeEvent.Hung(hung.run()));
+                }
+            }
             case RoleHostMessage.CodeReady ready -> {
                 if (hosts(ready.key(), ready.run())) {
                     hosted.get(ready.key()).replyTo().tell(new CodeEvent.Ready(ready.run()));
@@ -239,10 +272,17 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         }
         missedHeartbeats = heartbeat ? 0 : missedHeartbeats + 1;
         heartbeat = false;
+        if (missedHeartbeats == 1) {
+            tellSilent(true);
+        }
         long timeoutMillis = surroundings.settings().roleHost().heartbeatTimeoutMillis();
         if (missedHeartbeats * surroundings.settings().roleHost().heartbeatIntervalMillis() >= timeoutMillis) {
             process.kill("the role host gave no sign of life for " + timeoutMillis + " ms");
         }
+    }
+
+    private void tellSilent(boolean silent) {
+        hosted.values().forEach(instance -> instance.replyTo().tell(new CodeEvent.HostSilent(instance.run(), silent)));
     }
 
     private void exited(String why) {
@@ -251,8 +291,11 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         timers.cancelAll();
         Map<InstanceKey, Hosted> ended = Map.copyOf(hosted);
         hosted.clear();
-        getContext().getLog().info("Role host of {} ended, with {} instances in it: {}", deployment, ended.size(), why);
+        getContext().getLog().info("Role host of {}/{} ended, with {} instances in it: {}", deployment, role, ended.size(), why);
         ended.values().forEach(instance -> instance.replyTo().tell(new CodeEvent.Ended(instance.run(), why)));
+        List<StartCode> next = List.copyOf(waiting.values());
+        waiting.clear();
+        next.forEach(this::start);
     }
 
     private boolean hosts(InstanceKey key, long run) {

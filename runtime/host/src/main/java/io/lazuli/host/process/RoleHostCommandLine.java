@@ -27,6 +27,9 @@ final class RoleHostCommandLine {
     /** Instances have virtual threads; so many of them can compute at the same time without keeping the others from running. */
     private static final int CARRIER_THREADS = 16;
 
+    /** Set by the launcher where there is a {@link RoleHostArchive}. A JVM ignores one that does not fit. */
+    private static final String ARCHIVE_PROPERTY = "lazuli.role-host-archive";
+
     /** One class of every jar that a role host may load classes from. */
     private static final List<Class<?>> ANCHORS = List.of(
             RoleHostMain.class, Role.class, NodeId.class, SharedKeySigner.class, Config.class, ActorSystem.class,
@@ -45,11 +48,18 @@ final class RoleHostCommandLine {
                 "-XX:-UsePerfData",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:+DisplayVMOutputToStderr",
+                // The JVM logs to standard output unless it is told otherwise, and that is for messages to the node.
+                "-Xlog:disable",
+                "-Xlog:all=warning,cds*=off:stderr",
                 "-XX:-CreateCoredumpOnCrash",
                 "-XX:ErrorFile=hs_err.log",
                 "-Djdk.virtualThreadScheduler.parallelism=" + Math.max(CARRIER_THREADS, Runtime.getRuntime().availableProcessors()),
                 "-Dlogback.configurationFile=io/lazuli/host/process/logback-role-host.xml",
                 "-Dfile.encoding=UTF-8"));
+        String archive = System.getProperty(ARCHIVE_PROPERTY);
+        if (archive != null) {
+            command.add("-XX:SharedArchiveFile=" + archive);
+        }
         command.addAll(settings.jvmOptions());
         command.addAll(List.of("-cp", settings.classPath().isEmpty() ? classPath() : settings.classPath(), RoleHostMain.class.getName()));
         return command;
@@ -58,12 +68,16 @@ final class RoleHostCommandLine {
     private static String classPath() {
         Set<String> jars = new LinkedHashSet<>();
         for (Class<?> anchor : ANCHORS) {
-            try {
-                jars.add(Path.of(anchor.getProtectionDomain().getCodeSource().getLocation().toURI()).toString());
-            } catch (URISyntaxException e) {
-                throw new IllegalStateException("no path: " + anchor.getProtectionDomain().getCodeSource().getLocation(), e);
-            }
+            jars.add(jarOf(anchor).toString());
         }
         return String.join(File.pathSeparator, jars);
+    }
+
+    static Path jarOf(Class<?> anchor) {
+        try {
+            return Path.of(anchor.getProtectionDomain().getCodeSource().getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("no path: " + anchor.getProtectionDomain().getCodeSource().getLocation(), e);
+        }
     }
 }

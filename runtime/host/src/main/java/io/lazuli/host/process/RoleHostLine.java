@@ -18,6 +18,7 @@ import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.process.RoleHostMessage.CodeEnded;
+import io.lazuli.host.process.RoleHostMessage.CodeHung;
 import io.lazuli.host.process.RoleHostMessage.CodeReady;
 import io.lazuli.host.process.RoleHostMessage.Configure;
 import io.lazuli.host.process.RoleHostMessage.EndCode;
@@ -59,6 +60,7 @@ final class RoleHostLine {
             case Up up -> { }
             case Heartbeat heartbeat -> { }
             case CodeReady ready -> instance(json, ready.key(), ready.run());
+            case CodeHung hung -> instance(json, hung.key(), hung.run());
             case CodeEnded ended -> {
                 instance(json, ended.key(), ended.run());
                 json.put("error", ended.error());
@@ -100,6 +102,7 @@ final class RoleHostLine {
             case "Up" -> new Up();
             case "Heartbeat" -> new Heartbeat();
             case "CodeReady" -> new CodeReady(key(json), json.getLong("run"));
+            case "CodeHung" -> new CodeHung(key(json), json.getLong("run"));
             case "CodeEnded" -> new CodeEnded(key(json), json.getLong("run"), json.getString("error"), json.getBoolean("givenUp"));
             default -> throw new IllegalArgumentException("unknown message " + type);
         };

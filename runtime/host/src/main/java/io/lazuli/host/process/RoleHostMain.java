@@ -9,6 +9,7 @@ import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.code.RoleOutput;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.process.RoleHostMessage.CodeEnded;
+import io.lazuli.host.process.RoleHostMessage.CodeHung;
 import io.lazuli.host.process.RoleHostMessage.CodeReady;
 import io.lazuli.host.process.RoleHostMessage.Configure;
 import io.lazuli.host.process.RoleHostMessage.EndCode;
@@ -32,12 +33,12 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A role host: the process in which the instances of one deployment on one node run, started by the node and told what to
+ * A role host: the process in which the instances of one role on one node run, started by the node and told what to
  * do over its standard streams. It owns nothing that outlives it, and it does not outlive its node: it ends at once when
  * its standard input ends, or when the node's process is gone.
  *
  * <p>Standard output is the node's alone; what role code prints is routed to its instance's log, or else to standard
- * error, which the node keeps in the deployment's {@code role-host.log}.
+ * error, which the node keeps in {@code <role>.host.log}.
  */
 public final class RoleHostMain {
 
@@ -96,6 +97,11 @@ public final class RoleHostMain {
             @Override
             public void ready() {
                 tell(new CodeReady(spec.key(), spec.run()));
+            }
+
+            @Override
+            public void hung() {
+                tell(new CodeHung(spec.key(), spec.run()));
             }
 
             @Override

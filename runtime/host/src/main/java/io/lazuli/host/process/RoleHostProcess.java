@@ -24,6 +24,7 @@ final class RoleHostProcess {
     static final int MAX_WAITING_LINES = 4_096;
 
     private static final String END = "";
+    private static final int MAX_ERROR_LINE_BYTES = 16 << 10;
     private static final long STACK_BYTES = 256 << 10;
     private static final long LAST_WORDS_MILLIS = 2_000;
 
@@ -39,22 +40,26 @@ final class RoleHostProcess {
     private final List<String> command;
     private final Path directory;
     private final InstanceLog log;
+    private final RoleHostExit exit;
     private final Listener listener;
     private final BlockingQueue<String> waiting = new LinkedBlockingQueue<>(MAX_WAITING_LINES);
     /** Null until started. Guarded by this object, as the next. */
     private Process process;
-    private Optional<String> killedBecause = Optional.empty();
+    private volatile Optional<String> killedBecause = Optional.empty();
+    /** Which memory the JVM has said that it lacks; empty if none. */
+    private volatile String lacking = "";
 
-    private RoleHostProcess(List<String> command, Path directory, InstanceLog log, Listener listener) {
+    private RoleHostProcess(List<String> command, Path directory, InstanceLog log, RoleHostExit exit, Listener listener) {
         this.command = command;
         this.directory = directory;
         this.log = log;
+        this.exit = exit;
         this.listener = listener;
     }
 
     /** @param directory where its code runs, made if missing; @param log closed when the process has ended */
-    static RoleHostProcess start(List<String> command, Path directory, InstanceLog log, Listener listener) {
-        RoleHostProcess host = new RoleHostProcess(command, directory, log, listener);
+    static RoleHostProcess start(List<String> command, Path directory, InstanceLog log, RoleHostExit exit, Listener listener) {
+        RoleHostProcess host = new RoleHostProcess(command, directory, log, exit, listener);
         thread("role-host-stdin", host::launchAndWrite);
         return host;
     }
@@ -78,6 +83,10 @@ final class RoleHostProcess {
         }
         waiting.clear();
         waiting.add(END);
+    }
+
+    boolean isKilled() {
+        return killedBecause.isPresent();
     }
 
     private void launchAndWrite() {
@@ -124,7 +133,7 @@ final class RoleHostProcess {
                 if (message.isPresent() && message.get() instanceof RoleHostMessage.FromRoleHost said) {
                     listener.said(said);
                 } else {
-                    log.write("OUT", line);
+                    keep("OUT", line);
                 }
             }
         } catch (IOException e) {
@@ -133,11 +142,22 @@ final class RoleHostProcess {
     }
 
     private void keepErrors(InputStream errors) {
-        try (OutputStream lines = log.lines("ERR")) {
-            errors.transferTo(lines);
+        LineReader lines = new LineReader(errors, MAX_ERROR_LINE_BYTES);
+        try {
+            for (String line = lines.next(); line != null; line = lines.next()) {
+                keep("ERR", line);
+            }
         } catch (IOException e) {
             log.write("INFO", "the role host has stopped talking");
         }
+    }
+
+    private void keep(String level, String line) {
+        int words = line.indexOf(RoleHostExit.OUT_OF_MEMORY_WORDS);
+        if (words >= 0) {
+            lacking = line.substring(words + RoleHostExit.OUT_OF_MEMORY_WORDS.length());
+        }
+        log.write(level, line);
     }
 
     /** What it said last is heard before its end, unless something that it started holds its streams open. */
@@ -150,7 +170,7 @@ final class RoleHostProcess {
             waiting.add(END);
             String why;
             synchronized (this) {
-                why = killedBecause.orElse(RoleHostExit.describe(code));
+                why = killedBecause.orElse(exit.describe(code, lacking));
             }
             finish(why);
         } catch (InterruptedException e) {

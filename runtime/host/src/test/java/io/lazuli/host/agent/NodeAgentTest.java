@@ -4,62 +4,35 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import io.lazuli.host.HostSettings;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.NodeAgentProtocol.Assign;
-import io.lazuli.host.NodeAgentProtocol.Command;
-import io.lazuli.host.NodeAgentProtocol.LogPage;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
-import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
-import io.lazuli.host.PackageSource;
 import io.lazuli.host.RoleKind;
-import io.lazuli.host.RoleNetwork;
-import io.lazuli.host.StorageAccess;
 import io.lazuli.host.packages.RoleJarBuilder;
 import io.lazuli.kernel.NodeId;
 import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.PoisonPill;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node agent with real packages, class loaders and role-host processes. */
-class NodeAgentTest {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
-    private static final long NEVER_MILLIS = 3_600_000;
+class NodeAgentTest extends AgentFixture {
 
     @TempDir
     static Path shared;
@@ -67,33 +40,14 @@ class NodeAgentTest {
     private static Path jar;
     private static String digest;
 
-    /** Not removed after each test: what a killed role host's last words are written to must not be in anybody's way. */
-    private Path directory;
-
-    private final Config config = ConfigFactory.parseString("""
-            lazuli.host {
-              report-delay = 1 ms
-              restart { min-backoff = 20 ms, max-backoff = 100 ms, failed-after = 3 }
-              interrupt-after = 100 ms
-              role-host { heartbeat-interval = 200 ms, heartbeat-timeout = 2 minutes }
-            }
-            """).withFallback(ConfigFactory.load());
-    private final ActorTestKit kit = ActorTestKit.create(config);
-    private final TestProbe<NodeReport> reports = kit.createTestProbe();
-    private final AtomicInteger fetches = new AtomicInteger();
-    private ActorRef<Command> agent;
-
-    @BeforeEach
-    void start() throws IOException {
-        start(config);
+    @Override
+    Path jar() {
+        return jar;
     }
 
-    private void start(Config config) throws IOException {
-        directory = Files.createTempDirectory(Files.createDirectories(Path.of("target/node-agents")), "node");
-        agent = kit.spawn(NodeAgent.create(
-            HostSettings.of(config), new NodeId("node-1"), "rack-1", directory, new OneJar(), new StorageAccess(
-                    "connection string", List.of(URI.create("http://127.0.0.1:1/account")), "account",
-                    Base64.getEncoder().encodeToString(new byte[32])), new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1"))));
+    @Override
+    String digest() {
+        return digest;
     }
 
     /** Roles whose class name says what they do. */
@@ -108,7 +62,7 @@ class NodeAgentTest {
         worker(builder, "Deaf", "while (true) { try { Thread.sleep(100_000); } catch (InterruptedException e) { } }", "");
         worker(builder, "Sleeping", "Thread.sleep(3_600_000);", "c.logger().log(System.Logger.Level.INFO, \"cleaned up\");");
         worker(builder, "Lingering", "", "while (true) { try { Thread.sleep(100_000); } catch (InterruptedException e) { } }");
-        worker(builder, "Exiting", once("System.exit(7);"), "");
+        worker(builder, "Exiting", once("System.exit(3);"), "");
         worker(builder, "Hungry", once("java.util.List<byte[]> all = new java.util.ArrayList<>(); while (true) all.add(new byte[1 << 20]);"), "");
         worker(builder, "Frozen", once("new ProcessBuilder(\"kill\", \"-STOP\", Long.toString(ProcessHandle.current().pid())).start().waitFor();"), "");
         worker(builder, "Telling", """
@@ -139,13 +93,7 @@ class NodeAgentTest {
                     public String stopMessage() { return "please stop"; }
                 }""");
         jar = builder.write(shared.resolve("roles.jar"));
-        digest = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar)));
-    }
-
-    @AfterEach
-    void noRoleHostSurvivesItsNode() {
-        kit.shutdownTestKit();
-        ProcessHandle.current().children().forEach(child -> awaitDeath(child.pid()));
+        digest = digestOf(jar);
     }
 
     @ParameterizedTest
@@ -205,9 +153,9 @@ class NodeAgentTest {
 
     @Test
     void aWorkerThatIsGivenUpInOnStopDoesNotRunOnBesideItsSuccessor() {
-        assign(1, spec("d/r/0", 1, "Lingering", Isolation.SERVICE, Map.of(), 1_000), spec("d/s/0", 1, "Steady", Isolation.SERVICE));
-        long first = await("d/s/0", status -> status.state() == InstanceState.READY).pid();
-        for (String key : List.of("d/r/0", "d/s/0")) {
+        assign(1, spec("d/r/0", 1, "Lingering", Isolation.SERVICE, Map.of(), 1_000), spec("d/r/1", 1, "Steady", Isolation.SERVICE));
+        long first = await("d/r/1", status -> status.state() == InstanceState.READY).pid();
+        for (String key : List.of("d/r/0", "d/r/1")) {
             assertEquals("instance d/r/0 did not stop in time; its role host was ended", await(key, status -> status.restartCount() >= 1).lastError());
         }
         assertTrue(awaitDeath(first));
@@ -241,37 +189,38 @@ class NodeAgentTest {
     }
 
     @Test
-    void instancesOfADeploymentShareOneRoleHostAndDeploymentsDoNot() {
-        assign(1, spec("d/r/0", 1, "Steady", Isolation.SERVICE), spec("d/r/1", 1, "Steady", Isolation.SERVICE), spec("e/r/0", 1, "Steady", Isolation.SERVICE));
+    void instancesOfARoleShareOneRoleHostAndOtherRolesAndDeploymentsDoNot() {
+        assign(1, spec("d/r/0", 1, "Steady", Isolation.SERVICE), spec("d/r/1", 1, "Steady", Isolation.SERVICE), spec("e/r/0", 1, "Steady", Isolation.SERVICE),
+                spec("d/s/0", 1, "Steady", Isolation.SERVICE));
         long first = await("d/r/0", status -> status.state() == InstanceState.READY).pid();
         assertEquals(first, await("d/r/1", status -> status.state() == InstanceState.READY).pid());
         assertNotEquals(first, await("e/r/0", status -> status.state() == InstanceState.READY).pid());
+        assertNotEquals(first, await("d/s/0", status -> status.state() == InstanceState.READY).pid());
         assertEquals(1, fetches.get(), "one package is fetched once");
     }
 
     @Test
     void systemExitEndsTheRoleHostAloneAndItsInstancesComeBack() {
-        assertRoleHostIsReplaced("Exiting", "the role host exited with code 7");
+        assertRoleHostIsReplaced("Exiting", "the role host exited with code 3");
     }
 
     @Test
     void outOfMemoryEndsTheRoleHostAloneAndItsInstancesComeBack() {
-        assertRoleHostIsReplaced("Hungry", "the role host ran out of memory; raise 'memory' in service.conf");
+        assertRoleHostIsReplaced("Hungry", "the role host ran out of memory (Java heap space); raise 'memory' in service.conf, now 32 MiB");
     }
 
     @Test
     void aHungRoleHostIsKilledAndItsInstancesComeBack() throws IOException {
-        kit.stop(agent);
-        start(ConfigFactory.parseString("lazuli.host.role-host.heartbeat-timeout = 3 s").withFallback(config));
+        restartWith("role-host.heartbeat-timeout = 3 s");
         assertRoleHostIsReplaced("Frozen", "the role host gave no sign of life for 3000 ms");
     }
 
     private void assertRoleHostIsReplaced(String roleClass, String error) {
-        InstanceSpec steady = spec("d/s/0", 1, "Steady", Isolation.SERVICE);
+        InstanceSpec steady = spec("d/r/1", 1, "Steady", Isolation.SERVICE);
         assign(1, steady);
-        await("d/s/0", status -> status.state() == InstanceState.READY);
+        await("d/r/1", status -> status.state() == InstanceState.READY);
         assign(1, spec("d/r/0", 1, roleClass, Isolation.SERVICE), steady);
-        for (String key : List.of("d/r/0", "d/s/0")) {
+        for (String key : List.of("d/r/0", "d/r/1")) {
             InstanceStatus back = await(key, status -> status.state() == InstanceState.READY && status.restartCount() >= 1);
             assertEquals(error, back.lastError());
         }
@@ -334,10 +283,6 @@ class NodeAgentTest {
         assertEquals(List.of(), awaitReport(any -> true).instances());
     }
 
-    private void assign(long epoch, InstanceSpec... specs) {
-        agent.tell(new Assign(epoch, List.of(specs), List.of(), reports.getRef()));
-    }
-
     private static InstanceSpec spec(String key, long generation, String roleClass, Isolation isolation) {
         return spec(key, generation, roleClass, isolation, Map.of(), NEVER_MILLIS);
     }
@@ -346,47 +291,6 @@ class NodeAgentTest {
             String key, long generation, String roleClass, Isolation isolation, Map<String, String> settings, long stopTimeoutMillis) {
         RoleKind kind = roleClass.equals("Acting") ? RoleKind.ACTOR : RoleKind.WORKER;
         return new InstanceSpec(InstanceKey.parse(key), generation, digest, kind, "t." + roleClass, isolation, settings, stopTimeoutMillis, 32);
-    }
-
-    private InstanceStatus await(String key, Predicate<InstanceStatus> wanted) {
-        NodeReport report = awaitReport(any -> status(any, key).filter(wanted).isPresent());
-        return status(report, key).orElseThrow();
-    }
-
-    private void awaitGone(String key) {
-        awaitReport(report -> status(report, key).isEmpty());
-    }
-
-    /** The agent reports every change to its subscribers. */
-    private NodeReport awaitReport(Predicate<NodeReport> wanted) {
-        TestProbe<NodeReport> probe = kit.createTestProbe();
-        agent.tell(new Report(probe.getRef()));
-        NodeReport report = probe.receiveMessage(PATIENCE);
-        while (!wanted.test(report)) {
-            report = probe.receiveMessage(PATIENCE);
-        }
-        probe.stop();
-        return report;
-    }
-
-    private static Optional<InstanceStatus> status(NodeReport report, String key) {
-        return report.instances().stream().filter(status -> status.key().toString().equals(key)).findFirst();
-    }
-
-    private void awaitLog(String key, Predicate<String> wanted) {
-        TestProbe<LogPage> probe = kit.createTestProbe();
-        probe.awaitAssert(PATIENCE, () -> {
-            agent.tell(new ReadLog(InstanceKey.parse(key), 0, 1 << 20, probe.getRef()));
-            String text = probe.receiveMessage(PATIENCE).text();
-            assertTrue(wanted.test(text), text);
-            return null;
-        });
-    }
-
-    private static boolean awaitDeath(long pid) {
-        return ProcessHandle.of(pid)
-                .map(process -> process.onExit().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).thenApply(dead -> true).join())
-                .orElse(true);
     }
 
     private static void worker(RoleJarBuilder builder, String name, String run, String onStop) {
@@ -402,26 +306,5 @@ class NodeAgentTest {
     /** Does it in the first run, and works steadily afterwards: the mark is in the role host's working directory. */
     private static String once(String code) {
         return "if (new java.io.File(\"mark\").createNewFile()) { " + code + " } c.pause(java.time.Duration.ofHours(1));";
-    }
-
-    private final class OneJar implements PackageSource {
-
-        @Override
-        public CompletionStage<String> store(Path file) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletionStage<Path> fetch(String wanted) {
-            fetches.incrementAndGet();
-            return wanted.equals(digest)
-                    ? CompletableFuture.completedFuture(jar)
-                    : CompletableFuture.failedFuture(new IOException("no package " + wanted));
-        }
-
-        @Override
-        public CompletionStage<Void> delete(String wanted) {
-            throw new UnsupportedOperationException();
-        }
     }
 }

@@ -135,6 +135,33 @@ class InstanceLifeTest {
     }
 
     @Test
+    void recycledCodeIsEndedAtItsTimeoutAndKeepsItsReason() {
+        life.ready(1, 10);
+        assertEquals(List.of(new Step.StopCode(1)), life.recycle(1, "hung", 20));
+        life.ready(1, 21);
+        assertEquals(InstanceState.CYCLING, life.state());
+        assertEquals(List.of(new Step.EndCode(1), new Step.WaitBackoff(1_000)), life.stopTimeout(30));
+        assertEquals(List.of(new Step.StartCode(2)), life.backoffOver(1_030));
+        assertEquals("hung", life.lastError());
+    }
+
+    @Test
+    void stoppingWhileRecyclingStartsNoFurtherRun() {
+        life.recycle(1, "hung", 20);
+        assertEquals(List.of(), life.stop(21));
+        assertEquals(List.of(new Step.Finish()), life.ended(1, "", 22));
+    }
+
+    @Test
+    void aSlowStartIsExplainedOnlyWhileItLasts() {
+        life.failing(1, "slow", 5);
+        assertEquals(InstanceState.STARTING, life.state());
+        assertEquals("slow", life.lastError());
+        life.ready(1, 10);
+        assertEquals("", life.lastError());
+    }
+
+    @Test
     void theErrorIsBounded() {
         life.ended(1, "x".repeat(10_000), 0);
         assertEquals(InstanceLife.MAX_ERROR_CHARS, life.lastError().length());
@@ -151,7 +178,7 @@ class InstanceLifeTest {
             for (int now = 1; now < 60; now++) {
                 long run = Math.max(1, any.run() - random.nextInt(2));
                 boolean current = run == any.run();
-                List<Step> next = switch (random.nextInt(6)) {
+                List<Step> next = switch (random.nextInt(8)) {
                     case 0 -> any.ready(run, now);
                     case 1 -> {
                         running &= !current;
@@ -159,6 +186,11 @@ class InstanceLifeTest {
                     }
                     case 2 -> any.stop(now);
                     case 3 -> any.stopTimeout(now);
+                    case 4 -> any.recycle(run, "hung", now);
+                    case 5 -> {
+                        any.failing(run, "slow", now);
+                        yield List.of();
+                    }
                     default -> any.backoffOver(now);
                 };
                 for (Step step : next) {

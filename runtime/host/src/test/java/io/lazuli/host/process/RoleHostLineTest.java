@@ -49,6 +49,7 @@ class RoleHostLineTest {
                 new RoleHostMessage.Up(),
                 new RoleHostMessage.Heartbeat(),
                 new RoleHostMessage.CodeReady(KEY, 3),
+                new RoleHostMessage.CodeHung(KEY, 3),
                 new RoleHostMessage.CodeEnded(KEY, 3, ODD, true));
     }
 

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,12 @@ class HttpRoleQueueTest {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::answer);
         server.start();
+    }
+
+    /** The first server in a JVM fixes the settings of all, and the tests of handlers need theirs. */
+    @BeforeAll
+    static void configureServers() throws ClassNotFoundException {
+        Class.forName("io.lazuli.host.code.HandlerServer");
     }
 
     @AfterEach

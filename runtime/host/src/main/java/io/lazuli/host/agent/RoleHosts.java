@@ -1,0 +1,91 @@
+package io.lazuli.host.agent;
+
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.NodeAgentProtocol.Command;
+import io.lazuli.host.NodeAgentProtocol.LocalCommand;
+import io.lazuli.host.NodeAgentProtocol.PeerInfo;
+import io.lazuli.host.process.RoleHost;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** The role hosts of a node, one for each role with isolation {@code service}. Part of the state of its {@link NodeAgent}. */
+final class RoleHosts {
+
+    record RoleKey(String deployment, String role) {
+        boolean hosts(InstanceSpec spec) {
+            return inRoleHostOf(deployment, spec) && spec.key().role().equals(role);
+        }
+    }
+
+    record Terminated(RoleKey role, ActorRef<RoleHost.Command> host) implements LocalCommand {}
+
+    private final ActorContext<Command> agent;
+    private final RoleHost.Surroundings surroundings;
+    private final Map<RoleKey, ActorRef<RoleHost.Command>> hosts = new HashMap<>();
+    private List<InstanceSpec> assigned = List.of();
+    private List<PeerInfo> peers = List.of();
+
+    RoleHosts(ActorContext<Command> agent, RoleHost.Surroundings surroundings) {
+        this.agent = agent;
+        this.surroundings = surroundings;
+    }
+
+    /** The role's own memory, or else the sum of what the roles of its deployment with instances here ask for. */
+    static int heapMib(InstanceSpec spec, List<InstanceSpec> assigned) {
+        if (spec.options().ownHeap()) {
+            return spec.memoryMib();
+        }
+        Map<String, Integer> byRole = new HashMap<>(Map.of(spec.key().role(), spec.memoryMib()));
+        assigned.stream()
+                .filter(other -> inRoleHostOf(spec.key().deployment(), other))
+                .forEach(other -> byRole.merge(other.key().role(), other.memoryMib(), Math::max));
+        return byRole.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    ActorRef<RoleHost.Command> of(InstanceSpec spec) {
+        return hosts.computeIfAbsent(new RoleKey(spec.key().deployment(), spec.key().role()), role -> {
+            ActorRef<RoleHost.Command> host =
+                    agent.spawnAnonymous(RoleHost.create(role.deployment(), role.role(), heapMib(spec, assigned), surroundings));
+            agent.watchWith(host, new Terminated(role, host));
+            tellPeers(role, host);
+            return host;
+        });
+    }
+
+    /** Sizes the hosts for what is assigned, and closes those whose role is neither assigned nor running. */
+    void reconcile(List<InstanceSpec> nowAssigned, List<InstanceSpec> running) {
+        assigned = nowAssigned;
+        Map.copyOf(hosts).forEach((role, host) -> assigned.stream().filter(role::hosts).findFirst().ifPresentOrElse(
+                spec -> host.tell(new RoleHost.Resize(heapMib(spec, assigned))),
+                () -> {
+                    if (running.stream().noneMatch(role::hosts)) {
+                        hosts.remove(role).tell(new RoleHost.Close());
+                    }
+                }));
+    }
+
+    void setPeers(List<PeerInfo> now) {
+        if (!now.equals(peers)) {
+            peers = now;
+            hosts.forEach(this::tellPeers);
+        }
+    }
+
+    /** @return whether it ended without having been closed */
+    boolean forget(Terminated terminated) {
+        return hosts.remove(terminated.role(), terminated.host());
+    }
+
+    private void tellPeers(RoleKey role, ActorRef<RoleHost.Command> host) {
+        host.tell(new RoleHost.SetPeers(
+                peers.stream().filter(peer -> peer.key().deployment().equals(role.deployment())).toList()));
+    }
+
+    private static boolean inRoleHostOf(String deployment, InstanceSpec spec) {
+        return spec.isolation() == Isolation.SERVICE && spec.key().deployment().equals(deployment);
+    }
+}

@@ -1,0 +1,158 @@
+package io.lazuli.host.instance;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** One health check of a web instance. It opens a new connection, so it also notices a server that accepts no more. */
+final class HealthProbe {
+
+    /** @param problem for people; empty if the check passed */
+    record Result(String problem, boolean timedOut) {
+        static final Result PASSED = new Result("", false);
+
+        static Result failed(String problem) {
+            return new Result(problem, false);
+        }
+    }
+
+    private static final int MAX_LINE_BYTES = 8 << 10;
+    private static final int MAX_REST_BYTES = 1 << 20;
+    private static final long MAX_REST_MILLIS = 100;
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.\\d ([1-9]\\d\\d)( .*)?", Pattern.DOTALL);
+    /** At most one for each instance. Not virtual: roles with isolation node can hold every carrier. */
+    private static final Executor THREADS =
+            Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("health-check").factory());
+
+    private HealthProbe() {}
+
+    /**
+     * @param pid of the instance
+     * @param path empty to ask only whether the port accepts
+     */
+    static CompletionStage<Result> check(long pid, String host, int port, String path, long timeoutMillis) {
+        return CompletableFuture.supplyAsync(() -> isSuspended(pid)
+                ? Result.failed("its process is suspended by a signal")
+                : checkNow(host, port, path, timeoutMillis), THREADS);
+    }
+
+    /** The port of such a process still accepts. False where there is no {@code /proc}. */
+    private static boolean isSuspended(long pid) {
+        try {
+            String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"), StandardCharsets.ISO_8859_1);
+            return stat.startsWith(") T", stat.lastIndexOf(')'));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static Result checkNow(String host, int port, String path, long timeoutMillis) {
+        String authority = (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+        String asked = path.isEmpty() ? "connecting to " + authority : "GET " + path;
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            TimedInput timed = new TimedInput(socket, timeoutMillis);
+            socket.connect(new InetSocketAddress(host, port), (int) timeoutMillis);
+            if (path.isEmpty()) {
+                return Result.PASSED;
+            }
+            socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: " + authority
+                    + "\r\nUser-Agent: lazuli-health\r\nAccept: */*\r\nConnection: close\r\n\r\n")
+                    .getBytes(StandardCharsets.UTF_8));
+            int status = status(new BufferedInputStream(timed));
+            skipRest(socket);
+            return status < HttpURLConnection.HTTP_BAD_REQUEST ? Result.PASSED : Result.failed(asked + " answered " + status);
+        } catch (SocketTimeoutException e) {
+            return new Result(asked + " got no answer within " + RunHealth.text(timeoutMillis), true);
+        } catch (IOException e) {
+            return Result.failed(asked + " failed: " + e.getMessage());
+        }
+    }
+
+    /** Of the final answer; interim ones such as 103 are skipped. */
+    static int status(InputStream answer) throws IOException {
+        while (true) {
+            String line = line(answer);
+            Matcher statusLine = STATUS_LINE.matcher(line);
+            if (!statusLine.matches()) {
+                throw new ProtocolException("the answer is not HTTP/1");
+            }
+            int status = Integer.parseInt(statusLine.group(1));
+            if (status >= HttpURLConnection.HTTP_OK) {
+                return status;
+            }
+            while (!line.isEmpty()) {
+                line = line(answer);
+            }
+        }
+    }
+
+    private static String line(InputStream answer) throws IOException {
+        StringBuilder line = new StringBuilder();
+        for (int b = answer.read(); b != '\n'; b = answer.read()) {
+            if (b < 0) {
+                throw new EOFException("the connection was closed without an answer");
+            }
+            if (line.length() < MAX_LINE_BYTES) {
+                line.append((char) b);
+            }
+        }
+        return line.toString().stripTrailing();
+    }
+
+    /** Servers log an error when a client leaves within an answer. */
+    private static void skipRest(Socket socket) {
+        try {
+            new TimedInput(socket, MAX_REST_MILLIS).skip(MAX_REST_BYTES);
+        } catch (IOException e) {
+            // The status alone decides.
+        }
+    }
+
+    /** All reads together have one time limit. */
+    private static final class TimedInput extends InputStream {
+
+        private final Socket socket;
+        private final long deadlineNanos;
+
+        TimedInput(Socket socket, long timeoutMillis) {
+            this.socket = socket;
+            this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        }
+
+        @Override
+        public int read() throws IOException {
+            return inTime().read();
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            return inTime().read(bytes, from, length);
+        }
+
+        private InputStream inTime() throws IOException {
+            long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+            if (leftMillis <= 0) {
+                throw new SocketTimeoutException();
+            }
+            socket.setSoTimeout((int) leftMillis);
+            return socket.getInputStream();
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.lazuli.host.instance;
+
+import io.lazuli.host.Countdown;
+import io.lazuli.host.HostSettings.HealthSettings;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import java.util.List;
+
+/**
+ * Judges one run of an instance by its start, its health checks and its heartbeats. Pure, and without a clock: a failed check
+ * counts for the time that was planned for it. So a node that was paused or starved condemns nobody.
+ */
+final class RunHealth {
+
+    /** The wait after the first check of a starting instance. It doubles up to the interval. */
+    static final long FIRST_POLL_MILLIS = 20;
+    /** One failure proves nothing: the node may have been paused within that check. */
+    private static final int MIN_FAILURES = 2;
+    private static final long SECOND_MILLIS = 1_000;
+
+    sealed interface Verdict {
+        record Healthy() implements Verdict {}
+
+        /** It is not Ready yet, or not any more. */
+        record Failing(String why) implements Verdict {}
+
+        record Recycle(String why) implements Verdict {}
+
+        /** Make a check after this wait, and tell {@link RunHealth#checked}. */
+        record Check(long afterMillis) implements Verdict {}
+    }
+
+    private final HealthSettings settings;
+    private final RoleKind kind;
+    private final RoleOptions options;
+    private final long startTimeoutMillis;
+    private final Countdown start;
+    private String startProblem;
+    private boolean started;
+    private boolean hostSilent;
+    private long waitMillis;
+    private int failures;
+    private long failingMillis;
+
+    RunHealth(HealthSettings settings, RoleKind kind, RoleOptions options, int port) {
+        this.settings = settings;
+        this.kind = kind;
+        this.options = options;
+        this.startTimeoutMillis = options.startTimeoutMillis() > 0 ? options.startTimeoutMillis() : settings.startTimeoutMillis();
+        this.start = new Countdown(startTimeoutMillis);
+        if (options.command().isEmpty()) {
+            startProblem = "its constructor or " + (kind == RoleKind.ACTOR ? "behavior" : "onStart") + " has not returned";
+        } else {
+            startProblem = "the program " + (kind == RoleKind.WEB ? "does not listen on $PORT (" + port + ")" : "has not begun");
+        }
+    }
+
+    /** How often {@link #startTick} is to be called, until the run is healthy. */
+    long startTickMillis() {
+        return start.tickMillis();
+    }
+
+    List<Verdict> startTick() {
+        if (started) {
+            return List.of();
+        }
+        String problem = hostSilent ? "its role host gives no sign of life" : startProblem;
+        return List.of(start.tick()
+                ? new Verdict.Recycle("not Ready within " + text(startTimeoutMillis) + " ('start-timeout'): " + problem)
+                : new Verdict.Failing(problem));
+    }
+
+    /** The code has started. A web instance listens. */
+    List<Verdict> codeReady() {
+        started = kind != RoleKind.WEB;
+        startProblem = "it has not answered its health check";
+        return List.of(started ? new Verdict.Healthy() : new Verdict.Check(0));
+    }
+
+    /** The kernel accepts connections also for a process that stands still, so its silence fails the default check. */
+    void hostSilent(boolean silent) {
+        hostSilent = silent;
+    }
+
+    List<Verdict> checked(HealthProbe.Result result) {
+        String problem = hostSilent && options.healthPath().isEmpty() ? "its role host gives no sign of life" : result.problem();
+        if (problem.isEmpty()) {
+            started = true;
+            failures = 0;
+            failingMillis = 0;
+            return List.of(new Verdict.Healthy(), nextCheck());
+        }
+        failures++;
+        failingMillis += waitMillis + (result.timedOut() ? settings.timeoutMillis() : 0);
+        startProblem = "health check: " + problem;
+        if (failures < MIN_FAILURES || failingMillis < settings.unhealthyAfterMillis()) {
+            return List.of(nextCheck());
+        }
+        if (started && failingMillis >= settings.recycleAfterMillis()) {
+            return List.of(new Verdict.Recycle(
+                    "failed its health check for " + text(settings.recycleAfterMillis()) + ": " + problem));
+        }
+        return List.of(new Verdict.Failing("health check: " + problem), nextCheck());
+    }
+
+    List<Verdict> hung() {
+        return List.of(new Verdict.Recycle("gave no heartbeat for " + text(options.heartbeatTimeoutMillis())));
+    }
+
+    static String text(long millis) {
+        return millis % SECOND_MILLIS == 0 ? millis / SECOND_MILLIS + " s" : millis + " ms";
+    }
+
+    private Verdict nextCheck() {
+        long intervalMillis = settings.intervalMillis();
+        waitMillis = started ? intervalMillis : Math.min(intervalMillis, Math.max(FIRST_POLL_MILLIS, 2 * waitMillis));
+        return new Verdict.Check(waitMillis);
+    }
+}

@@ -1,0 +1,68 @@
+package io.lazuli.host.place;
+
+import io.lazuli.host.HostSettings.PortSettings;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleNetwork;
+import io.lazuli.host.code.CodePlace;
+import java.net.DatagramSocket;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/** Gives each run on a node its working directory, and a web instance its port. No method blocks. */
+public final class Places {
+
+    private static final int NO_PORT = 0;
+
+    private final RoleNetwork network;
+    private final Executor blocking;
+    private final PortPool ports;
+    private final WorkDirectories directories;
+    private final Map<Integer, DatagramSocket> reservations = new ConcurrentHashMap<>();
+
+    /** @param directory of this object alone; what it holds now is removed */
+    public Places(PortSettings settings, RoleNetwork network, Path directory, Executor blocking) {
+        this.network = network;
+        this.blocking = blocking;
+        this.ports = new PortPool(settings, new Random(),
+                CompletableFuture.delayedExecutor(settings.reuseAfterMillis(), TimeUnit.MILLISECONDS, Runnable::run));
+        this.directories = new WorkDirectories(directory);
+        blocking.execute(directories::sweep);
+    }
+
+    /** Fails with a message for people. */
+    public CompletionStage<CodePlace> take(InstanceKey key, RoleKind kind) {
+        return CompletableFuture.supplyAsync(() -> {
+            Path directory = directories.create(key);
+            try {
+                int port = kind == RoleKind.WEB ? reservePort() : NO_PORT;
+                return new CodePlace(network.host(), port, directory, network.rolesOf(key.deployment()));
+            } catch (RuntimeException e) {
+                directories.release(directory);
+                throw e;
+            }
+        }, blocking);
+    }
+
+    /** @param taken what {@link #take} returned, complete or not; once */
+    public void release(CompletionStage<CodePlace> taken) {
+        taken.thenAcceptAsync(place -> {
+            if (place.port() != NO_PORT) {
+                ports.release(reservations.remove(place.port()));
+            }
+            directories.release(place.workDirectory());
+        }, blocking);
+    }
+
+    private int reservePort() {
+        DatagramSocket reservation = ports.reserve();
+        reservations.put(reservation.getLocalPort(), reservation);
+        return reservation.getLocalPort();
+    }
+}

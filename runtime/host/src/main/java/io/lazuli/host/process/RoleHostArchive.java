@@ -1,0 +1,109 @@
+package io.lazuli.host.process;
+
+import io.lazuli.host.HostSettings.QueueSettings;
+import io.lazuli.host.HostSettings.RoleHostSettings;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.NodeAgentProtocol.PeerInfo;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.StorageAccess;
+import io.lazuli.host.code.CodePlace;
+import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.packages.PackageLimits;
+import io.lazuli.host.packages.RoleJars;
+import io.lazuli.security.SigningKey;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The program that records the class data archive of role hosts. It acts as the node of one role host, which runs a
+ * {@link RehearsedRole} and writes the archive as it ends. The archive is whole only if the exit code is 0.
+ */
+public final class RoleHostArchive {
+
+    private static final long TIMEOUT_MILLIS = 120_000;
+    private static final long LOG_BYTES = 1 << 20;
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final InstanceKey KEY = new InstanceKey("rehearsal", "web", 0);
+
+    private RoleHostArchive() {}
+
+    /** @param args the archive to write, and a directory for scratch files */
+    public static void main(String[] args) throws IOException, InterruptedException {
+        rehearse(List.of("-XX:ArchiveClassesAtExit=" + Path.of(args[0]).toAbsolutePath()), Path.of(args[1]).toAbsolutePath());
+    }
+
+    static void rehearse(List<String> jvmOptions, Path scratch) throws IOException, InterruptedException {
+        RoleHostSettings settings = new RoleHostSettings(TIMEOUT_MILLIS, TIMEOUT_MILLIS, TIMEOUT_MILLIS, "", jvmOptions);
+        Process host = new ProcessBuilder(RoleHostCommandLine.of(settings, PackageLimits.DEFAULT_MEMORY_MIB))
+                .directory(scratch.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        // Its end also ends every wait below.
+        CompletableFuture.delayedExecutor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).execute(host::destroyForcibly);
+        try {
+            use(host, scratch);
+            if (host.waitFor() != 0) {
+                throw new IOException("the role host exited with code " + host.exitValue());
+            }
+        } finally {
+            host.destroyForcibly();
+        }
+    }
+
+    private static void use(Process host, Path scratch) throws IOException {
+        URI url;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
+            url = URI.create("http://" + LOOPBACK + ":" + free.getLocalPort() + "/");
+        }
+        try (Writer toHost = host.outputWriter(StandardCharsets.UTF_8)) {
+            for (RoleHostMessage order : orders(url, scratch)) {
+                toHost.write(RoleHostLine.write(order) + "\n");
+            }
+            toHost.flush();
+            awaitReady(new LineReader(host.getInputStream(), RoleHostLine.MAX_LINE_BYTES));
+            try (InputStream answer = url.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
+                answer.readAllBytes();
+            }
+        }
+    }
+
+    private static List<RoleHostMessage> orders(URI url, Path scratch) {
+        String key = Base64.getEncoder().encodeToString(new byte[SigningKey.MIN_KEY_BYTES]);
+        StorageAccess storage = new StorageAccess("", List.of(url.resolve("account")), "account", key);
+        RoleJars jars = new RoleJars(RoleHostCommandLine.jarOf(RehearsedRole.class), List.of());
+        return List.of(
+                new RoleHostMessage.Configure(
+                        ProcessHandle.current().pid(), scratch, LOG_BYTES, TIMEOUT_MILLIS, storage,
+                        new QueueSettings(TIMEOUT_MILLIS, 1, TIMEOUT_MILLIS, TIMEOUT_MILLIS)),
+                new RoleHostMessage.Peers(List.of(new PeerInfo(KEY, "node", InstanceState.STARTING))),
+                new RoleHostMessage.StartCode(new CodeSpec(
+                        KEY, 1, 1, RoleKind.WEB, RehearsedRole.class.getName(), Map.of(), TIMEOUT_MILLIS, TIMEOUT_MILLIS, jars,
+                        RoleOptions.NONE, PackageLimits.DEFAULT_MEMORY_MIB,
+                        new CodePlace(LOOPBACK, url.getPort(), scratch, url.resolve("rehearsal/")))));
+    }
+
+    private static void awaitReady(LineReader fromHost) throws IOException {
+        for (String line = fromHost.next(); line != null; line = fromHost.next()) {
+            RoleHostMessage said = RoleHostLine.read(line).orElse(null);
+            if (said instanceof RoleHostMessage.CodeReady) {
+                return;
+            }
+            if (said instanceof RoleHostMessage.CodeEnded ended) {
+                throw new IOException("the role has failed: " + ended.error());
+            }
+        }
+        throw new IOException("the role host has ended before its role was ready");
+    }
+}

@@ -1,0 +1,57 @@
+package io.lazuli.host.instance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lazuli.host.Countdown;
+import io.lazuli.host.HostSettings.HealthSettings;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.instance.HealthProbe.Result;
+import io.lazuli.host.instance.RunHealth.Verdict;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RunHealthTest {
+
+    private static final Result REFUSED = Result.failed("refused");
+    private static final Result LATE = new Result("late", true);
+    private static final Verdict AGAIN = new Verdict.Check(1_000);
+
+    private final RunHealth health =
+            new RunHealth(new HealthSettings(60_000, 1_000, 2_000, 3_000, 30_000), RoleKind.WEB, RoleOptions.NONE, 20_000);
+
+    @Test
+    void aStartingInstanceIsPolledQuicklyAndOnlyItsStartTimeoutRecyclesIt() {
+        assertEquals(List.of(new Verdict.Check(0)), health.codeReady());
+        for (long millis : new long[] {20, 40, 80, 160, 320, 640}) {
+            assertEquals(List.of(new Verdict.Check(millis)), health.checked(REFUSED));
+        }
+        for (int i = 0; i < 100; i++) {
+            assertEquals(AGAIN, health.checked(REFUSED).getLast());
+        }
+        for (int i = 1; i < Countdown.TICKS; i++) {
+            assertEquals(List.of(new Verdict.Failing("health check: refused")), health.startTick());
+        }
+        assertEquals(List.of(new Verdict.Recycle("not Ready within 60 s ('start-timeout'): health check: refused")),
+                health.startTick());
+    }
+
+    @Test
+    void failuresInARowTakeAnInstanceOutAndThenRecycleIt() {
+        health.checked(Result.PASSED);
+        for (int second = 1; second < 30; second++) {
+            assertEquals(second < 3 ? AGAIN : new Verdict.Failing("health check: refused"), health.checked(REFUSED).getFirst());
+        }
+        assertEquals(List.of(new Verdict.Recycle("failed its health check for 30 s: refused")), health.checked(REFUSED));
+    }
+
+    @Test
+    void oneLateCheckAsAfterAPauseOfTheNodeChangesNothing() {
+        for (int i = 0; i < 100; i++) {
+            assertEquals(List.of(new Verdict.Healthy(), AGAIN), health.checked(Result.PASSED));
+            assertEquals(List.of(AGAIN), health.checked(LATE));
+            assertEquals(List.of(), health.startTick());
+        }
+        assertEquals(new Verdict.Failing("health check: late"), health.checked(LATE).getFirst());
+    }
+}
