@@ -33,6 +33,10 @@ public final class Entering extends AbstractBehavior<Entering.Tick> {
     /** Each time twice as long, so that an answer of a busy machine is not missed. */
     private static final long FIRST_ASK_AGAIN_NANOS = 500_000_000L;
     private static final long MAX_ASK_AGAIN_NANOS = 2_000_000_000L;
+    /** The wait is at least this part of the time that the node has been asking, up to the limit below. */
+    private static final int PART_OF_WAITED = 10;
+    private static final long SLOW_MEMBER_NANOS = 6_000_000_000L;
+    private static final long MAX_PATIENCE_NANOS = 30_000_000_000L;
     private static final long LOWEST_FORMS_AFTER_NANOS = 25_000_000_000L;
     private static final long ORDERED_FORMS_AFTER_NANOS = 15_000_000_000L;
 
@@ -56,6 +60,8 @@ public final class Entering extends AbstractBehavior<Entering.Tick> {
     private final long startedNanos;
     private long askedNanos;
     private long askAgainNanos = FIRST_ASK_AGAIN_NANOS;
+    /** Time as {@link #inTurn} counts it: a long wait skips no turn. */
+    private long turnNanos;
     private boolean forming;
 
     /**
@@ -84,6 +90,7 @@ public final class Entering extends AbstractBehavior<Entering.Tick> {
         this.clock = clock;
         this.cluster = Cluster.get(context.getSystem());
         this.startedNanos = clock.nanos();
+        this.askedNanos = startedNanos;
         ask(startedNanos);
         timers.startTimerWithFixedDelay(Tick.NOW, TICK);
     }
@@ -100,13 +107,23 @@ public final class Entering extends AbstractBehavior<Entering.Tick> {
         long nowNanos = clock.nanos();
         boolean mayForm = mayForm(nowNanos);
         // Whoever forms is not asked to begin anew: a member that has accepted this node must not find it in another cluster.
-        boolean due = !mayForm && nowNanos - askedNanos >= askAgainNanos;
+        boolean due = !mayForm
+                && nowNanos - askedNanos >= patienceNanos(askAgainNanos, nowNanos - startedNanos, Crowding.current());
         if (mayForm != forming || due) {
             forming = mayForm;
             askAgainNanos = Math.min(2 * askAgainNanos, MAX_ASK_AGAIN_NANOS);
             ask(nowNanos);
         }
         return this;
+    }
+
+    /**
+     * How long an answer is waited for. Pekko drops the answers to earlier questions, so a node that always asked again sooner
+     * than the members answer would never join, and would keep them busy.
+     */
+    static long patienceNanos(long usualNanos, long waitedNanos, double crowding) {
+        long forSlowMembers = Math.min(waitedNanos / PART_OF_WAITED, SLOW_MEMBER_NANOS);
+        return Math.min(Math.max(Math.round(usualNanos * crowding), forSlowMembers), MAX_PATIENCE_NANOS);
     }
 
     private boolean mayForm(long nowNanos) {
@@ -125,11 +142,12 @@ public final class Entering extends AbstractBehavior<Entering.Tick> {
 
     /** The first seed node joins itself if none of the others takes it in. */
     private void ask(long nowNanos) {
+        turnNanos += Math.min(nowNanos - askedNanos, ASK_OTHERS_AFTER_NANOS);
         askedNanos = nowNanos;
         Address self = cluster.selfMember().address();
         // Told to form among nodes that do not know the rule: at once, so that whoever forms later finds it.
         List<Address> asked = forming && ordered && !allKnowTheRule() ? new ArrayList<>()
-                : forming ? new ArrayList<>(seeds) : inTurn(seeds, nowNanos - startedNanos);
+                : forming ? new ArrayList<>(seeds) : inTurn(seeds, turnNanos);
         if (forming && !seeds.contains(self)) {
             asked.addFirst(self);
         }

@@ -11,6 +11,15 @@ import org.junit.jupiter.api.Test;
 class EnteringTest {
 
     @Test
+    void slowAnswersAreWaitedForOnACrowdedMachineAndAfterAWhile() {
+        long second = 1_000_000_000;
+        assertEquals(2 * second, Entering.patienceNanos(2 * second, 10 * second, 1));
+        assertEquals(18 * second, Entering.patienceNanos(2 * second, 10 * second, 9));
+        assertEquals(30 * second, Entering.patienceNanos(2 * second, 10 * second, 100));
+        assertEquals(6 * second, Entering.patienceNanos(2 * second, 3_600 * second, 1));
+    }
+
+    @Test
     void inASmallCloudAllOthersAreAskedAtOnce() {
         assertEquals(List.of(1, 2, 3, 4), Entering.inTurn(List.of(1, 2, 3, 4), 0));
     }
