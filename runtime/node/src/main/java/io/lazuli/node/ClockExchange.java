@@ -1,5 +1,6 @@
 package io.lazuli.node;
 
+import io.lazuli.kernel.BroadcastPace;
 import io.lazuli.kernel.CloudClock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -26,10 +28,11 @@ import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Subscribe;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Tells every other member what this machine's clock says, once a second and when members come and go, and compares
- * what it hears ({@link CloudClock}). Says in the node's warnings when its clock is wrong, and lets the node lead
+ * Tells every other member what this machine's clock says, once a second ({@link BroadcastPace}) and when members come and go,
+ * and compares what it hears ({@link CloudClock}). Says in the node's warnings when its clock is wrong, and lets the node lead
  * nothing then. Keeps the node's memory of time in its directory, so it runs on the blocking dispatcher. One on every
  * node, under a path that the others know.
  */
@@ -66,6 +69,7 @@ final class ClockExchange extends AbstractBehavior<ClockExchange.Command> {
 
     private final Needs needs;
     private final Cluster cluster;
+    private final BroadcastPace pace = new BroadcastPace();
     private final Map<NodeId, Heard> heard = new HashMap<>();
     private TimeMemory written;
     private long writtenNanos;
@@ -110,7 +114,12 @@ final class ClockExchange extends AbstractBehavior<ClockExchange.Command> {
         compare();
         CloudClock clock = needs.clock();
         Told own = new Told(needs.node(), clock.machineMillis(), clock.agreedMillis(), clock.settledMillis());
-        for (Member member : cluster.state().getMembers()) {
+        Set<Member> members = Set.copyOf(CollectionConverters.asJava(cluster.state().members()));
+        // That time passes is no news; that this node has come to agree with the others is.
+        if (!pace.isDue(own.agreedMillis() != 0, members, clock.nanos())) {
+            return this;
+        }
+        for (Member member : members) {
             if (!member.uniqueAddress().equals(cluster.selfMember().uniqueAddress())) {
                 Adapter.toClassic(getContext().getSystem())
                         .actorSelection(member.address() + "/user/" + NAME)
@@ -122,7 +131,8 @@ final class ClockExchange extends AbstractBehavior<ClockExchange.Command> {
 
     private void compare() {
         long nanos = needs.clock().nanos();
-        heard.values().removeIf(one -> nanos - one.atNanos() > READING_HOLDS_NANOS);
+        long holdsNanos = READING_HOLDS_NANOS + (members() > BroadcastPace.FEW_NODES ? 2 * BroadcastPace.REPEAT_NANOS : 0);
+        heard.values().removeIf(one -> nanos - one.atNanos() > holdsNanos);
         List<CloudClock.Reading> others = heard.values().stream().map(one -> one.asOf(nanos)).toList();
         needs.clock().adjust(others, Math.max(members(), 1));
         tellOperator();

@@ -2,6 +2,7 @@ package io.lazuli.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import io.lazuli.kernel.BroadcastPace;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
 import java.time.Duration;
@@ -16,7 +17,7 @@ final class ClusterConfig {
     private static final long GOSSIP_INTERVAL_MILLIS = 100;
     private static final long MAX_GOSSIP_INTERVAL_MILLIS = 1_000;
     /** Up to so many nodes it costs little that all look after all. With more, each does it as many times less often. */
-    private static final int FEW_NODES = 8;
+    private static final int FEW_NODES = BroadcastPace.FEW_NODES;
     /** But never more than so many times less often: somebody has to notice a silent node. */
     private static final int MAX_RARER = 5;
 

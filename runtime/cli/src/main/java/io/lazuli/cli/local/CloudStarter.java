@@ -117,9 +117,10 @@ public final class CloudStarter {
         try {
             // First whoever forms the cluster: should this be interrupted, the others have somebody to join.
             startFormer(all, added, started);
+            Set<LocalNode> serving = new HashSet<>();
             for (LocalNode node : missing) {
                 if (!started.containsKey(node)) {
-                    awaitFewBeginning(started, existing.isEmpty() || running);
+                    awaitFewBeginning(started, serving, running(all).size(), existing.isEmpty() || running);
                     started.put(node, startNode(node, joinArguments(node, existing.isEmpty() ? running(all) : all), false));
                 }
             }
@@ -289,14 +290,22 @@ public final class CloudStarter {
     /**
      * Until all but a few of those that were started have begun, or have ended; not for ever. Where there is a cloud to
      * join they have begun when they serve, otherwise when they answer: they may need more nodes to serve.
+     *
+     * @param serving those that were seen to serve; they are not asked again, since each question makes work for many nodes
      */
-    private void awaitFewBeginning(Map<LocalNode, Started> started, boolean hasCloudToJoin) {
+    private void awaitFewBeginning(Map<LocalNode, Started> started, Set<LocalNode> serving, int runningNodes, boolean hasCloudToJoin) {
         int cores = Runtime.getRuntime().availableProcessors();
-        int allowed = started.size() > NODES_PER_CORE * cores ? 1 : Math.max(MIN_BEGINNING, cores);
+        int allowed = runningNodes > NODES_PER_CORE * cores ? 1 : Math.max(MIN_BEGINNING, cores);
         long begin = System.nanoTime();
         while (started.size() >= allowed && System.nanoTime() - begin < BEGIN_NANOS) {
-            List<StartProgress.NodeState> states = started.entrySet().stream().map(node -> state(node.getKey(), node.getValue())).toList();
-            boolean canServe = hasCloudToJoin || states.stream().anyMatch(StartProgress.NodeState::serves);
+            List<StartProgress.NodeState> states = new ArrayList<>();
+            for (LocalNode node : started.keySet().stream().filter(one -> !serving.contains(one)).toList()) {
+                states.add(state(node, started.get(node)));
+                if (states.getLast().serves()) {
+                    serving.add(node);
+                }
+            }
+            boolean canServe = hasCloudToJoin || !serving.isEmpty();
             long beginning = states.stream()
                     .filter(node -> node.state() == StartProgress.State.WAITS)
                     .filter(node -> canServe || node.reason().equals(BEGINS))

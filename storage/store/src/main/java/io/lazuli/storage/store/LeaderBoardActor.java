@@ -1,5 +1,7 @@
 package io.lazuli.storage.store;
 
+import io.lazuli.kernel.BroadcastPace;
+import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
@@ -27,6 +29,7 @@ import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.UniqueAddress;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Subscribe;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Tells every member which groups this node leads and who their voters are, and writes what it hears into this node's {@link LiveLeaderBoard}. One on
@@ -76,6 +79,7 @@ final class LeaderBoardActor extends AbstractBehavior<LeaderBoardActor.Command> 
     private final Optional<Announcer> announcer;
     private final Duration attemptTimeout;
     private final Cluster cluster;
+    private final BroadcastPace pace = new BroadcastPace();
     /** Nodes by Raft address, also of those that have left; one for each address that a storage node ever had meanwhile. */
     private final Map<String, String> nodesByRaftAddress = new HashMap<>();
 
@@ -160,7 +164,11 @@ final class LeaderBoardActor extends AbstractBehavior<LeaderBoardActor.Command> 
                     List.copyOf(plan.leaving()), List.copyOf(plan.dispensable()), plan.move().map(CloudPlan.NewReplica::group).orElse(0),
                     plan.move().map(move -> move.node().value()).orElse(""));
             onAnnouncement(announcement);
-            for (Member member : cluster.state().getMembers()) {
+            Set<Member> members = Set.copyOf(CollectionConverters.asJava(cluster.state().members()));
+            if (!pace.isDue(announcement, members, Clock.system().nanos())) {
+                return;
+            }
+            for (Member member : members) {
                 if (!member.uniqueAddress().equals(self)) {
                     Adapter.toClassic(getContext().getSystem())
                             .actorSelection(member.address() + "/system/" + NAME)
