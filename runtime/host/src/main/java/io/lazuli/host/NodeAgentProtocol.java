@@ -1,7 +1,9 @@
 package io.lazuli.host;
 
 import io.lazuli.kernel.wire.WireMessage;
+import java.time.Duration;
 import java.util.List;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 
@@ -10,17 +12,24 @@ public final class NodeAgentProtocol {
 
     public static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "node-agent");
 
-    public sealed interface Command extends WireMessage permits Assign, Report, ReadLog, LocalCommand {}
+    public sealed interface Command extends WireMessage permits Assign, Report, ReadLog, Suspend, LocalCommand {}
 
     /**
      * The whole list of what this node shall run from now on: what is missing is started, what is not listed is stopped.
      * An assignment of an older controller epoch is ignored. {@code peers} is what roles see as their deployment's instances.
      */
-    public record Assign(long controllerEpoch, List<InstanceSpec> instances, List<PeerInfo> peers, ActorRef<NodeReport> replyTo)
-            implements Command {
+    public record Assign(
+            long controllerEpoch, List<InstanceSpec> instances, List<PeerInfo> peers, ActorRef<NodeReport> replyTo,
+            WebCatalog catalog) implements Command {
         public Assign {
             instances = List.copyOf(instances);
             peers = List.copyOf(peers);
+            // A controller of an earlier version sends none.
+            catalog = catalog == null ? WebCatalog.UNKNOWN : catalog;
+        }
+
+        public Assign(long controllerEpoch, List<InstanceSpec> instances, List<PeerInfo> peers, ActorRef<NodeReport> replyTo) {
+            this(controllerEpoch, instances, peers, replyTo, WebCatalog.UNKNOWN);
         }
     }
 
@@ -34,6 +43,12 @@ public final class NodeAgentProtocol {
 
     /** @param nextOffset where the next page starts; @param text whole UTF-8 lines where possible */
     public record LogPage(InstanceKey key, long nextOffset, String text) implements WireMessage {}
+
+    /**
+     * The whole cloud is about to stop: the node stops its instances and starts none. Answered when none is left. Should the
+     * node still run after the duration, it runs what it is assigned again.
+     */
+    public record Suspend(Duration duration, ActorRef<Done> replyTo) implements Command {}
 
     /** The agent's own messages, which never leave its node. */
     public non-sealed interface LocalCommand extends Command {}

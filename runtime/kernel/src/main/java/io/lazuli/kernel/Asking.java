@@ -1,12 +1,16 @@
 package io.lazuli.kernel;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.RecipientRef;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 
 /**
  * Asks an actor without the JVM's common pool: the stage that {@link AskPattern} returns runs dependents there, and whoever
@@ -30,5 +34,19 @@ public final class Asking {
                 },
                 Runnable::run);
         return answer;
+    }
+
+    /** Asks every reachable actor that is registered under the key. An answer that does not come in time is empty. */
+    public static <C, A> CompletableFuture<List<Optional<A>>> askAll(
+            ServiceKey<C> key, Function<ActorRef<A>, C> request, Duration timeout, ActorSystem<?> system) {
+        CompletableFuture<Receptionist.Listing> found =
+                ask(system.receptionist(), replyTo -> Receptionist.find(key, replyTo), timeout, system);
+        return found.thenCompose(listing -> {
+            List<CompletableFuture<Optional<A>>> answers = listing.getServiceInstances(key).stream()
+                    .map(target -> ask(target, request, timeout, system).handle((answer, failure) -> Optional.ofNullable(answer)))
+                    .toList();
+            return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                    .thenApply(all -> answers.stream().map(CompletableFuture::join).toList());
+        });
     }
 }

@@ -10,8 +10,13 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
+import io.lazuli.host.WebCatalog;
+import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.RoleManifest;
+import io.lazuli.host.publish.WebPublisher;
+import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.wire.WireCatalog;
 
 /** Messages of this module that travel between nodes: 1300–1399. A number never changes its meaning. */
@@ -35,6 +40,13 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1312, PackageManifest.class)
                 .message(1313, RoleManifest.class)
                 .message(1314, RoleOptions.class)
-                .message(1315, Route.class);
+                .message(1315, Route.class)
+                .message(1316, WebRoleInfo.class)
+                .message(1317, WebInstance.class)
+                .message(1318, WebCatalog.class)
+                .message(1319, WebReport.class)
+                .message(1320, WebPublisher.Watch.class)
+                .message(1321, WebPublisher.Release.class)
+                .message(1322, NodeAgentProtocol.Suspend.class);
     }
 }

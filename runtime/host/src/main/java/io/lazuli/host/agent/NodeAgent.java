@@ -13,8 +13,11 @@ import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageSource;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
+import io.lazuli.host.WebCatalog;
+import io.lazuli.host.WebInstance;
 import io.lazuli.host.code.CodeRunner;
 import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.instance.RoleInstance;
@@ -22,13 +25,14 @@ import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.PackageCache;
 import io.lazuli.host.place.Places;
 import io.lazuli.host.process.RoleHost;
+import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +40,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -58,6 +63,7 @@ import org.slf4j.Logger;
  * NodeAgent
  *  ├─ RoleInstance, one per instance: supervises from outside of the role's code
  *  │   └─ RoleActorSupervisor (actor roles with isolation node) ─ the role's actor
+ *  ├─ WebPublisher: tells gateways of web instances, and drains those that are to stop
  *  └─ RoleHost, one per role with isolation service: owns the role-host process
  * </pre>
  *
@@ -67,8 +73,20 @@ import org.slf4j.Logger;
 public final class NodeAgent extends AbstractBehavior<Command> {
 
     static final int MAX_SUBSCRIBERS = 64;
+    /** A node that hands over gives up if no controller answers for so long. */
+    private static final Duration CONTROLLER_TIMEOUT = Duration.ofSeconds(6);
+    /** What is left to requests under way when all instances have to stop. */
+    private static final Duration LAST_REQUESTS_TIMEOUT = Duration.ofSeconds(3);
+    /** Gateways need a moment to hear of a stop, however short the role's stop timeout is. */
+    private static final long MIN_DRAIN_MILLIS = 2_000;
 
-    /** Before the node leaves: stops every instance, and from then on obeys no assignment. Answers when none is left. */
+    /**
+     * Before the node leaves: starts no instance any more, and stops all but the web instances, which serve until the controller
+     * has replaced them. Answers when no web instance is left.
+     */
+    public record HandOver(ActorRef<Done> replyTo) implements LocalCommand {}
+
+    /** Before the node leaves: stops every instance, and from then on starts none. Answers when none is left. */
     public record StopAll(ActorRef<Done> replyTo) implements LocalCommand {}
 
     private record InstanceHeard(RoleInstance.Event event) implements LocalCommand {}
@@ -77,16 +95,26 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private record SubscriberGone(ActorRef<NodeReport> subscriber) implements LocalCommand {}
 
+    private enum Timeout implements LocalCommand { CONTROLLER, LAST_REQUESTS, SUSPENSION }
+
     private record ReportNow() implements LocalCommand {}
 
     private record Reconcile() implements LocalCommand {}
 
-    private record Running(InstanceSpec spec, ActorRef<RoleInstance.Command> instance, InstanceStatus status, boolean stopping) {}
+    private record Running(InstanceSpec spec, ActorRef<RoleInstance.Command> instance, InstanceStatus status, boolean stopping) {
+        /** An instance that is being drained does not know yet that it stops. */
+        InstanceStatus shown() {
+            return !stopping || status.port() == 0 ? status : new InstanceStatus(status.key(), status.generation(), InstanceState.STOPPING,
+                    status.restartCount(), status.sinceMillis(), status.lastError(), status.pid(), status.port());
+        }
+    }
 
     private final TimerScheduler<Command> timers;
     private final HostSettings settings;
     private final NodeId node;
     private final String faultDomain;
+    private final String host;
+    private final ActorRef<WebPublisher.Command> publisher;
     private final Executor blocking;
     private final PackageCache packages;
     private final InstanceLogs logs;
@@ -98,10 +126,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final ActorRef<RoleInstance.Event> instanceEvents;
     private final Map<InstanceKey, Running> running = new TreeMap<>();
     private final Set<ActorRef<NodeReport>> subscribers = new LinkedHashSet<>();
-    private final Set<ActorRef<Done>> waitingForAllStopped = new HashSet<>();
+    /** Who waits until none of which instances runs. */
+    private final Map<ActorRef<Done>, Predicate<InstanceSpec>> waiting = new HashMap<>();
+    private final Workload workload = new Workload();
     private long controllerEpoch;
-    private List<InstanceSpec> assigned = List.of();
-    private boolean leaving;
+    private WebCatalog catalog = WebCatalog.UNKNOWN;
 
     private NodeAgent(
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
@@ -111,6 +140,9 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.settings = settings;
         this.node = node;
         this.faultDomain = faultDomain;
+        this.host = network.host();
+        this.publisher = context.spawnAnonymous(WebPublisher.create(node));
+        context.watch(publisher);
         this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
         this.packages = new PackageCache(dataDirectory.resolve("host/packages"), source, blocking);
         Path logDirectory = dataDirectory.resolve("log/instances");
@@ -142,6 +174,9 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 .onMessage(Assign.class, this::onAssign)
                 .onMessage(Report.class, this::onReport)
                 .onMessage(ReadLog.class, this::onReadLog)
+                .onMessage(HandOver.class, this::onHandOver)
+                .onMessage(NodeAgentProtocol.Suspend.class, this::onSuspend)
+                .onMessage(Timeout.class, this::onTimeout)
                 .onMessage(StopAll.class, this::onStopAll)
                 .onMessage(InstanceHeard.class, this::onInstanceHeard)
                 .onMessage(InstanceTerminated.class, this::onInstanceTerminated)
@@ -153,9 +188,14 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onAssign(Assign assign) {
-        if (assign.controllerEpoch() >= controllerEpoch && !leaving) {
+        if (assign.controllerEpoch() >= controllerEpoch) {
             controllerEpoch = assign.controllerEpoch();
-            assigned = assign.instances();
+            workload.assign(assign.instances());
+            timers.cancel(Timeout.CONTROLLER);
+            if (assign.catalog().isNewerThan(catalog)) {
+                catalog = assign.catalog();
+                changed();
+            }
             peers.set(assign.peers());
             roleHosts.setPeers(assign.peers());
             reconcile();
@@ -182,11 +222,39 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onStopAll(StopAll stop) {
-        leaving = true;
-        assigned = List.of();
-        waitingForAllStopped.add(stop.replyTo());
+        workload.leave(spec -> false);
+        timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
+        return answerWhenStopped(stop.replyTo(), spec -> true);
+    }
+
+    private Behavior<Command> onHandOver(HandOver handOver) {
+        workload.leave(spec -> spec.kind() == RoleKind.WEB && running.containsKey(spec.key()));
+        timers.startSingleTimer(Timeout.CONTROLLER, CONTROLLER_TIMEOUT);
+        return answerWhenStopped(handOver.replyTo(), spec -> spec.kind() == RoleKind.WEB && !workload.isSuspended());
+    }
+
+    private Behavior<Command> onSuspend(NodeAgentProtocol.Suspend suspend) {
+        workload.suspend(true);
+        timers.startSingleTimer(Timeout.SUSPENSION, suspend.duration());
+        timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
+        return answerWhenStopped(suspend.replyTo(), spec -> true);
+    }
+
+    private Behavior<Command> answerWhenStopped(ActorRef<Done> replyTo, Predicate<InstanceSpec> awaited) {
+        waiting.put(replyTo, awaited);
         reconcile();
-        answerIfAllStopped();
+        changed();
+        answerWaiting();
+        return this;
+    }
+
+    private Behavior<Command> onTimeout(Timeout timeout) {
+        switch (timeout) {
+            case CONTROLLER -> workload.leave(spec -> false);
+            case LAST_REQUESTS -> publisher.tell(new WebPublisher.CutShort());
+            case SUSPENSION -> workload.suspend(false);
+        }
+        reconcile();
         return this;
     }
 
@@ -235,6 +303,9 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onReportNow(ReportNow now) {
+        publisher.tell(new WebPublisher.Publish(catalog, running.values().stream()
+                .filter(instance -> instance.spec().kind() == RoleKind.WEB).map(Running::shown)
+                .map(status -> new WebInstance(status.key(), host, status.port(), status.state(), status.lastError())).toList()));
         NodeReport report = report();
         subscribers.forEach(subscriber -> subscriber.tell(report));
         return this;
@@ -246,6 +317,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private void reconcile() {
+        List<InstanceSpec> assigned = workload.instances();
         notePackagesUsed();
         roleHosts.reconcile(assigned, running.values().stream().map(Running::spec).toList());
         Map<InstanceKey, AssignmentPlan.Held> held = new TreeMap<>();
@@ -275,20 +347,26 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private void stop(InstanceKey key) {
         Running instance = running.get(key);
         running.put(key, new Running(instance.spec(), instance.instance(), instance.status(), true));
-        instance.instance().tell(new RoleInstance.Stop());
+        if (instance.status().port() == 0) {
+            instance.instance().tell(new RoleInstance.Stop());
+        } else {
+            Duration timeout = Duration.ofMillis(Math.max(MIN_DRAIN_MILLIS, instance.spec().stopTimeoutMillis()));
+            publisher.tell(new WebPublisher.Drain(key, instance.status().port(), timeout, instance.instance()));
+            changed();
+        }
     }
 
     private void forget(InstanceKey key) {
         running.remove(key);
         changed();
         retainPackages();
-        answerIfAllStopped();
+        answerWaiting();
     }
 
     /** Before an instance that may open its package is started, so that {@link PackageCache#retain} does not take that away. */
     private void notePackagesUsed() {
         Set<String> used = running.values().stream().map(instance -> instance.spec().packageDigest()).collect(Collectors.toSet());
-        assigned.forEach(spec -> used.add(spec.packageDigest()));
+        workload.instances().forEach(spec -> used.add(spec.packageDigest()));
         packagesUsed.set(Set.copyOf(used));
     }
 
@@ -304,11 +382,13 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         });
     }
 
-    private void answerIfAllStopped() {
-        if (running.isEmpty()) {
-            waitingForAllStopped.forEach(waiting -> waiting.tell(Done.getInstance()));
-            waitingForAllStopped.clear();
-        }
+    private void answerWaiting() {
+        Map.copyOf(waiting).forEach((replyTo, awaited) -> {
+            if (running.values().stream().map(Running::spec).noneMatch(awaited)) {
+                waiting.remove(replyTo);
+                replyTo.tell(Done.getInstance());
+            }
+        });
     }
 
     private Running current(InstanceKey key, ActorRef<RoleInstance.Command> instance) {
@@ -324,6 +404,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private NodeReport report() {
         return new NodeReport(
-                node, faultDomain, controllerEpoch, settings.maxInstances(), running.values().stream().map(Running::status).toList());
+                node, faultDomain, controllerEpoch, settings.maxInstances(), running.values().stream().map(Running::shown).toList(),
+                catalog.drainedNodes().contains(node), workload.isLeaving());
     }
 }

@@ -1,0 +1,64 @@
+package io.lazuli.gateway.feed;
+
+import io.lazuli.host.WebCatalog;
+import io.lazuli.host.WebInstance;
+import io.lazuli.kernel.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Whether an edge node wants traffic: what {@code /ready} says. Written by its {@link GatewayFeed}, read by any thread. */
+public final class EdgeState {
+
+    private final NodeId node;
+    private volatile Set<NodeId> drainedNodes = Set.of();
+    private volatile boolean hasInstances;
+    private volatile boolean listening;
+    private volatile boolean leaving;
+
+    public EdgeState(NodeId node) {
+        this.node = node;
+    }
+
+    /** Why this node should get no traffic, for people; empty if it should. */
+    public Optional<String> obstacle() {
+        if (leaving) {
+            return Optional.of("this node is stopping");
+        }
+        if (isDrained(node)) {
+            return Optional.of("this node is drained");
+        }
+        return listening ? Optional.empty() : Optional.of("the gateway of this node does not listen yet");
+    }
+
+    public boolean isDrained(NodeId anyNode) {
+        return drainedNodes.contains(anyNode);
+    }
+
+    /** Whether the cloud has a web instance. */
+    public boolean hasInstances() {
+        return hasInstances;
+    }
+
+    /** The node has begun to stop. */
+    public void leave() {
+        leaving = true;
+    }
+
+    NodeId node() {
+        return node;
+    }
+
+    boolean isLeaving() {
+        return leaving;
+    }
+
+    void listens() {
+        listening = true;
+    }
+
+    void heard(WebCatalog catalog, List<WebInstance> instances) {
+        drainedNodes = catalog.drainedNodes();
+        hasInstances = !instances.isEmpty();
+    }
+}

@@ -1,0 +1,198 @@
+package io.lazuli.gateway.feed;
+
+import io.lazuli.gateway.Gateway;
+import io.lazuli.gateway.RequestPage;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.WebInstance;
+import io.lazuli.host.publish.WebPublisher;
+import io.lazuli.host.publish.WebReport;
+import io.lazuli.kernel.BroadcastPace;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.kernel.wire.WireMessage;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.apache.pekko.actor.typed.receptionist.ServiceKey;
+import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.typed.Cluster;
+
+/**
+ * Connects a node's gateway with the cluster: tells it what the {@link WebPublisher}s report, and tells them which stopping
+ * instances it has released. Opens its ports when it knows the routes, so that it never answers 404 for lack of knowledge.
+ * Keeps nothing over a restart.
+ */
+public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
+
+    static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "gateway");
+
+    /** Lost messages are repeated so often, and ports that are taken are tried again. */
+    private static final Duration TICK = Duration.ofSeconds(1);
+    /** For so many ticks a member waits for all compute nodes. Those of earlier versions never report. */
+    private static final int MAX_WAITING_TICKS = 10;
+    private static final String PORT_WARNING = "gateway-port";
+
+    public sealed interface Command {}
+
+    /** @param afterSequences by node; a gateway that is not among them answers with its newest requests */
+    record ReadRequests(String deployment, Map<String, Long> afterSequences, int maxEntries, ActorRef<NodeRequests> replyTo)
+            implements Command, WireMessage {}
+
+    record NodeRequests(NodeId node, RequestPage page) implements WireMessage {}
+
+    private record Listed(Receptionist.Listing listing) implements Command {}
+
+    private record Reported(WebReport report) implements Command {}
+
+    private record Idle(ActorRef<WebPublisher.Command> publisher, WebInstance instance) implements Command {}
+
+    private record Bound(Optional<Throwable> failure) implements Command {}
+
+    private enum Tick implements Command { NOW }
+
+    private final Gateway gateway;
+    private final EdgeState state;
+    private final NodeWarnings warnings;
+    private final Cluster cluster;
+    private final ActorRef<WebReport> subscriber;
+    private final WebReports reports = new WebReports();
+    private final Set<WebInstance> awaitedIdle = new HashSet<>();
+    private final BroadcastPace pace = new BroadcastPace();
+    private long ticksAsMember;
+    private boolean boundOrBinding;
+
+    public static Behavior<Command> create(Gateway gateway, EdgeState state, NodeWarnings warnings) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            timers.startTimerWithFixedDelay(Tick.NOW, TICK);
+            return new GatewayFeed(context, gateway, state, warnings);
+        }));
+    }
+
+    private GatewayFeed(ActorContext<Command> context, Gateway gateway, EdgeState state, NodeWarnings warnings) {
+        super(context);
+        this.gateway = gateway;
+        this.state = state;
+        this.warnings = warnings;
+        this.cluster = Cluster.get(context.getSystem());
+        this.subscriber = context.messageAdapter(WebReport.class, Reported::new);
+        ActorRef<Receptionist.Command> receptionist = context.getSystem().receptionist();
+        receptionist.tell(Receptionist.register(SERVICE_KEY, context.getSelf()));
+        receptionist.tell(Receptionist.subscribe(
+                WebPublisher.SERVICE_KEY, context.messageAdapter(Receptionist.Listing.class, Listed::new)));
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
+    }
+
+    private Behavior<Command> onCommand(Command command) {
+        switch (command) {
+            case Listed(Receptionist.Listing listing) -> {
+                reports.list(listing.getAllServiceInstances(WebPublisher.SERVICE_KEY),
+                        listing.getServiceInstances(WebPublisher.SERVICE_KEY));
+                reports.reachablePublishers().stream().filter(this::isUnheard).forEach(this::watch);
+                update();
+            }
+            case Reported(WebReport report) -> {
+                if (reports.add(report)) {
+                    update();
+                    release(report);
+                    listenIfInformed();
+                }
+            }
+            case Idle idle -> {
+                awaitedIdle.remove(idle.instance());
+                idle.publisher().tell(new WebPublisher.Release(subscriber, idle.instance().key(), idle.instance().port()));
+            }
+            case Bound bound -> onBound(bound.failure());
+            case Tick tick -> onTick();
+            case ReadRequests read -> read.replyTo().tell(new NodeRequests(state.node(), gateway.requests(
+                    read.deployment(), read.afterSequences().getOrDefault(state.node().value(), -1L), read.maxEntries())));
+        }
+        return this;
+    }
+
+    private void onTick() {
+        ticksAsMember += isMember() ? 1 : 0;
+        // A publisher takes a gateway at a former member's address for dead until it sees the new member as up.
+        if (pace.isDue(isMember(), reports.reachablePublishers(), Clock.system().nanos())) {
+            reports.reachablePublishers().forEach(this::watch);
+        }
+        reports.all().forEach(this::release);
+        listenIfInformed();
+    }
+
+    private boolean isUnheard(ActorRef<WebPublisher.Command> publisher) {
+        return reports.sequenceOf(publisher) == 0;
+    }
+
+    private void watch(ActorRef<WebPublisher.Command> publisher) {
+        publisher.tell(new WebPublisher.Watch(subscriber, reports.sequenceOf(publisher)));
+    }
+
+    private void update() {
+        List<WebInstance> instances = reports.instances();
+        gateway.update(reports.catalog().roles(), instances);
+        state.heard(reports.catalog(), instances);
+    }
+
+    private void release(WebReport report) {
+        for (WebInstance instance : report.instances()) {
+            if (instance.state() == InstanceState.STOPPING && awaitedIdle.add(instance)) {
+                getContext().pipeToSelf(gateway.idle(instance), (done, failure) -> new Idle(report.publisher(), instance));
+            }
+        }
+    }
+
+    private void listenIfInformed() {
+        if (!boundOrBinding && !state.isLeaving() && isMember() && isInformed()) {
+            boundOrBinding = true;
+            getContext().pipeToSelf(
+                    gateway.listen().thenRun(state::listens).thenCompose(own -> gateway.listenShared()),
+                    (done, failure) -> new Bound(Optional.ofNullable(failure)));
+        }
+    }
+
+    private boolean isInformed() {
+        Set<NodeId> computeNodes = computeNodes();
+        if (ticksAsMember < MAX_WAITING_TICKS) {
+            return reports.covers(computeNodes);
+        }
+        return reports.covers(Set.of()) || computeNodes.isEmpty() || FormatLevel.current() < FormatLevel.WEB_ROLES;
+    }
+
+    private void onBound(Optional<Throwable> failure) {
+        boundOrBinding = failure.isEmpty();
+        failure.ifPresentOrElse(
+                cause -> warnings.raise(PORT_WARNING, Failures.cause(cause).getMessage() + "; the gateway keeps trying"),
+                () -> warnings.clear(PORT_WARNING));
+    }
+
+    private boolean isMember() {
+        return cluster.selfMember().status() == MemberStatus.up();
+    }
+
+    private Set<NodeId> computeNodes() {
+        return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                .filter(member -> member.status() == MemberStatus.up() && member.hasRole(MemberFacts.COMPUTE))
+                .map(member -> MemberFacts.ofClusterRoles(member.getRoles()).node())
+                .collect(Collectors.toSet());
+    }
+}

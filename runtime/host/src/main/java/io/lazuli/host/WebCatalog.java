@@ -1,0 +1,33 @@
+package io.lazuli.host;
+
+import io.lazuli.kernel.NodeId;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What the controller has to tell all gateways. It reaches them through the node agents, which keep it while no controller runs.
+ *
+ * @param version grows with each change within the controller's epoch
+ * @param roles all web roles of the cloud, those of older deployments first
+ * @param drainedNodes that a person has drained
+ */
+public record WebCatalog(long controllerEpoch, long version, List<WebRoleInfo> roles, Set<NodeId> drainedNodes) {
+
+    /** Until a controller has been heard. */
+    public static final WebCatalog UNKNOWN = new WebCatalog(0, 0, List.of(), Set.of());
+
+    public WebCatalog {
+        roles = List.copyOf(roles);
+        drainedNodes = Set.copyOf(drainedNodes);
+    }
+
+    public boolean isNewerThan(WebCatalog other) {
+        return controllerEpoch != other.controllerEpoch ? controllerEpoch > other.controllerEpoch : version > other.version;
+    }
+
+    /** This one if it says the same, otherwise its next version. */
+    public WebCatalog with(long epoch, List<WebRoleInfo> currentRoles, Set<NodeId> drained) {
+        boolean same = epoch == controllerEpoch && roles.equals(currentRoles) && drainedNodes.equals(drained);
+        return same ? this : new WebCatalog(epoch, version + 1, currentRoles, drained);
+    }
+}

@@ -1,0 +1,142 @@
+package io.lazuli.host.publish;
+
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.WebCatalog;
+import io.lazuli.host.WebInstance;
+import io.lazuli.host.instance.RoleInstance;
+import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.wire.WireMessage;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.apache.pekko.actor.typed.receptionist.ServiceKey;
+
+/**
+ * Tells gateways which web instances this node has, and stops an instance when no gateway uses it any more. A child of the
+ * node agent, registered under {@link #SERVICE_KEY}.
+ *
+ * <pre>
+ * gateway ── Watch, every few seconds ──▶ publisher
+ *         ◀─ WebReport, at each change ──            an instance that is to stop is STOPPING in it
+ *         ── Release, when it is idle ──▶            from all gateways: the instance stops
+ * </pre>
+ *
+ * <p>Only gateways that watch know of instances, so the publisher knows whom it has to wait for. Bounded by the cluster's
+ * members and the node's instances.
+ */
+public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
+
+    public static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "web-publisher");
+
+    public sealed interface Command {}
+
+    /** Asks for all further reports, and for the current one unless it has the known sequence number. */
+    public record Watch(ActorRef<WebReport> gateway, long knownSequence) implements Command, WireMessage {}
+
+    /** The gateway has no request under way on the instance, and begins none. */
+    public record Release(ActorRef<WebReport> gateway, InstanceKey key, int port) implements Command, WireMessage {}
+
+    /** The node's whole state. */
+    public record Publish(WebCatalog catalog, List<WebInstance> instances) implements Command {}
+
+    /** Stops the instance when all gateways have released it, or after the timeout. It is published as STOPPING afterwards. */
+    public record Drain(InstanceKey key, int port, Duration timeout, ActorRef<RoleInstance.Command> instance)
+            implements Command {}
+
+    /** Stops the instances that are being drained without waiting any longer. */
+    public record CutShort() implements Command {}
+
+    private record DrainTimedOut(InstanceKey key) implements Command {}
+
+    private record GatewayGone(ActorRef<WebReport> gateway) implements Command {}
+
+    private record Draining(Drain drain, Set<ActorRef<WebReport>> awaited) {}
+
+    private final TimerScheduler<Command> timers;
+    private final Set<ActorRef<WebReport>> gateways = new HashSet<>();
+    private final Map<InstanceKey, Draining> drains = new HashMap<>();
+    private WebReport report;
+
+    public static Behavior<Command> create(NodeId node) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new WebPublisher(context, timers, node)));
+    }
+
+    private WebPublisher(ActorContext<Command> context, TimerScheduler<Command> timers, NodeId node) {
+        super(context);
+        this.timers = timers;
+        this.report = new WebReport(context.getSelf(), node, 1, WebCatalog.UNKNOWN, List.of());
+        context.getSystem().receptionist().tell(Receptionist.register(SERVICE_KEY, context.getSelf()));
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
+    }
+
+    private Behavior<Command> onCommand(Command command) {
+        switch (command) {
+            case Watch watch -> onWatch(watch);
+            case Publish publish -> onPublish(publish);
+            case Drain drain -> {
+                drains.put(drain.key(), new Draining(drain, new HashSet<>(gateways)));
+                timers.startSingleTimer(drain.key(), new DrainTimedOut(drain.key()), drain.timeout());
+            }
+            case Release release -> {
+                Draining draining = drains.get(release.key());
+                if (draining != null && draining.drain().port() == release.port()) {
+                    draining.awaited().remove(release.gateway());
+                }
+            }
+            case GatewayGone gone -> {
+                gateways.remove(gone.gateway());
+                drains.values().forEach(draining -> draining.awaited().remove(gone.gateway()));
+            }
+            case DrainTimedOut late -> stopIf(draining -> draining.drain().key().equals(late.key()));
+            case CutShort now -> stopIf(draining -> true);
+        }
+        stopIf(draining -> draining.awaited().isEmpty());
+        return this;
+    }
+
+    private void onWatch(Watch watch) {
+        if (gateways.add(watch.gateway())) {
+            getContext().watchWith(watch.gateway(), new GatewayGone(watch.gateway()));
+            // The report that it gets may still show these instances as Ready.
+            drains.values().forEach(draining -> draining.awaited().add(watch.gateway()));
+        }
+        if (watch.knownSequence() != report.sequence()) {
+            watch.gateway().tell(report);
+        }
+    }
+
+    private void onPublish(Publish publish) {
+        if (!publish.catalog().equals(report.catalog()) || !publish.instances().equals(report.instances())) {
+            report = new WebReport(
+                    report.publisher(), report.node(), report.sequence() + 1, publish.catalog(), publish.instances());
+            gateways.forEach(gateway -> gateway.tell(report));
+        }
+        // Code that has ended by itself has no requests to finish.
+        stopIf(draining -> publish.instances().stream().noneMatch(
+                instance -> instance.key().equals(draining.drain().key()) && instance.port() == draining.drain().port()));
+    }
+
+    private void stopIf(Predicate<Draining> due) {
+        for (Drain drain : drains.values().stream().filter(due).map(Draining::drain).toList()) {
+            drains.remove(drain.key());
+            timers.cancel(drain.key());
+            drain.instance().tell(new RoleInstance.Stop());
+        }
+    }
+}
