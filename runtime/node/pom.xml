@@ -22,6 +22,7 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-protocol</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fabric</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-admin</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cli</artifactId></dependency>
     <!-- Not needed by the node: it makes the sample be built before, because it is part of the distribution. -->

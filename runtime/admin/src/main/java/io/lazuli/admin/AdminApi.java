@@ -78,13 +78,16 @@ public final class AdminApi {
     }
 
     private Router router(Vertx vertx, ManagedCloud managed) {
-        DeploymentRoutes deployments = new DeploymentRoutes(vertx, settings, managed.fabric());
+        DeploymentRoutes deployments = new DeploymentRoutes(vertx, settings, managed.fabric(), managed.gateways());
+        GatewayRoutes gateways = new GatewayRoutes(managed.gateways());
         QueueRoutes queues = new QueueRoutes(managed.queues());
         AccountRoutes accounts = new AccountRoutes(managed.accounts(), managed.blobSettings());
         ChunkRoutes chunks = new ChunkRoutes(managed.chunks());
-        NodeRoutes nodes = new NodeRoutes(managed.nodes());
+        NodeRoutes nodes = new NodeRoutes(managed.nodes(), cloud, managed.fabric());
         PartitionRoutes partitions = new PartitionRoutes(managed.partitions());
         Router router = Router.router(vertx);
+        // Before the token is checked: load balancers have none.
+        router.route("/ready").method(HttpMethod.GET).method(HttpMethod.HEAD).handler(context -> send(context, gateways.ready()));
         router.route().handler(this::admit);
         BodyHandler bodies = BodyHandler.create(false).setBodyLimit(settings.maxBodyBytes());
         router.route().handler(context -> {
@@ -102,6 +105,7 @@ public final class AdminApi {
         routes(router, "/deployments/:name/scale", Map.of(HttpMethod.POST, deployments::scale));
         routes(router, "/deployments/:name/instances/:role/:index/restart", Map.of(HttpMethod.POST, deployments::restart));
         routes(router, "/deployments/:name/logs", Map.of(HttpMethod.GET, deployments::log));
+        routes(router, "/deployments/:name/requests", Map.of(HttpMethod.GET, gateways::requests));
         routes(router, "/instances", Map.of(HttpMethod.GET, deployments::instances));
         routes(router, "/queues", Map.of(HttpMethod.GET, queues::list));
         routes(router, "/queues/:queue", Map.of(HttpMethod.PUT, queues::create, HttpMethod.DELETE, queues::delete));
@@ -119,6 +123,9 @@ public final class AdminApi {
         routes(router, "/accounts/:account/keys/:key/roll", Map.of(HttpMethod.POST, accounts::rollKey));
         routes(router, "/nodes/:node/remove", Map.of(HttpMethod.POST, nodes::remove));
         routes(router, "/nodes/:node/replace", Map.of(HttpMethod.POST, nodes::replace));
+        routes(router, "/nodes/:node/drain", Map.of(HttpMethod.POST, nodes::drain));
+        routes(router, "/nodes/:node/resume", Map.of(HttpMethod.POST, nodes::resume));
+        routes(router, "/stopping", Map.of(HttpMethod.POST, nodes::stopping));
         routes(router, "/chunks", Map.of(HttpMethod.GET, chunks::list));
         routes(router, "/partitions", Map.of(HttpMethod.GET, partitions::list));
         router.errorHandler(400, context -> fail(context, AdminErrors.invalid("the request is malformed; check how its path and query are encoded")));

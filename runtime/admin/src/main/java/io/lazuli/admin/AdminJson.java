@@ -14,6 +14,9 @@ import io.lazuli.admin.QueueOperations.QueuePage;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricService.LogText;
+import io.lazuli.fabric.api.FabricService.RoleInfo;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.WebRoleInfo;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -71,15 +74,23 @@ final class AdminJson {
         }));
     }
 
-    static JsonObject deployments(List<DeploymentInfo> deployments) {
-        return new JsonObject().put("deployments", array(deployments, AdminJson::deployment));
+    static JsonObject deployments(List<DeploymentInfo> deployments, GatewayView gateways) {
+        return new JsonObject().put("deployments", array(deployments, deployment -> deployment(deployment, gateways)));
     }
 
-    static JsonObject deployment(DeploymentInfo deployment) {
+    static JsonObject deployment(DeploymentInfo deployment, GatewayView gateways) {
         return new JsonObject().put("name", deployment.name()).put("packageDigest", deployment.packageDigest())
                 .put("createdAtMillis", deployment.createdAtMillis()).put("removing", deployment.removing())
-                .put("roles", array(deployment.roles(), role -> new JsonObject().put("name", role.name())
-                        .put("kind", role.kind().name().toLowerCase(Locale.ROOT)).put("instances", role.instances()).put("ready", role.ready())));
+                .put("roles", array(deployment.roles(), role -> role(deployment.name(), role, gateways)));
+    }
+
+    private static JsonObject role(String deployment, RoleInfo role, GatewayView gateways) {
+        JsonObject json = new JsonObject().put("name", role.name()).put("kind", role.kind().name().toLowerCase(Locale.ROOT))
+                .put("instances", role.instances()).put("ready", role.ready());
+        if (role.kind() == RoleKind.WEB) {
+            json.put("urls", new JsonArray(gateways.urls(new WebRoleInfo(deployment, role.name(), role.routes(), ""))));
+        }
+        return json;
     }
 
     static JsonObject instances(List<InstanceInfo> instances) {
@@ -141,7 +152,7 @@ final class AdminJson {
         return json;
     }
 
-    private static <T> JsonArray array(List<T> items, Function<T, JsonObject> form) {
+    static <T> JsonArray array(List<T> items, Function<T, JsonObject> form) {
         JsonArray array = new JsonArray();
         items.forEach(item -> array.add(form.apply(item)));
         return array;

@@ -14,6 +14,9 @@ public interface CloudView {
 
     CompletionStage<CloudStatus> status();
 
+    /** Those of {@link #status}, without waiting for the store or the fabric. */
+    CompletionStage<List<NodeStatus>> nodes();
+
     /**
      * @param ready whether nothing is missing
      * @param serves whether requests are served; true also where only copies of the data are missing

@@ -2,12 +2,14 @@ package io.lazuli.admin;
 
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.Route;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -28,26 +30,29 @@ final class DeploymentRoutes {
     private final Vertx vertx;
     private final AdminSettings settings;
     private final FabricService fabric;
+    private final GatewayView gateways;
     private int uploads;
 
-    DeploymentRoutes(Vertx vertx, AdminSettings settings, FabricService fabric) {
+    DeploymentRoutes(Vertx vertx, AdminSettings settings, FabricService fabric, GatewayView gateways) {
         this.vertx = vertx;
         this.settings = settings;
         this.fabric = fabric;
+        this.gateways = gateways;
     }
 
     CompletionStage<Answer> list(RoutingContext request) {
-        return fabric.deployments().thenApply(deployments -> Answer.ok(AdminJson.deployments(deployments)));
+        return fabric.deployments().thenApply(deployments -> Answer.ok(AdminJson.deployments(deployments, gateways)));
     }
 
     CompletionStage<Answer> show(RoutingContext request) {
-        return fabric.deployment(name(request)).thenApply(deployment -> Answer.ok(AdminJson.deployment(deployment)));
+        return fabric.deployment(name(request)).thenApply(deployment -> Answer.ok(AdminJson.deployment(deployment, gateways)));
     }
 
     CompletionStage<Answer> deploy(RoutingContext context) {
         String name = name(context);
         Map<String, Integer> counts = Parameters.counts(context);
         Map<String, Map<String, String>> overrides = Parameters.settings(context);
+        Map<String, List<Route>> routes = Parameters.routes(context);
         HttpServerRequest request = context.request();
         checkHeaders(request);
         if (uploads >= settings.maxUploads()) {
@@ -59,9 +64,9 @@ final class DeploymentRoutes {
         }
         Future<Answer> answer = PackageUpload
                 .receive(vertx, request, settings.uploadDirectory().toString(), settings.maxPackageBytes(), settings.uploadTimeoutMillis())
-                .compose(file -> Future.fromCompletionStage(fabric.deploy(name, Path.of(file), counts, overrides), vertx.getOrCreateContext())
+                .compose(file -> Future.fromCompletionStage(fabric.deploy(name, Path.of(file), counts, overrides, routes), vertx.getOrCreateContext())
                         .eventually(() -> vertx.fileSystem().delete(file)))
-                .map(deployment -> Answer.created(AdminJson.deployment(deployment)));
+                .map(deployment -> Answer.created(AdminJson.deployment(deployment, gateways)));
         return answer.onComplete(result -> uploads--).toCompletionStage();
     }
 
@@ -82,7 +87,7 @@ final class DeploymentRoutes {
 
     CompletionStage<Answer> scale(RoutingContext request) {
         return fabric.scale(name(request), Parameters.countsInBody(request))
-                .thenApply(deployment -> Answer.ok(AdminJson.deployment(deployment)));
+                .thenApply(deployment -> Answer.ok(AdminJson.deployment(deployment, gateways)));
     }
 
     CompletionStage<Answer> restart(RoutingContext request) {

@@ -5,4 +5,4 @@ import io.lazuli.fabric.api.FabricService;
 /** All that the management API looks at and looks after. */
 public record ManagedCloud(
         CloudView view, FabricService fabric, QueueOperations queues, AccountOperations accounts, PartitionView partitions, ChunkView chunks,
-        BlobSettingsOperations blobSettings, NodeOperations nodes) {}
+        BlobSettingsOperations blobSettings, NodeOperations nodes, GatewayView gateways) {}

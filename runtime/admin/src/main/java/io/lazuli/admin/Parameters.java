@@ -1,11 +1,13 @@
 package io.lazuli.admin;
 
+import io.lazuli.host.Route;
 import io.lazuli.security.AccountName;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +113,23 @@ final class Parameters {
                     .put(text.substring(dot + 1, equals), text.substring(equals + 1));
         }
         return settings;
+    }
+
+    /** {@code route=role=host/prefix}, repeated. */
+    static Map<String, List<Route>> routes(RoutingContext request) {
+        Map<String, List<Route>> routes = new LinkedHashMap<>();
+        for (String text : bounded(request.queryParam("route"))) {
+            int equals = text.indexOf('=');
+            if (equals < 1) {
+                throw AdminErrors.invalid("'route=" + text + "' should be route=role=host/prefix");
+            }
+            try {
+                routes.computeIfAbsent(role(text.substring(0, equals)), role -> new ArrayList<>()).add(Route.parse(text.substring(equals + 1)));
+            } catch (IllegalArgumentException e) {
+                throw AdminErrors.invalid(e.getMessage());
+            }
+        }
+        return routes;
     }
 
     private static List<String> bounded(List<String> values) {

@@ -3,13 +3,18 @@ package io.lazuli.admin;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.gateway.feed.CloudRequestLog;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.Route;
+import io.lazuli.host.WebRoleInfo;
+import io.lazuli.kernel.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A cloud of one deployment, {@code words}, and one queue, {@code lines}; it writes down what it is asked to do. */
-final class FakeCloud implements CloudView, FabricService, QueueOperations, NodeOperations {
+final class FakeCloud implements CloudView, FabricService, QueueOperations, NodeOperations, GatewayView {
 
     static final DeploymentInfo WORDS =
             new DeploymentInfo("words", "ab12", 1_700_000_000_000L, false, List.of(new RoleInfo("counter", RoleKind.WORKER, 3, 2)));
@@ -50,13 +55,44 @@ final class FakeCloud implements CloudView, FabricService, QueueOperations, Node
     }
 
     @Override
+    public CompletionStage<List<NodeStatus>> nodes() {
+        return status().thenApply(CloudStatus::nodes);
+    }
+
+    @Override
+    public CompletionStage<Void> setDrained(NodeId node, boolean drained) {
+        return answer("drained " + node + " " + drained, null);
+    }
+
+    @Override
+    public CompletionStage<Void> suspendInstances(Duration duration) {
+        return answer("suspend", null);
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+        return ready ? Optional.empty() : Optional.of("this node is drained");
+    }
+
+    @Override
+    public List<String> urls(WebRoleInfo role) {
+        return List.of("http://" + role.label() + ".localhost/");
+    }
+
+    @Override
+    public CompletionStage<CloudRequestLog.Page> requests(String deployment, Map<String, Long> afterSequences, int maxPerGateway) {
+        return answer("requests " + deployment + " " + afterSequences, new CloudRequestLog.Page(List.of(), Map.of("node-1", 7L, "node-2", 0L), 0));
+    }
+
+    @Override
     public CompletionStage<Void> replace(String node) {
         return answer("replace " + node, null);
     }
 
     @Override
     public CompletionStage<DeploymentInfo> deploy(
-            String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> settings) {
+            String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> settings,
+            Map<String, List<Route>> routes) {
         uploaded = jar;
         try {
             return answer("deploy " + name + " " + Files.size(jar) + " bytes " + counts + " " + settings, WORDS);

@@ -17,8 +17,13 @@ import io.lazuli.host.ExitCall;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.PackageSource;
+import io.lazuli.host.Route;
+import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.NodeId;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +34,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.RecipientRef;
@@ -45,6 +51,10 @@ final class ClusterFabricService implements FabricService {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterFabricService.class);
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
+    /** Instances that take longer go on stopping while their node does. */
+    private static final Duration SUSPEND_TIMEOUT = Duration.ofSeconds(7);
+
+    private final ActorSystem<?> system;
     private final FabricAsking asking;
     private final FabricSettings settings;
     private final ActorRef<Controller.Command> controller;
@@ -55,6 +65,7 @@ final class ClusterFabricService implements FabricService {
     ClusterFabricService(
             ActorSystem<?> system, FabricSettings settings, ActorRef<Controller.Command> controller,
             Function<String, RecipientRef<Deployment.Command>> deployments, PackageSource packages, Executor blocking) {
+        this.system = system;
         this.asking = new FabricAsking(system, settings.requestTimeout());
         this.settings = settings;
         this.controller = controller;
@@ -65,9 +76,11 @@ final class ClusterFabricService implements FabricService {
 
     @Override
     public CompletionStage<DeploymentInfo> deploy(
-            String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> overrides) {
+            String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> overrides,
+            Map<String, List<Route>> routes) {
         return answering(name, () -> CompletableFuture
-                .supplyAsync(() -> DeployablePackage.read(name, jar, counts, overrides, settings), blocking)
+                .supplyAsync(() -> DeployablePackage.read(name, jar, counts, overrides, routes, settings), blocking)
+                .thenCompose(checked -> reached(checked.formatLevel(), "what this package uses").thenApply(level -> checked))
                 .thenCompose(checked -> register(name, checked)
                         .thenCompose(registration -> store(name, registration, checked, jar)
                                 .thenCompose(stored -> deployStored(name, registration, checked))))
@@ -75,8 +88,35 @@ final class ClusterFabricService implements FabricService {
                 .thenApply(DeploymentInfos::withNothingReady));
     }
 
+    /** Waits a little: a cloud that has just been started or upgraded is about to reach the level. */
+    private CompletionStage<Void> reached(int formatLevel, String feature) {
+        return asking.again(asking.deadlineNanos(), () -> FormatLevel.current() >= formatLevel
+                ? CompletableFuture.completedStage(null)
+                : CompletableFuture.failedStage(new FabricException(FabricErrorCode.UNAVAILABLE,
+                        "not every node of the cloud is known to support " + feature + "; upgrade and start all nodes first")));
+    }
+
+    @Override
+    public CompletionStage<Void> setDrained(NodeId node, boolean drained) {
+        return FabricAsking.answering(() -> reached(FormatLevel.WEB_ROLES, "draining")
+                .thenCompose(level -> askController(asking.deadlineNanos(), ControllerReply.Acknowledged.class,
+                        replyTo -> new Controller.SetDrained(node, drained, replyTo)))
+                .thenApply(acknowledged -> null));
+    }
+
+    @Override
+    public CompletionStage<Void> suspendInstances(Duration duration) {
+        if (FormatLevel.current() < FormatLevel.WEB_ROLES) {
+            return CompletableFuture.completedStage(null);
+        }
+        return FabricAsking.answering(() -> Asking.<NodeAgentProtocol.Command, Done>askAll(
+                NodeAgentProtocol.SERVICE_KEY, replyTo -> new NodeAgentProtocol.Suspend(duration, replyTo), SUSPEND_TIMEOUT, system)
+                .thenApply(answers -> null));
+    }
+
     private CompletionStage<Long> register(String name, DeployablePackage checked) {
-        return askController(asking.deadlineNanos(), ControllerReply.Registered.class, replyTo -> new Controller.Register(name, checked.digest(), replyTo))
+        return askController(asking.deadlineNanos(), ControllerReply.Registered.class,
+                        replyTo -> new Controller.Register(name, checked.digest(), replyTo, checked.webRoles(name)))
                 .thenApply(ControllerReply.Registered::registration);
     }
 

@@ -6,9 +6,14 @@ import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.deployment.DeploymentReply.Refused;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Scaling;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.Route;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.RolePackage;
+import io.lazuli.kernel.FormatLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,27 +26,63 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A role package that has passed every check which needs no cluster. @param digest lower-case hex SHA-256 */
 record DeployablePackage(String digest, List<RoleSpec> roles) {
 
+    /** Of one part of a host name (RFC 1035). */
+    private static final int MAX_LABEL_CHARS = 63;
+
     /** Blocks (files). @throws FabricException with what is wrong with the package, the counts or the settings */
     static DeployablePackage read(
-            String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> overrides, FabricSettings settings) {
+            String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> overrides,
+            Map<String, List<Route>> routes, FabricSettings settings) {
         try {
             PackageManifest manifest = RolePackage.read(jar).deployedWith(counts, overrides);
             List<RoleSpec> roles = manifest.roles().stream()
                     .map(role -> new RoleSpec(
                             role.name(), role.kind(), role.roleClass(), role.isolation(), role.memoryMib(), role.stopTimeoutMillis(),
-                            role.settings(), role.instances()))
+                            role.settings(), role.instances(),
+                            role.options().withRoutes(routes.getOrDefault(role.name(), role.options().routes()))))
                     .toList();
             check(name, roles, settings);
-            return new DeployablePackage(digest(jar), roles);
+            DeployablePackage checked = new DeployablePackage(digest(jar), roles);
+            checkRoutes(checked.webRoles(name), routes.keySet());
+            return checked;
         } catch (InvalidPackageException e) {
             throw new FabricException(code(e.code()), e.getMessage(), e);
         } catch (IOException e) {
             throw new FabricException(FabricErrorCode.UNAVAILABLE, "the package could not be read: " + e.getMessage(), e);
+        }
+    }
+
+    List<WebRoleInfo> webRoles(String deployment) {
+        return roles.stream().filter(role -> role.kind() == RoleKind.WEB)
+                .map(role -> new WebRoleInfo(deployment, role.name(), role.options().routes(), "")).toList();
+    }
+
+    /** The lowest at which every node can run it. */
+    int formatLevel() {
+        return roles.stream().allMatch(role -> role.options().equals(RoleOptions.NONE)) ? FormatLevel.FIRST : FormatLevel.WEB_ROLES;
+    }
+
+    private static void checkRoutes(List<WebRoleInfo> webRoles, Set<String> routedRoles) {
+        for (String routed : routedRoles) {
+            if (webRoles.stream().noneMatch(role -> role.role().equals(routed))) {
+                throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the package has no web role '" + routed + "' to route to");
+            }
+        }
+        for (WebRoleInfo role : webRoles) {
+            if (role.routes().size() > Route.MAX_PER_ROLE) {
+                throw new FabricException(FabricErrorCode.INVALID_PACKAGE,
+                        "role '" + role.role() + "' can have at most " + Route.MAX_PER_ROLE + " routes, not " + role.routes().size());
+            }
+            if (role.label().length() > MAX_LABEL_CHARS) {
+                throw new FabricException(FabricErrorCode.INVALID_NAME, "'" + role.label() + "' has more than the " + MAX_LABEL_CHARS
+                        + " characters that a part of a host name may have; choose a shorter --name");
+            }
         }
     }
 

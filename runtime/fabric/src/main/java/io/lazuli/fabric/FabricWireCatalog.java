@@ -47,6 +47,7 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1423, Controller.ListDeployments.class)
                 .message(1424, Controller.ListInstances.class)
                 .message(1425, Controller.Locate.class)
+                .message(1426, Controller.SetDrained.class)
                 .message(1430, ControllerReply.Registered.class)
                 .message(1431, ControllerReply.Acknowledged.class)
                 .message(1432, ControllerReply.Deployments.class)

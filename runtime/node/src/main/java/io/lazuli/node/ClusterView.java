@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.ClusterEvent;
@@ -41,13 +42,14 @@ final class ClusterView implements CloudView {
     private final String account;
     private final FabricService fabric;
     private final BooleanSupplier accountsAreKnown;
+    private final Predicate<NodeId> isDrained;
     private final String whyNoMember;
 
     /** @param whyNoMember what to say while this node is not a member of the cluster */
     ClusterView(
             ActorSystem<?> system, NodeSettings settings, ActorRef<Roster.Command> roster, Stores stores, int maxGroups,
             QueueService queues, String account, FabricService fabric, BooleanSupplier accountsAreKnown,
-            String whyNoMember) {
+            Predicate<NodeId> isDrained, String whyNoMember) {
         this.system = system;
         this.settings = settings;
         this.roster = roster;
@@ -57,6 +59,7 @@ final class ClusterView implements CloudView {
         this.account = account;
         this.fabric = fabric;
         this.accountsAreKnown = accountsAreKnown;
+        this.isDrained = isDrained;
         this.whyNoMember = whyNoMember;
     }
 
@@ -102,7 +105,8 @@ final class ClusterView implements CloudView {
 
     private record NodesAndStore(List<NodeStatus> nodes, StoreStatus store) {}
 
-    private CompletionStage<List<NodeStatus>> nodes() {
+    @Override
+    public CompletionStage<List<NodeStatus>> nodes() {
         return Asking.ask(roster, Roster.Ask::new, ROSTER_TIMEOUT, system).thenApply(this::nodes);
     }
 
@@ -178,10 +182,14 @@ final class ClusterView implements CloudView {
         return List.copyOf(nodes.values());
     }
 
-    private static NodeStatus status(NodeCard card, String state) {
+    private NodeStatus status(NodeCard card, String state) {
+        List<String> warnings = new ArrayList<>(state.equals("down") ? List.of() : card.warnings());
+        if (isDrained.test(card.node())) {
+            warnings.add(card.node() + " is drained and gets no instances; 'lazuli node resume " + card.node() + "' ends that");
+        }
         return new NodeStatus(
                 card.node().value(), card.pid(), state, card.roles(), card.faultDomain(), card.startedAtMillis(), card.endpoints(),
-                state.equals("down") ? List.of() : card.warnings());
+                warnings);
     }
 
     private static String word(MemberStatus status) {

@@ -20,7 +20,7 @@ final class Node {
 
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
     /** All phases of the end together, with room; below {@link NodeEnd}'s patience. */
-    private static final long END_TIMEOUT_MILLIS = 90_000;
+    private static final long END_TIMEOUT_MILLIS = 120_000;
     private static final int STUCK_EXIT_CODE = 3;
 
     private final ActorSystem<?> system;

@@ -22,20 +22,22 @@ import java.util.regex.Pattern;
  * @param roleQueueEndpoints where this node's roles reach the queue service, the first preferred; empty if they run nowhere
  * @param roleTableEndpoint where they reach the table service
  * @param roleBlobEndpoint where they reach the blob service
+ * @param roleGatewayEndpoint where they reach web roles
  * @param expectedNodes how many the cloud will have at least; 0 if that is not known
  */
 record NodeSettings(
         String cloudName, boolean development, Optional<NodeId> configuredId, Path dataDirectory, String host,
         Set<String> roles, String configuredFaultDomain, Ports ports, List<HostPort> join,
         List<HostPort> roleQueueEndpoints, Optional<HostPort> roleTableEndpoint, Optional<HostPort> roleBlobEndpoint,
-        long heartbeatIntervalMillis, long acceptablePauseMillis, long stableAfterMillis,
+        HostPort roleGatewayEndpoint, long heartbeatIntervalMillis, long acceptablePauseMillis, long stableAfterMillis,
         int expectedNodes) {
 
     private static final Pattern CLOUD_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final int MAX_PORT = 65_535;
     private static final int MAX_ADDRESSES = 100;
 
-    record Ports(int blob, int queue, int table, int admin, int gateway, int cluster, int raft, int chunk) {}
+    /** @param sharedGateway 0 if there is none */
+    record Ports(int blob, int queue, int table, int admin, int gateway, int cluster, int raft, int chunk, int sharedGateway) {}
 
     static NodeSettings of(Config config) {
         SettingsReader reader = new SettingsReader(config);
@@ -55,12 +57,15 @@ record NodeSettings(
         }
         Set<String> roles = roles(reader);
         Ports ports = ports(reader);
+        List<HostPort> queueEndpoints = roleQueueEndpoints(reader, roles, new HostPort(host, ports.queue()));
+        HostPort nearestGateway = new HostPort(queueEndpoints.isEmpty() ? host : queueEndpoints.getFirst().host(), ports.gateway());
         return new NodeSettings(
                 cloudName, development, id(reader), Path.of(dataDirectory).toAbsolutePath().normalize(), host, roles,
                 reader.stringOrEmpty("lazuli.node.fault-domain"), ports, addresses(reader, "lazuli.join"),
-                roleQueueEndpoints(reader, roles, new HostPort(host, ports.queue())),
+                queueEndpoints,
                 roleEndpoint(reader, roles, "lazuli.node.role-table-endpoint", new HostPort(host, ports.table())),
                 roleEndpoint(reader, roles, "lazuli.node.role-blob-endpoint", new HostPort(host, ports.blob())),
+                roleEndpoint(reader, roles, "lazuli.node.role-gateway-endpoint", nearestGateway).orElse(nearestGateway),
                 reader.millisIn("lazuli.cluster.heartbeat-interval", 100, 10_000),
                 reader.millisIn("lazuli.cluster.acceptable-pause", 500, 60_000),
                 reader.millisIn("lazuli.cluster.stable-after", 500, 60_000),
@@ -104,7 +109,8 @@ record NodeSettings(
     private static Ports ports(SettingsReader reader) {
         Ports ports = new Ports(
                 port(reader, "blob"), port(reader, "queue"), port(reader, "table"), port(reader, "admin"),
-                port(reader, "gateway"), port(reader, "cluster"), port(reader, "raft"), port(reader, "chunk"));
+                port(reader, "gateway"), port(reader, "cluster"), port(reader, "raft"), port(reader, "chunk"),
+                reader.intIn("lazuli.ports.shared-gateway", 0, MAX_PORT));
         List<Integer> all = List.of(
                 ports.blob(), ports.queue(), ports.table(), ports.admin(), ports.gateway(), ports.cluster(), ports.raft(),
                 ports.chunk());

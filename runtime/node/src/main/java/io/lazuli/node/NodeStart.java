@@ -11,6 +11,7 @@ import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.PackageSource;
+import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.exit.NodeExits;
@@ -41,6 +42,7 @@ import io.lazuli.storage.store.raft.RaftHost;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import io.lazuli.storage.store.raft.transport.Starts;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -87,8 +89,6 @@ final class NodeStart {
     private static final String ALONE = "alone";
     private static final Duration ALONE_AFTER = Duration.ofSeconds(30);
     private static final Duration SPAWN_TIMEOUT = Duration.ofSeconds(10);
-    /** Ends before Pekko's phase {@code before-service-unbind} does. */
-    private static final Duration STOP_INSTANCES_TIMEOUT = Duration.ofSeconds(9);
 
     private final Config config;
     private final NodeSettings settings;
@@ -172,7 +172,8 @@ final class NodeStart {
         ExecutorService transfers = Executors.newFixedThreadPool(PACKAGE_TRANSFERS, Thread.ofPlatform().daemon().name("package-transfer-", 1).factory());
         started.push(transfers::shutdownNow);
         PackageSource packages = new StoredPackages(stores.rowStore(), directory.host().resolve("packages"), transfers);
-        FabricService fabric = Fabric.start(system, FabricSettings.of(config), packages, clock, blocking);
+        FabricSettings fabricSettings = FabricSettings.of(config);
+        FabricService fabric = Fabric.start(system, fabricSettings, packages, clock, blocking);
         Accounts cloudAccounts = Accounts.start(
                 system, AccountSettings.of(config), accounts.names(), new StoredAccountData(services),
                 clock, new SecureRandom());
@@ -180,24 +181,24 @@ final class NodeStart {
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
         if (settings.isCompute()) {
             NodeExits.watch(facts.node(), directory.host().resolve("exits"), fabric::noteExit, Clock.system());
-            ActorRef<NodeAgentProtocol.Command> agent =
-                    spawn(system, agent(packages), "agent", DispatcherSelector.defaultDispatcher());
-            shutdown.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "instances", () -> done(
-                    Asking.<NodeAgentProtocol.Command, Done>ask(agent, NodeAgent.StopAll::new, STOP_INSTANCES_TIMEOUT, system)));
+            InstanceShutdown.register(system, spawn(system, agent(packages), "agent", DispatcherSelector.defaultDispatcher()));
         }
         if (settings.isEdge()) {
             AccountKeyCache cache = cloudAccounts.newCache();
             spawn(system, cloudAccounts.feed(facts.node(), cache), "account-keys", DispatcherSelector.defaultDispatcher());
             CloudAccounts all = new CloudAccounts(accounts, cache, cloudAccounts.service(), services.blobs()::findImmutable);
             String home = accounts.home().account();
+            NodeGateway gateway = new NodeGateway(system, config, settings, facts.node(), fabricSettings.cloudDomain(), clock);
+            started.push(gateway);
+            spawn(system, gateway.feed(warnings), "gateway", DispatcherSelector.defaultDispatcher());
             ClusterView view = new ClusterView(
                     system, settings, roster, stores, storeSettings.maxGroups(), services.queues(), home, fabric, all::areKnown,
-                    waiting.orElse("this node is not a member of the cluster yet"));
+                    gateway::isDrained, waiting.orElse("this node is not a member of the cluster yet"));
             FrontEnds frontEnds = FrontEnds.start(web, config, settings, clock, services, all, new ManagedCloud(
                     view, fabric, new AccountQueues(services.queues(), home), all,
                     new TablePartitions(services.tables(), all, stores.leaderBoard()),
                     new StoredChunks(chunks.upkeep()), new AccountBlobSettings(services.blobs(), all),
-                    new NodeRetirements(view, stores)));
+                    new NodeRetirements(view, stores), gateway));
             shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
         }
         storeNode.ifPresent(replicas -> shutdown.addTask(
@@ -329,7 +330,9 @@ final class NodeStart {
     }
 
     private Behavior<NodeAgentProtocol.Command> agent(PackageSource packages) {
-        return NodeAgent.create(HostSettings.of(config), facts.node(), facts.faultDomain(), directory.root(), packages, storageAccess());
+        RoleNetwork network = new RoleNetwork(settings.host(), URI.create("http://" + settings.roleGatewayEndpoint()));
+        return NodeAgent.create(
+                HostSettings.of(config), facts.node(), facts.faultDomain(), directory.root(), packages, storageAccess(), network);
     }
 
     private StorageAccess storageAccess() {
@@ -355,6 +358,7 @@ final class NodeStart {
             endpoints.put("queue", "http://" + new HostPort(settings.host(), settings.ports().queue()));
             endpoints.put("table", "http://" + new HostPort(settings.host(), settings.ports().table()));
             endpoints.put("admin", "http://" + new HostPort(settings.host(), settings.ports().admin()));
+            endpoints.put("gateway", "http://" + new HostPort(settings.host(), settings.ports().gateway()));
         }
         return new Roster.NodeCard(
                 facts.node(), ProcessHandle.current().pid(), System.currentTimeMillis(), settings.clusterAddress().toString(),
@@ -385,7 +389,7 @@ final class NodeStart {
         }
     }
 
-    private static CompletionStage<Done> done(CompletionStage<?> stage) {
+    static CompletionStage<Done> done(CompletionStage<?> stage) {
         return stage.handle((value, failure) -> {
             if (failure != null) {
                 LOG.warn("a part of the node did not end in order", failure);

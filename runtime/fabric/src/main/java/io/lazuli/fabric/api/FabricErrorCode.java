@@ -21,5 +21,9 @@ public enum FabricErrorCode {
     ACCOUNT_BEING_DELETED,
     /** It is in the nodes' configuration and can be changed only there. */
     ACCOUNT_CONFIGURED,
-    TOO_MANY_ACCOUNTS
+    TOO_MANY_ACCOUNTS,
+    /** Another role has the host name and path prefix. */
+    ROUTE_TAKEN,
+    /** No other node could run the instances of the one that is to be drained. */
+    NODE_NEEDED
 }

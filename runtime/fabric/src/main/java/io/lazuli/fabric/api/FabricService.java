@@ -3,7 +3,10 @@ package io.lazuli.fabric.api;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.Route;
+import io.lazuli.kernel.NodeId;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +28,23 @@ public interface FabricService {
      * @param jar a file that stays until the stage completes and belongs to the caller
      * @param counts instances by role, for roles whose count shall differ from the package's
      * @param settings role, then key, to value; override those of the package
+     * @param routes by web role; they replace those that the package gives that role
      */
     CompletionStage<DeploymentInfo> deploy(
-            String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> settings);
+            String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> settings,
+            Map<String, List<Route>> routes);
+
+    /** With the routes of the package. */
+    default CompletionStage<DeploymentInfo> deploy(
+            String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> settings) {
+        return deploy(name, jar, counts, settings, Map.of());
+    }
+
+    /** A drained node hands its instances over to others and gets none, also after a restart, until this is taken back. */
+    CompletionStage<Void> setDrained(NodeId node, boolean drained);
+
+    /** Stops all instances because all nodes are about to stop. Nodes that still run after the duration start theirs again. */
+    CompletionStage<Void> suspendInstances(Duration duration);
 
     /** In the order of their names. */
     CompletionStage<List<DeploymentInfo>> deployments();
@@ -66,8 +83,12 @@ public interface FabricService {
         }
     }
 
-    /** @param instances how many there shall be; @param ready how many are */
-    record RoleInfo(String name, RoleKind kind, int instances, int ready) {}
+    /** @param instances how many there shall be; @param ready how many are; @param routes beside its default names */
+    record RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes) {
+        public RoleInfo(String name, RoleKind kind, int instances, int ready) {
+            this(name, kind, instances, ready, List.of());
+        }
+    }
 
     /**
      * @param node where it runs or is about to, empty while it has none

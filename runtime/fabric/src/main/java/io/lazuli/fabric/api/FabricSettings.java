@@ -1,6 +1,8 @@
 package io.lazuli.fabric.api;
 
 import com.typesafe.config.Config;
+import io.lazuli.host.Route;
+import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
 import java.time.Duration;
 
@@ -10,7 +12,7 @@ import java.time.Duration;
 public record FabricSettings(
         int maxDeployments, int maxInstancesPerRole, int maxSettingsBytesPerRole, int shards, Duration requestTimeout,
         Duration askTimeout, Duration settleTimeout, Duration quietTime, Duration planDelay, Duration resyncInterval,
-        Duration registrationLock, Duration registrationGrace) {
+        Duration registrationLock, Duration registrationGrace, String cloudDomain) {
 
     /** @throws io.lazuli.kernel.SettingsException if a value is missing or out of range */
     public static FabricSettings of(Config config) {
@@ -27,7 +29,22 @@ public record FabricSettings(
                 duration(reader, "plan-delay", 1, 10_000),
                 duration(reader, "resync-interval", 100, 600_000),
                 duration(reader, "registration-lock", 1_000, 600_000),
-                duration(reader, "registration-grace", 60_000, 86_400_000));
+                duration(reader, "registration-grace", 60_000, 86_400_000),
+                cloudDomain(new SettingsReader(config)));
+    }
+
+    private static String cloudDomain(SettingsReader reader) {
+        String key = "lazuli.cloud.domain";
+        String domain = reader.stringOrEmpty(key);
+        String rule = "must be empty or a domain name such as apps.example.com";
+        if (domain.contains("/")) {
+            throw new SettingsException(key, rule);
+        }
+        try {
+            return domain.isEmpty() ? "" : Route.parse(domain).host();
+        } catch (IllegalArgumentException e) {
+            throw new SettingsException(key, rule);
+        }
     }
 
     private static Duration duration(SettingsReader reader, String key, long minMillis, long maxMillis) {

@@ -2,6 +2,7 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
+import io.lazuli.host.WebCatalog;
 import io.lazuli.kernel.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
  */
 final class Assignments {
 
-    record Assignment(List<InstanceSpec> instances, List<PeerInfo> peers) {}
+    record Assignment(List<InstanceSpec> instances, List<PeerInfo> peers, WebCatalog catalog) {}
 
     private final Map<NodeId, Assignment> sent = new HashMap<>();
     private final Map<NodeId, Assignment> confirmed = new HashMap<>();

@@ -8,6 +8,8 @@ public record ComputeNode(NodeId node, String faultDomain, Presence presence, in
     public enum Presence {
         /** Up, and its agent answers. */
         AVAILABLE,
+        /** The same, but it is drained or about to stop: it gets no instances, and {@link Evacuation} moves those that it has. */
+        DRAINING,
         /** It, or its agent, does not answer, but it has not been declared dead: what it runs may be running. */
         UNREACHABLE,
         /** It is about to go. */

@@ -13,6 +13,8 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageSource;
+import io.lazuli.host.WebCatalog;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
@@ -55,7 +57,15 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     public sealed interface Command {}
 
     /** Says that somebody is about to deploy under this name: answered Registered or Refused. */
-    public record Register(String name, String packageDigest, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
+    public record Register(String name, String packageDigest, ActorRef<ControllerReply> replyTo, List<WebRoleInfo> webRoles)
+            implements Command, WireMessage {
+        public Register(String name, String packageDigest, ActorRef<ControllerReply> replyTo) {
+            this(name, packageDigest, replyTo, List.of());
+        }
+    }
+
+    /** Answered Acknowledged when it is durable, or Refused. */
+    public record SetDrained(NodeId node, boolean drained, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
 
     /** The deploy that was registered has failed for good. */
     public record CancelRegistration(String name, long registration) implements Command, WireMessage {}
@@ -98,6 +108,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     record PackageDeleted(String digest, Optional<Throwable> failure) implements Command {}
 
+    /** @param state empty if the directory did not answer */
+    private record DrainStored(Optional<DirectoryState> state, ActorRef<ControllerReply> replyTo) implements Command {}
+
     private record Reported(NodeReport report) implements Command {}
 
     private record AssignmentAnswered(NodeId node, ActorRef<NodeAgentProtocol.Command> agent, Optional<NodeReport> report)
@@ -120,6 +133,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private final Set<String> confirmingRemoval = new HashSet<>();
 
     private Stage stage = Stage.LOADING;
+    private WebCatalog catalog = WebCatalog.UNKNOWN;
     private boolean superseded;
     private long membersChangedNanos;
 
@@ -166,6 +180,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case ListInstances list -> list.replyTo().tell(
                     stage == Stage.LOADING ? starting() : new ControllerReply.Instances(fleet.instanceInfos(list.deployment())));
             case Locate locate -> locate.replyTo().tell(stage == Stage.LOADING ? starting() : locate(locate.instance()));
+            case SetDrained request -> onSetDrained(request);
+            case DrainStored stored -> onDrainStored(stored);
             case MembersChanged changed -> onMembersChanged(changed);
             case EpochRaised raised -> onEpochRaised(raised);
             case NameRegistered registered -> names.onRegistered(registered);
@@ -205,6 +221,27 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             takeNote(changed.state());
         }
         changed.replyTo().tell(new Acknowledged());
+    }
+
+    private void onSetDrained(SetDrained request) {
+        if (stage != Stage.RUNNING) {
+            request.replyTo().tell(starting());
+        } else if (request.drained() && fleet.isNeeded(request.node())) {
+            request.replyTo().tell(new Refused(FabricErrorCode.NODE_NEEDED,
+                    "no other node can take the instances of " + request.node().value() + "; start or resume one first"));
+        } else {
+            getContext().ask(
+                    DirectoryState.class, directory, settings.askTimeout(),
+                    replyTo -> new Directory.SetDrained(request.node(), request.drained(), replyTo),
+                    (state, failure) -> new DrainStored(Optional.ofNullable(state), request.replyTo()));
+        }
+    }
+
+    private void onDrainStored(DrainStored stored) {
+        stored.state().ifPresent(state -> fleet.drained(state.drainedNodes()));
+        stored.replyTo().tell(stored.state().isPresent() ? new Acknowledged()
+                : new Refused(FabricErrorCode.UNAVAILABLE, "the fabric controller cannot store that at this moment; try again"));
+        news();
     }
 
     private ControllerReply locate(InstanceKey instance) {
@@ -249,6 +286,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     private void onEpochRaised(EpochRaised raised) {
         names.start(raised.state());
+        fleet.drained(raised.state().drainedNodes());
         getContext().getLog().info("fabric controller of epoch {} reads {} deployments", names.epoch(), names.all().size());
         reader.readFirst(names.all());
         settleIfAllRead();
@@ -271,6 +309,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     private void takeNote(DeploymentState state) {
         if (names.all().contains(state.name()) && fleet.update(state)) {
+            names.onChanged(state);
             news();
         }
     }
@@ -353,13 +392,18 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     }
 
     private void plan() {
-        fleet.replan().assignments().forEach((node, instances) -> {
+        Reconciler.Plan plan = fleet.replan();
+        catalog = catalog.with(names.epoch(), fleet.webRoles(), fleet.drained());
+        // Without its report the plan does not know what a node has to keep running.
+        Set<NodeId> unheard = fleet.nodesWithoutReport();
+        plan.assignments().forEach((node, instances) -> {
             ActorRef<NodeAgentProtocol.Command> agent = agents.get(node);
-            Assignment assignment = new Assignment(instances, fleet.peers(node));
-            if (agent != null && !superseded && !fleet.silentNodes().contains(node) && assignments.send(node, assignment)) {
+            Assignment assignment = new Assignment(instances, fleet.peers(node), catalog);
+            if (agent != null && !superseded && !unheard.contains(node) && assignments.send(node, assignment)) {
                 getContext().ask(
                         NodeReport.class, agent, settings.askTimeout(),
-                        replyTo -> new NodeAgentProtocol.Assign(names.epoch(), assignment.instances(), assignment.peers(), replyTo),
+                        replyTo -> new NodeAgentProtocol.Assign(
+                                names.epoch(), assignment.instances(), assignment.peers(), replyTo, assignment.catalog()),
                         (report, failure) -> new AssignmentAnswered(node, agent, Optional.ofNullable(report)));
             }
         });

@@ -4,6 +4,7 @@ import io.lazuli.fabric.controller.DirectoryEvent.EpochRaised;
 import io.lazuli.fabric.controller.DirectoryEvent.NameForgotten;
 import io.lazuli.fabric.controller.DirectoryEvent.NameRegistered;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.NodeId;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -16,7 +17,7 @@ import org.apache.pekko.persistence.typed.javadsl.ReplyEffect;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
 /**
- * The controller's memory: its epoch and the names there may be deployments for. A child of the controller, and apart
+ * The controller's memory: its epoch, the drained nodes and the names there may be deployments for. A child of the controller, and apart
  * from it so that what survives a crash (all of this) and what does not (all the rest) cannot be confused.
  *
  * <p>Every command is answered with the state after it, once that is durable. Bounded by the controller, which limits the
@@ -39,6 +40,8 @@ final class Directory extends EventSourcedBehaviorWithEnforcedReplies<Directory.
 
     /** Does nothing if the name has been registered anew since. */
     record Forget(String name, long registration, ActorRef<DirectoryState> replyTo) implements Command {}
+
+    record SetDrained(NodeId node, boolean drained, ActorRef<DirectoryState> replyTo) implements Command {}
 
     private final Clock clock;
 
@@ -65,6 +68,8 @@ final class Directory extends EventSourcedBehaviorWithEnforcedReplies<Directory.
                         new NameRegistered(command.name(), command.packageDigest(), state.registrations() + 1, clock.epochMillis()),
                         command.replyTo()))
                 .onCommand(Forget.class, this::onForget)
+                .onCommand(SetDrained.class, (state, command) ->
+                        persist(new DirectoryEvent.DrainChanged(command.node(), command.drained()), command.replyTo()))
                 .build();
     }
 

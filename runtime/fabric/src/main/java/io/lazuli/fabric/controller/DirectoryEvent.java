@@ -1,6 +1,7 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.DurableRecord;
+import io.lazuli.kernel.NodeId;
 
 /** What the controller must remember over a crash; kept in the journal for as long as the cloud lives. */
 public sealed interface DirectoryEvent extends DurableRecord {
@@ -12,4 +13,7 @@ public sealed interface DirectoryEvent extends DurableRecord {
     record NameRegistered(String name, String packageDigest, long registration, long atMillis) implements DirectoryEvent {}
 
     record NameForgotten(String name, long registration) implements DirectoryEvent {}
+
+    /** A person has drained or resumed a node. From the format level {@code WEB_ROLES} on. */
+    record DrainChanged(NodeId node, boolean drained) implements DirectoryEvent {}
 }

@@ -8,23 +8,32 @@ import io.lazuli.fabric.controller.DirectoryEvent.NameForgotten;
 import io.lazuli.fabric.controller.DirectoryEvent.NameRegistered;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.kernel.NodeId;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What the controller knows durably: how often it has been started, and which deployments there may be. A name is here
- * before its deployment exists and after it has ended, so that no crash leaves a deployment that nobody looks after.
+ * What the controller knows durably: how often it has been started, which nodes are drained, and which deployments there may be.
+ * A name is here before its deployment exists and after it has ended, so that no crash leaves a deployment that nobody looks after.
  *
  * @param registrations number of registrations so far
  */
-public record DirectoryState(long epoch, long registrations, Map<String, Entry> entries) implements DurableRecord {
+public record DirectoryState(long epoch, long registrations, Map<String, Entry> entries, Set<NodeId> drainedNodes)
+        implements DurableRecord {
 
     /** @param packageDigest what the name is, or is about to be, deployed from */
     public record Entry(String packageDigest, long registration, long registeredAtMillis) {}
 
     public DirectoryState {
         entries = Map.copyOf(entries);
+        drainedNodes = Set.copyOf(drainedNodes);
+    }
+
+    public DirectoryState(long epoch, long registrations, Map<String, Entry> entries) {
+        this(epoch, registrations, entries, Set.of());
     }
 
     public static DirectoryState empty() {
@@ -66,16 +75,25 @@ public record DirectoryState(long epoch, long registrations, Map<String, Entry> 
 
     public DirectoryState apply(DirectoryEvent event) {
         return switch (event) {
-            case EpochRaised e -> new DirectoryState(e.epoch(), registrations, entries);
+            case EpochRaised e -> new DirectoryState(e.epoch(), registrations, entries, drainedNodes);
             case NameRegistered e -> {
                 Map<String, Entry> changed = new TreeMap<>(entries);
                 changed.put(e.name(), new Entry(e.packageDigest(), e.registration(), e.atMillis()));
-                yield new DirectoryState(epoch, e.registration(), changed);
+                yield new DirectoryState(epoch, e.registration(), changed, drainedNodes);
             }
             case NameForgotten e -> {
                 Map<String, Entry> changed = new TreeMap<>(entries);
                 changed.remove(e.name());
-                yield new DirectoryState(epoch, registrations, changed);
+                yield new DirectoryState(epoch, registrations, changed, drainedNodes);
+            }
+            case DirectoryEvent.DrainChanged e -> {
+                Set<NodeId> changed = new HashSet<>(drainedNodes);
+                if (e.drained()) {
+                    changed.add(e.node());
+                } else {
+                    changed.remove(e.node());
+                }
+                yield new DirectoryState(epoch, registrations, entries, changed);
             }
         };
     }

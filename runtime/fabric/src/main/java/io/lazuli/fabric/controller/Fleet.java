@@ -9,12 +9,15 @@ import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.EndedNode;
+import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
 import io.lazuli.host.NodeReport;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +32,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +52,7 @@ final class Fleet {
     private Set<InstanceKey> held = Set.of();
     /** Nodes that have not reported yet to a controller which did not wait for them any longer. */
     private final Set<NodeId> silent = new TreeSet<>();
+    private Set<NodeId> drained = Set.of();
     private Plan plan = Plan.empty();
 
     /** Takes note of a deployment's state unless a newer one is known; tells whether it was news. */
@@ -183,13 +188,51 @@ final class Fleet {
             }
         });
         List<ComputeNode> now = nodes.values().stream()
-                .map(node -> new ComputeNode(node.node(), node.faultDomain(), node.presence(),
+                .map(node -> new ComputeNode(node.node(), node.faultDomain(), presence(node),
                         Optional.ofNullable(reports.get(node.node())).map(NodeReport::maxInstances).orElse(0)))
                 .toList();
-        Plan next = Reconciler.plan(desired, plan.placement(), now);
+        Plan next = Evacuation.plan(desired, plan.placement(), now, reports);
         heldBack.putAll(next.unplaced());
         plan = new Plan(next.assignments(), next.placement(), heldBack);
         return plan;
+    }
+
+    private Presence presence(ComputeNode node) {
+        boolean leaving = reports.containsKey(node.node()) && reports.get(node.node()).leaving();
+        return node.presence() == Presence.AVAILABLE && (leaving || drained.contains(node.node())) ? Presence.DRAINING : node.presence();
+    }
+
+    void drained(Set<NodeId> all) {
+        drained = all;
+    }
+
+    Set<NodeId> drained() {
+        return drained;
+    }
+
+    /** Whether the node has instances, and no other one takes any. */
+    boolean isNeeded(NodeId node) {
+        return plan.placement().containsValue(node)
+                && nodes.values().stream().noneMatch(other -> !other.node().equals(node) && presence(other) == Presence.AVAILABLE);
+    }
+
+    /** Those of older deployments first. */
+    List<WebRoleInfo> webRoles() {
+        return deployments.values().stream().filter(state -> state.phase() == Phase.ACTIVE)
+                .sorted(Comparator.comparingLong(DeploymentState::createdAtMillis))
+                .flatMap(state -> state.roles().stream().filter(role -> role.kind() == RoleKind.WEB)
+                        .map(role -> new WebRoleInfo(state.name(), role.name(), role.options().routes(), problem(state, role))))
+                .toList();
+    }
+
+    /** Why no instance of the role has a node; empty if one has. */
+    private String problem(DeploymentState state, RoleSpec role) {
+        List<InstanceKey> keys = IntStream.range(0, role.instances()).mapToObj(index -> new InstanceKey(state.name(), role.name(), index)).toList();
+        if (keys.isEmpty()) {
+            return "it is scaled to 0 instances; 'lazuli scale " + state.name() + " " + role.name() + "=1' starts one";
+        }
+        return keys.stream().anyMatch(plan.placement()::containsKey) ? ""
+                : plan.unplaced().getOrDefault(keys.getFirst(), "no instance has a node; 'lazuli ps " + state.name() + "' shows why");
     }
 
     /** The newest one. */
@@ -226,7 +269,7 @@ final class Fleet {
                 .map(state -> DeploymentInfos.of(state, instances.getOrDefault(state.name(), List.of()))).toList();
     }
 
-    /** Desired instances and those that still stop, in the order of keys. */
+    /** Desired instances and those that still stop, in the order of keys. The old copy of one that moves follows the new one. */
     List<InstanceInfo> instanceInfos(Optional<String> deployment) {
         Map<InstanceKey, InstanceInfo> infos = new TreeMap<>();
         for (NodeReport report : reports.values()) {
@@ -238,10 +281,17 @@ final class Fleet {
         }
         deployments.values().stream().flatMap(state -> state.desiredInstances().stream())
                 .forEach(spec -> infos.put(spec.key(), info(spec)));
-        return infos.values().stream()
+        return Stream.concat(infos.values().stream(), oldCopies())
                 .filter(info -> deployment.isEmpty() || deployment.get().equals(info.key().deployment()))
                 .sorted(Comparator.comparing(InstanceInfo::key))
                 .toList();
+    }
+
+    /** Of web instances that have another node by now. */
+    private Stream<InstanceInfo> oldCopies() {
+        return reports.values().stream().flatMap(report -> report.instances().stream()
+                .filter(status -> status.port() != 0 && !plan.placement().getOrDefault(status.key(), report.node()).equals(report.node()))
+                .map(status -> info(status, report.node(), InstancePhase.STOPPING)));
     }
 
     private InstanceInfo info(InstanceSpec spec) {

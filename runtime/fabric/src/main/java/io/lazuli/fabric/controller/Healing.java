@@ -24,7 +24,7 @@ public final class Healing {
         Map<InstanceKey, NodeId> kept = new HashMap<>();
         placement.forEach((key, node) -> {
             if (byId.containsKey(node) && switch (byId.get(node).presence()) {
-                case AVAILABLE, UNREACHABLE -> true;
+                case AVAILABLE, DRAINING, UNREACHABLE -> true;
                 case LEAVING -> false;
             }) {
                 kept.put(key, node);

@@ -14,6 +14,7 @@ import io.lazuli.fabric.controller.Controller.RegisteringFailed;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
 import io.lazuli.fabric.controller.ControllerReply.Registered;
 import io.lazuli.fabric.controller.DirectoryState.Entry;
+import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.host.PackageSource;
 import io.lazuli.kernel.Clock;
@@ -43,6 +44,7 @@ final class Names {
     private final ActorRef<Directory.Command> directory;
     private final PackageSource packages;
     private final ObjLongConsumer<String> checkAbsence;
+    private final RouteClaims routeClaims;
     private final Set<String> checkingAbsence = new HashSet<>();
     private final Set<String> forgetting = new HashSet<>();
     private final Set<String> packagesBeingDeleted = new HashSet<>();
@@ -61,6 +63,7 @@ final class Names {
         this.directory = directory;
         this.packages = packages;
         this.checkAbsence = checkAbsence;
+        this.routeClaims = new RouteClaims(settings.cloudDomain(), settings.registrationLock());
     }
 
     void start(DirectoryState state) {
@@ -82,7 +85,8 @@ final class Names {
         }
         Optional<Refused> refusal = remembered.refusal(
                 register.name(), register.packageDigest(), fleet.deployment(register.name()).phase(), settings.maxDeployments(),
-                settings.registrationLock().toMillis(), clock.epochMillis());
+                settings.registrationLock().toMillis(), clock.epochMillis())
+                .or(() -> routeClaims.claim(register.name(), register.webRoles(), fleet.webRoles(), clock.nanos()));
         if (refusal.isPresent()) {
             register.replyTo().tell(isEnding(register.name()) && fleet.deployment(register.name()).phase() == Phase.ABSENT
                     ? new Refused(FabricErrorCode.UNAVAILABLE, "the name is being freed; try again") : refusal.get());
@@ -93,6 +97,13 @@ final class Names {
                 DirectoryState.class, directory, settings.askTimeout(),
                 replyTo -> new Directory.Register(register.name(), register.packageDigest(), replyTo),
                 (state, failure) -> state == null ? new RegisteringFailed(register) : new NameRegistered(state, register, oldDigest));
+    }
+
+    /** From now on the fleet knows the routes of a deployment that exists. */
+    void onChanged(DeploymentState state) {
+        if (state.phase() != Phase.ABSENT) {
+            routeClaims.release(state.name());
+        }
     }
 
     void onRegistered(NameRegistered registered) {
@@ -111,6 +122,7 @@ final class Names {
     void cancel(CancelRegistration cancel) {
         Entry entry = remembered.entries().get(cancel.name());
         if (entry != null && entry.registration() == cancel.registration()) {
+            routeClaims.release(cancel.name());
             ending.put(cancel.name(), entry.registration());
             forgetIfAbsent(cancel.name(), entry);
         }

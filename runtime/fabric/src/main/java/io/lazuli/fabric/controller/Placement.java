@@ -58,14 +58,17 @@ public final class Placement {
                     placed.put(key, best.get().node());
                     load.add(key, best.get());
                 } else {
-                    unplaced.put(key, reason(candidates));
+                    unplaced.put(key, reason(candidates, nodes));
                 }
             }
         }
         return new Result(placed, unplaced);
     }
 
-    private static String reason(List<ComputeNode> candidates) {
+    private static String reason(List<ComputeNode> candidates, Collection<ComputeNode> nodes) {
+        if (candidates.isEmpty() && nodes.stream().anyMatch(node -> node.presence() == Presence.DRAINING)) {
+            return "all compute nodes that are up are drained or stopping; 'lazuli node resume NAME' ends a drain";
+        }
         int room = candidates.stream().mapToInt(ComputeNode::maxInstances).sum();
         return candidates.isEmpty() ? "no node with the role 'compute' is up"
                 : "no node has room: the compute nodes that are up (" + candidates.size() + ") run " + room

@@ -18,7 +18,8 @@ public final class DeploymentInfos {
                     .filter(info -> info.key().deployment().equals(state.name()) && info.key().role().equals(role.name()))
                     .filter(info -> info.phase() == InstancePhase.READY)
                     .count();
-            return new RoleInfo(role.name(), role.kind(), state.phase() == Phase.ACTIVE ? role.instances() : 0, (int) ready);
+            return new RoleInfo(
+                    role.name(), role.kind(), state.phase() == Phase.ACTIVE ? role.instances() : 0, (int) ready, role.options().routes());
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles);

@@ -227,7 +227,8 @@ public record DeploymentState(
                 for (int index = 0; index < role.instances(); index++) {
                     instances.add(new InstanceSpec(
                             new InstanceKey(name, role.name(), index), generation(role.name(), index), packageDigest,
-                            role.kind(), role.roleClass(), role.isolation(), role.settings(), role.stopTimeoutMillis(), role.memoryMib()));
+                            role.kind(), role.roleClass(), role.isolation(), role.settings(), role.stopTimeoutMillis(), role.memoryMib(),
+                            role.options()));
                 }
             }
         }

@@ -2,6 +2,7 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
 import java.util.Map;
 
 /**
@@ -14,13 +15,20 @@ import java.util.Map;
  */
 public record RoleSpec(
         String name, RoleKind kind, String roleClass, Isolation isolation, int memoryMib, long stopTimeoutMillis,
-        Map<String, String> settings, int instances) {
+        Map<String, String> settings, int instances, RoleOptions options) {
 
     public RoleSpec {
         settings = Map.copyOf(settings);
+        options = RoleOptions.orNone(options);
+    }
+
+    public RoleSpec(
+            String name, RoleKind kind, String roleClass, Isolation isolation, int memoryMib, long stopTimeoutMillis,
+            Map<String, String> settings, int instances) {
+        this(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, instances, RoleOptions.NONE);
     }
 
     public RoleSpec withInstances(int count) {
-        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, count);
+        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, count, options);
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.fabric.account.AccountBookState;
 import io.lazuli.fabric.account.AccountEvent;
 import io.lazuli.fabric.api.DurableRecord;
+import io.lazuli.fabric.controller.DirectoryEvent.DrainChanged;
 import io.lazuli.fabric.controller.DirectoryEvent.EpochRaised;
 import io.lazuli.fabric.controller.DirectoryEvent.NameForgotten;
 import io.lazuli.fabric.controller.DirectoryEvent.NameRegistered;
@@ -23,10 +24,15 @@ import io.lazuli.fabric.deployment.EndedNode;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.Route;
+import io.lazuli.kernel.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The stored form of the fabric's records, field by field, so that no renaming in the code changes what is on disk.
@@ -51,6 +57,7 @@ final class DurableFormat {
             case EpochRaised e -> "epoch-raised/1";
             case NameRegistered e -> "name-registered/1";
             case NameForgotten e -> "name-forgotten/1";
+            case DrainChanged e -> "drain-changed/1";
             case DirectoryState s -> "directory/1";
             case AccountEvent e -> AccountFormat.manifest(e);
             case AccountBookState s -> "accounts/1";
@@ -80,6 +87,7 @@ final class DurableFormat {
             case NameRegistered e -> json.put("name", e.name()).put("packageDigest", e.packageDigest())
                     .put("registration", e.registration()).put("atMillis", e.atMillis());
             case NameForgotten e -> json.put("name", e.name()).put("registration", e.registration());
+            case DrainChanged e -> json.put("node", e.node().value()).put("drained", e.drained());
             case DirectoryState s -> directory(json, s);
             case AccountEvent e -> AccountFormat.write(json, e);
             case AccountBookState s -> AccountFormat.write(json, s);
@@ -104,6 +112,7 @@ final class DurableFormat {
             case "name-registered/1" -> new NameRegistered(
                     text(json, "name"), text(json, "packageDigest"), number(json, "registration"), number(json, "atMillis"));
             case "name-forgotten/1" -> new NameForgotten(text(json, "name"), number(json, "registration"));
+            case "drain-changed/1" -> new DrainChanged(new NodeId(text(json, "node")), field(json, "drained").asBoolean());
             case "directory/1" -> directory(json);
             default -> {
                 if (manifest.startsWith(AccountFormat.PREFIX)) {
@@ -160,22 +169,29 @@ final class DurableFormat {
         new TreeMap<>(s.entries()).forEach((name, entry) -> entries.addObject().put("name", name)
                 .put("packageDigest", entry.packageDigest()).put("registration", entry.registration())
                 .put("registeredAtMillis", entry.registeredAtMillis()));
+        new TreeSet<>(s.drainedNodes()).forEach(node -> json.withArrayProperty("drainedNodes").add(node.value()));
     }
 
     private static DirectoryState directory(ObjectNode json) {
         Map<String, DirectoryState.Entry> entries = new TreeMap<>();
         field(json, "entries").forEach(entry -> entries.put(text(entry, "name"), new DirectoryState.Entry(
                 text(entry, "packageDigest"), number(entry, "registration"), number(entry, "registeredAtMillis"))));
-        return new DirectoryState(number(json, "epoch"), number(json, "registrations"), entries);
+        Set<NodeId> drainedNodes = new TreeSet<>();
+        json.path("drainedNodes").forEach(node -> drainedNodes.add(new NodeId(node.asText())));
+        return new DirectoryState(number(json, "epoch"), number(json, "registrations"), entries, drainedNodes);
     }
 
     private static ArrayNode roles(List<RoleSpec> roles) {
         ArrayNode array = NODES.arrayNode();
         for (RoleSpec role : roles) {
-            ObjectNode settings = array.addObject().put("name", role.name()).put("kind", role.kind().name())
+            ObjectNode json = array.addObject().put("name", role.name()).put("kind", role.kind().name())
                     .put("class", role.roleClass()).put("isolation", role.isolation().name()).put("memoryMib", role.memoryMib())
-                    .put("stopTimeoutMillis", role.stopTimeoutMillis()).put("instances", role.instances()).putObject("settings");
+                    .put("stopTimeoutMillis", role.stopTimeoutMillis()).put("instances", role.instances());
+            ObjectNode settings = json.putObject("settings");
             new TreeMap<>(role.settings()).forEach(settings::put);
+            if (!role.options().equals(RoleOptions.NONE)) {
+                options(json.putObject("options"), role.options());
+            }
         }
         return array;
     }
@@ -188,9 +204,27 @@ final class DurableFormat {
             roles.add(new RoleSpec(
                     text(role, "name"), RoleKind.valueOf(text(role, "kind")), text(role, "class"),
                     Isolation.valueOf(text(role, "isolation")), (int) number(role, "memoryMib"), number(role, "stopTimeoutMillis"),
-                    settings, (int) number(role, "instances")));
+                    settings, (int) number(role, "instances"), role.has("options") ? options(role.get("options")) : RoleOptions.NONE));
         }
         return roles;
+    }
+
+    private static void options(ObjectNode json, RoleOptions options) {
+        options.command().forEach(json.putArray("command")::add);
+        json.put("healthPath", options.healthPath()).put("startTimeoutMillis", options.startTimeoutMillis())
+                .put("heartbeatTimeoutMillis", options.heartbeatTimeoutMillis()).put("ownHeap", options.ownHeap());
+        ArrayNode routes = json.putArray("routes");
+        options.routes().forEach(route -> routes.addObject().put("host", route.host()).put("pathPrefix", route.pathPrefix()));
+    }
+
+    private static RoleOptions options(JsonNode json) {
+        List<String> command = new ArrayList<>();
+        field(json, "command").forEach(word -> command.add(word.asText()));
+        List<Route> routes = new ArrayList<>();
+        field(json, "routes").forEach(route -> routes.add(new Route(text(route, "host"), text(route, "pathPrefix"))));
+        return new RoleOptions(
+                command, text(json, "healthPath"), number(json, "startTimeoutMillis"), number(json, "heartbeatTimeoutMillis"), routes,
+                field(json, "ownHeap").asBoolean());
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

@@ -11,6 +11,8 @@ import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.Route;
 import io.lazuli.kernel.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -26,11 +28,16 @@ public final class Samples {
     public static FabricSettings settings() {
         return new FabricSettings(
                 3, 50, 8 << 10, 4, Duration.ofMinutes(10), Duration.ofMinutes(10), Duration.ofMinutes(10), Duration.ZERO,
-                Duration.ofMillis(5), Duration.ofMillis(200), Duration.ofSeconds(60), Duration.ofMinutes(10));
+                Duration.ofMillis(5), Duration.ofMillis(200), Duration.ofSeconds(60), Duration.ofMinutes(10), "");
     }
 
     public static RoleSpec role(String name, int instances) {
         return new RoleSpec(name, RoleKind.WORKER, "sample.Worker", Isolation.SERVICE, 128, 30_000, Map.of("queue", "lines"), instances);
+    }
+
+    public static RoleSpec webRole(String name, int instances) {
+        return new RoleSpec(name, RoleKind.WEB, "", Isolation.PROCESS, 128, 30_000, Map.of(), instances,
+                new RoleOptions(List.of("python3", "app.py"), "/health", 60_000, 0, List.of(Route.parse("example.com/" + name)), true));
     }
 
     public static DeploymentState deployed(String name, String digest, RoleSpec... roles) {

@@ -8,14 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.controller.Assignments.Assignment;
+import io.lazuli.host.WebCatalog;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class AssignmentsTest {
 
-    private static final Assignment WORDS = new Assignment(deployed("words", role("counter", 1)).desiredInstances(), List.of());
-    private static final Assignment NOTHING = new Assignment(List.of(), List.of());
+    private static final Assignment WORDS = new Assignment(deployed("words", role("counter", 1)).desiredInstances(), List.of(), WebCatalog.UNKNOWN);
+    private static final Assignment NOTHING = new Assignment(List.of(), List.of(), WebCatalog.UNKNOWN);
 
     private final Assignments assignments = new Assignments();
 

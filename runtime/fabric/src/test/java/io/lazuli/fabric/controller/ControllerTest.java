@@ -13,7 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
-import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
@@ -98,6 +97,20 @@ class ControllerTest {
     }
 
     @Test
+    void aDrainOutlivesItsController() {
+        members(agent(1), agent(2));
+        fish(1, assign -> true);
+        controller.tell(new Controller.SetDrained(node(1), true, client.ref()));
+        client.expectMessage(new ControllerReply.Acknowledged());
+        restartController();
+        members(member(1), member(2));
+        deploy("words", 2);
+        awaitInstances("words/counter/0 node-2 READY", "words/counter/1 node-2 READY");
+        controller.tell(new Controller.SetDrained(node(2), true, client.ref()));
+        assertEquals(FabricErrorCode.NODE_NEEDED, client.expectMessageClass(ControllerReply.Refused.class).code());
+    }
+
+    @Test
     void aNewControllerMovesNothingAndHasAHigherEpoch() {
         members(agent(1), agent(2));
         deploy("words", 1);
@@ -168,7 +181,7 @@ class ControllerTest {
         FabricSettings s = Samples.settings();
         controller = startController(new FabricSettings(
                 s.maxDeployments(), s.maxInstancesPerRole(), s.maxSettingsBytesPerRole(), s.shards(), s.requestTimeout(), s.askTimeout(),
-                s.settleTimeout(), Duration.ofSeconds(3), s.planDelay(), s.resyncInterval(), s.registrationLock(), s.registrationGrace()));
+                s.settleTimeout(), Duration.ofSeconds(3), s.planDelay(), s.resyncInterval(), s.registrationLock(), s.registrationGrace(), ""));
         members(agent(2));
         seen.get(2).expectNoMessage(A_WHILE);
         members(member(2), agent(3));
@@ -351,7 +364,7 @@ class ControllerTest {
         FabricSettings s = Samples.settings();
         controller = startController(new FabricSettings(
                 s.maxDeployments(), s.maxInstancesPerRole(), s.maxSettingsBytesPerRole(), s.shards(), s.requestTimeout(), s.askTimeout(),
-                Duration.ofMillis(300), s.quietTime(), s.planDelay(), s.resyncInterval(), s.registrationLock(), s.registrationGrace()), members);
+                Duration.ofMillis(300), s.quietTime(), s.planDelay(), s.resyncInterval(), s.registrationLock(), s.registrationGrace(), ""), members);
     }
 
     private void restartController() {
@@ -364,7 +377,7 @@ class ControllerTest {
         FabricSettings s = Samples.settings();
         controller = startController(new FabricSettings(
                 s.maxDeployments(), s.maxInstancesPerRole(), s.maxSettingsBytesPerRole(), s.shards(), s.requestTimeout(), s.askTimeout(),
-                s.settleTimeout(), s.quietTime(), s.planDelay(), Duration.ofHours(1), s.registrationLock(), s.registrationGrace()));
+                s.settleTimeout(), s.quietTime(), s.planDelay(), Duration.ofHours(1), s.registrationLock(), s.registrationGrace(), ""));
     }
 
     private ActorRef<Deployment.Command> entity(String name) {

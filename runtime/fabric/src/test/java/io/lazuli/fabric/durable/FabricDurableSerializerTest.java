@@ -12,6 +12,7 @@ import io.lazuli.fabric.account.AccountBookState;
 import io.lazuli.fabric.account.AccountEvent;
 import io.lazuli.fabric.account.AccountKey;
 import io.lazuli.fabric.api.DurableRecord;
+import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.controller.DirectoryEvent;
 import io.lazuli.fabric.controller.DirectoryState;
 import io.lazuli.fabric.deployment.DeploymentEvent;
@@ -62,6 +63,7 @@ class FabricDurableSerializerTest {
                 Arguments.of("epoch-raised/1", new DirectoryEvent.EpochRaised(7)),
                 Arguments.of("name-registered/1", new DirectoryEvent.NameRegistered("words", DIGEST, 3, 1_700_000_000_005L)),
                 Arguments.of("name-forgotten/1", new DirectoryEvent.NameForgotten("words", 3)),
+                Arguments.of("drain-changed/1", new DirectoryEvent.DrainChanged(Samples.node(2), true)),
                 Arguments.of("directory/1", new DirectoryState(7, 3, Map.of(
                         "words", new DirectoryState.Entry(DIGEST, 3, 1_700_000_000_005L), "shop", new DirectoryState.Entry(DIGEST, 2, 1_600_000_000_000L)))));
     }
@@ -85,9 +87,19 @@ class FabricDurableSerializerTest {
         DeploymentSnapshot snapshot = new DeploymentSnapshot(deployed("words", role("counter", 3))
                 .apply(new DeploymentEvent.InstanceEndedNode("counter", 2, "node-3", 1_700_000_000_011L))
                 .apply(new DeploymentEvent.InstanceEndedNode("counter", 2, "node-1", 1_700_000_000_012L)));
-        String golden = goldenFile("deployment-1-ended-nodes");
-        assertEquals(golden, new String(serializer.toBinary(snapshot), StandardCharsets.UTF_8));
-        assertEquals(snapshot, serializer.fromBinary(golden.getBytes(StandardCharsets.UTF_8), "deployment/1"));
+        assertStoredAs("deployment-1-ended-nodes", "deployment/1", snapshot);
+    }
+
+    @Test
+    void rolesMayHaveOptionsAndTheDirectoryDrainedNodes() throws IOException {
+        assertStoredAs("deployed-1-web", "deployed/1", new DeploymentEvent.Deployed("request-1", "ab", List.of(Samples.webRole("web", 2)), 5));
+        assertStoredAs("directory-1-drained", "directory/1", DirectoryState.empty().apply(new DirectoryEvent.DrainChanged(Samples.node(2), true)));
+    }
+
+    private void assertStoredAs(String file, String manifest, DurableRecord record) throws IOException {
+        String golden = goldenFile(file);
+        assertEquals(golden, new String(serializer.toBinary(record), StandardCharsets.UTF_8));
+        assertEquals(record, serializer.fromBinary(golden.getBytes(StandardCharsets.UTF_8), manifest));
     }
 
     @Test

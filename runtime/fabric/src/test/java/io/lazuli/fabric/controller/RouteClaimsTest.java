@@ -1,0 +1,59 @@
+package io.lazuli.fabric.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.host.Route;
+import io.lazuli.host.WebRoleInfo;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RouteClaimsTest {
+
+    private static final long LIFETIME_NANOS = 1_000;
+    private static final List<WebRoleInfo> DEPLOYED = List.of(role("shop", "web", "example.com"), role("shop", "api", "/api"));
+
+    private final RouteClaims claims = new RouteClaims("apps.example.com", Duration.ofNanos(LIFETIME_NANOS));
+
+    @Test
+    void aClashIsRefusedWithTheNameOfTheOwner() {
+        assertTrue(refusal(0, role("blog", "web", "Example.COM/")).contains("role 'web' of deployment 'shop'"));
+        assertTrue(refusal(0, role("blog", "web", "shop.apps.example.com/api")).contains("role 'api' of deployment 'shop'"));
+        assertTrue(refusal(0, role("api-shop", "web")).contains("role 'api' of deployment 'shop'"));
+        assertTrue(refusal(0, role("blog", "a", "/x"), role("blog", "b", "/x")).contains("role 'a' of deployment 'blog'"));
+    }
+
+    @Test
+    void deploymentsShareAHostNameByPrefixes() {
+        assertEquals("", refusal(0, role("blog", "web", "example.com/blog")));
+    }
+
+    @Test
+    void aDeployThatIsUnderWayHoldsItsRoutesUntilItEndsOrIsAbandoned() {
+        assertEquals("", refusal(0, role("one", "web", "new.example.com")));
+        assertEquals("", refusal(0, role("one", "web", "new.example.com")));
+        assertTrue(refusal(1, role("two", "web", "new.example.com")).contains("deployment 'one'"));
+        assertEquals("", refusal(LIFETIME_NANOS, role("two", "web", "new.example.com")));
+        claims.release("two");
+        assertEquals("", refusal(LIFETIME_NANOS, role("three", "web", "new.example.com")));
+    }
+
+    @Test
+    void theRoutesOfACloudAreBounded() {
+        WebRoleInfo[] many = IntStream.range(0, RouteClaims.MAX_ROUTES).mapToObj(number -> role("many", "r" + number))
+                .toArray(WebRoleInfo[]::new);
+        assertTrue(refusal(0, many).contains("2000 web roles and routes"));
+    }
+
+    private String refusal(long nowNanos, WebRoleInfo... wanted) {
+        return claims.claim(wanted[0].deployment(), List.of(wanted), DEPLOYED, nowNanos)
+                .map(ControllerReply.Refused::message).orElse("");
+    }
+
+    private static WebRoleInfo role(String deployment, String role, String... routes) {
+        return new WebRoleInfo(deployment, role, Stream.of(routes).map(Route::parse).toList(), "");
+    }
+}
