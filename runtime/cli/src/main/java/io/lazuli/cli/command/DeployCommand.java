@@ -14,12 +14,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "deploy", description = "Deploys a role package (a jar with META-INF/lazuli/service.conf) and waits for its instances.")
+@Command(name = "deploy", description = {
+    "Deploys a package and waits for its instances.",
+    "That is a jar or zip with META-INF/lazuli/service.conf, or an executable jar that listens on the port in PORT."})
 public final class DeployCommand extends CloudCommand {
 
     private static final int DEFAULT_TIMEOUT_SECONDS = 90;
 
-    @Parameters(paramLabel = "FILE|SAMPLE", description = "A jar, or the name of a sample that comes with Lazuli: word-count.")
+    @Parameters(paramLabel = "FILE|SAMPLE", description = "A package, or the name of a sample that comes with Lazuli: guestbook, word-count.")
     private String source;
 
     @Option(names = "--name", paramLabel = "NAME", description = "Name of the deployment (default: the file's name).")
@@ -30,6 +32,10 @@ public final class DeployCommand extends CloudCommand {
 
     @Option(names = "--set", paramLabel = "ROLE.KEY=VALUE", description = "Value for a setting of a role; may be repeated.")
     private List<String> settings = List.of();
+
+    @Option(names = "--route", paramLabel = "[ROLE=]HOST/PREFIX", description = "A host name, a path prefix or both for a web role "
+            + "(default role: web), instead of the routes in the package; may be repeated.")
+    private List<String> routes = List.of();
 
     @Option(names = "--no-wait", negatable = false, description = "Return when the package is stored, before its instances are ready.")
     private boolean noWait;
@@ -47,7 +53,7 @@ public final class DeployCommand extends CloudCommand {
         String deployment = name != null ? name : defaultName(file);
         console().progress("storing " + file.getFileName());
         AdminClient admin = admin();
-        admin.putFile(deploymentPath(deployment) + query(), file, "application/java-archive");
+        JsonNode deployed = admin.putFile(deploymentPath(deployment) + query(), file, "application/java-archive");
         boolean ready = noWait || InstanceWatch.awaitReady(admin, console(), deployment, timeoutSeconds * 1000L);
         console().clearProgress();
         JsonNode instances = admin.get("/instances?deployment=" + AdminClient.encode(deployment));
@@ -56,6 +62,9 @@ public final class DeployCommand extends CloudCommand {
         } else {
             console().print("Deployed " + deployment + ".");
             console().print(PsCommand.table(instances, System.currentTimeMillis()).toString());
+            for (JsonNode role : deployed.path("roles")) {
+                role.path("urls").forEach(url -> console().print(role.path("name").asText() + ": " + url.asText()));
+            }
         }
         if (!ready) {
             throw InstanceWatch.notReady(deployment, timeoutSeconds);
@@ -72,6 +81,7 @@ public final class DeployCommand extends CloudCommand {
             }
             parameters.add("set=" + AdminClient.encode(setting));
         }
+        routes.forEach(route -> parameters.add("route=" + AdminClient.encode(route.contains("=") ? route : "web=" + route)));
         return parameters.isEmpty() ? "" : "?" + String.join("&", parameters);
     }
 
@@ -97,7 +107,7 @@ public final class DeployCommand extends CloudCommand {
     }
 
     private static String defaultName(Path file) {
-        return file.getFileName().toString().replaceFirst("\\.jar$", "").replaceFirst("-[0-9][0-9A-Za-z.-]*$", "")
+        return file.getFileName().toString().replaceFirst("(?i)\\.(jar|zip|war)$", "").replaceFirst("-[0-9][0-9A-Za-z.-]*$", "")
                 .toLowerCase(Locale.ROOT);
     }
 }

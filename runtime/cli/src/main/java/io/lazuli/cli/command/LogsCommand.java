@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,6 +27,10 @@ public final class LogsCommand extends CloudCommand {
     @Option(names = {"-f", "--follow"}, description = "Keep running and print new lines.")
     private boolean follow;
 
+    @Option(names = "--requests", description = "Print the requests to its web roles instead: time, method, path, status, "
+            + "duration, instance, request id.")
+    private boolean requests;
+
     private final Map<String, Long> offsets = new LinkedHashMap<>();
 
     @Override
@@ -34,11 +39,15 @@ public final class LogsCommand extends CloudCommand {
         boolean one = name.contains("/");
         InstanceAddress address = one ? InstanceAddress.parse(name) : new InstanceAddress(name, "", 0);
         admin.get(deploymentPath(address.deployment()));
+        Optional<String> instance = one ? Optional.of(address.role() + "/" + address.index()) : Optional.empty();
+        RequestLogPrinter requestLog = new RequestLogPrinter(admin, console(), address.deployment(), instance);
         while (true) {
             try {
-                List<String> instances = one ? List.of(address.role() + "/" + address.index()) : instances(admin, name);
-                for (String instance : instances) {
-                    printNew(admin, address.deployment(), instance, instances.size() > 1 ? instance + " | " : "");
+                if (requests) {
+                    requestLog.printNew();
+                } else {
+                    List<String> instances = instance.map(List::of).orElseGet(() -> instances(admin, name));
+                    instances.forEach(each -> printNew(admin, address.deployment(), each, instances.size() > 1 ? each + " | " : ""));
                 }
             } catch (AdminException | CliException e) {
                 if (!follow) {

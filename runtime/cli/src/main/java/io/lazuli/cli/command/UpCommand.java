@@ -78,6 +78,10 @@ public final class UpCommand extends CloudCommand {
                     result.started().contains(node) ? "started" : "");
         }
         console().print(table.toString());
+        int gatewayPort = result.nodes().getFirst().conf().sharedGatewayPort();
+        if (gatewayPort != 0) {
+            console().print("Web roles: http://NAME.localhost:" + gatewayPort + "/");
+        }
         console().print("Azure Storage clients: UseDevelopmentStorage=true, or\n  "
                 + ConnectionString.development(result.nodes().getFirst()));
     }

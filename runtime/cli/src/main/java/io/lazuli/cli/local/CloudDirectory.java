@@ -44,8 +44,7 @@ public final class CloudDirectory {
         List<Path> nodes = new ArrayList<>();
         try (DirectoryStream<Path> directories = Files.newDirectoryStream(root, "node-*")) {
             for (Path directory : directories) {
-                if (NODE_DIRECTORY.matcher(directory.getFileName().toString()).matches()
-                        && Files.exists(directory.resolve(NodeConf.FILE))) {
+                if (isOfNode(directory) && Files.exists(directory.resolve(NodeConf.FILE))) {
                     nodes.add(directory);
                 }
             }
@@ -86,6 +85,10 @@ public final class CloudDirectory {
         Path directory = root.resolve("node-" + number);
         NodeConf.write(directory, "node-" + number, ports, nodes);
         return new LocalNode(directory, NodeConf.read(directory));
+    }
+
+    static boolean isOfNode(Path directory) {
+        return NODE_DIRECTORY.matcher(directory.getFileName().toString()).matches();
     }
 
     static int number(Path directory) {

@@ -16,12 +16,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -32,8 +30,6 @@ import java.util.function.Consumer;
  */
 public final class CloudStarter {
 
-    private static final long PORT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final long PORT_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
     /** Of a node that does not answer yet. */
     private static final String BEGINS = "starting";
@@ -108,7 +104,7 @@ public final class CloudStarter {
         List<LocalNode> all = withNewNodes(existing, nodes, portOffset);
         List<LocalNode> missing = all.stream().filter(node -> node.process().isEmpty()).toList();
         if (!existing.isEmpty()) {
-            missing.forEach(node -> requireFreePorts(node.id(), node.conf().host(), node.conf().ports()));
+            missing.forEach(node -> PortCheck.require(node.id(), node.conf().host(), node.conf().ports(), node.conf().sharedGatewayPort(), all));
         }
         Map<LocalNode, Started> started = new LinkedHashMap<>();
         Set<String> added = new HashSet<>(all.stream().map(LocalNode::id).toList());
@@ -213,7 +209,9 @@ public final class CloudStarter {
         List<Integer> added = new ArrayList<>();
         for (int number = 1; existing.size() + added.size() < count; number++) {
             if (!numbers.contains(number)) {
-                requireFreePorts("node-" + number, "127.0.0.1", PortPlan.ports(number, offset));
+                Map<String, Integer> ports = PortPlan.ports(number, offset);
+                String id = "node-" + number;
+                PortCheck.require(id, "127.0.0.1", ports, NodeConf.usualSharedPort(cloud.root().resolve(id), ports), existing);
                 added.add(number);
             }
         }
@@ -239,24 +237,6 @@ public final class CloudStarter {
     private static int offsetOf(List<LocalNode> existing) {
         LocalNode first = existing.getFirst();
         return PortPlan.offset(CloudDirectory.number(first.directory()), first.conf().ports());
-    }
-
-    /** A process that was just killed may hold its ports for a moment after it is seen to have ended. */
-    private void requireFreePorts(String id, String host, Map<String, Integer> ports) {
-        long deadlineNanos = System.nanoTime() + PORT_WAIT_NANOS;
-        Optional<String> taken = PortPlan.taken(host, ports);
-        while (taken.isPresent() && System.nanoTime() - deadlineNanos < 0) {
-            LockSupport.parkNanos(PORT_POLL_NANOS);
-            taken = PortPlan.taken(host, ports);
-        }
-        taken.ifPresent(name -> {
-            String port = "port " + ports.get(name) + " (" + name + " of " + id + ") is in use by ";
-            NodeProcesses.holderOf(host, ports.get(name)).ifPresent(other -> {
-                throw new CliException(port + CloudDirectory.describe(other) + ". Clouds with the same ports, such as a copy and its "
-                        + "original, cannot run at the same time; 'lazuli down --data " + other.cloud() + "' stops that one");
-            });
-            throw new CliException(port + "another program; stop that, or choose other ports with --port-offset");
-        });
     }
 
     /** Who asks a node that does not run yet goes on trying to connect to it, which in a large cloud is much work. */

@@ -1,10 +1,15 @@
 package io.lazuli.cli.local;
 
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.terminal.CliException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +22,7 @@ public final class CloudStopper {
     static final long KILL_WAIT_MILLIS = 10_000;
     /** How long the next node waits for the one before it; a node that takes longer goes on stopping beside the others. */
     private static final long TURN_MILLIS = 8_000;
+    private static final long ANNOUNCE_MILLIS = 10_000;
     private static final String ROLE_HOST = "io.lazuli.host.process";
 
     private final CloudDirectory cloud;
@@ -38,6 +44,7 @@ public final class CloudStopper {
             Map<LocalNode, ProcessHandle> running = new LinkedHashMap<>();
             cloud.nodes().reversed().forEach(node -> node.process().ifPresent(process -> running.put(node, process)));
             List<ProcessHandle> roleHosts = roleHosts(running);
+            announce(List.copyOf(running.keySet()), Math.min(ANNOUNCE_MILLIS, timeoutMillis / 4));
             for (Map.Entry<LocalNode, ProcessHandle> entry : running.entrySet()) {
                 progress.accept("stopping " + entry.getKey().id());
                 entry.getValue().destroy();
@@ -53,6 +60,19 @@ public final class CloudStopper {
                     List.copyOf(running.keySet()),
                     running.entrySet().stream().filter(entry -> late.contains(entry.getValue())).map(Map.Entry::getKey).toList(),
                     (System.nanoTime() - begin) / 1_000_000);
+        }
+    }
+
+    /** Lets all instances stop at once, while storage still serves them. Otherwise each node hands its own to the next. */
+    private void announce(List<LocalNode> nodes, long timeoutMillis) {
+        if (nodes.isEmpty() || timeoutMillis <= 0) {
+            return;
+        }
+        String query = nodes.stream().map(node -> "node=" + AdminClient.encode(node.id())).collect(Collectors.joining("&"));
+        try {
+            CloudDirectory.admin(nodes, cloud.root().toString()).impatient(Duration.ofMillis(timeoutMillis)).post("/stopping?" + query, Map.of());
+        } catch (AdminException | CliException e) {
+            progress.accept("the cloud was not told that it stops; each node stops its own instances");
         }
     }
 

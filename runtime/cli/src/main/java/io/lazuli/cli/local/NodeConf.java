@@ -22,13 +22,15 @@ import java.util.Optional;
  * @param dataDirectory {@code lazuli.node.data-dir} as it is written; see {@link DataDirectory#locate}
  * @param join cluster addresses that the node asks besides those that it is started with
  * @param ports by name: blob, queue, table, admin, gateway, cluster, raft, chunk
+ * @param sharedGatewayPort that the nodes of this machine have together; 0 if this node has none
  * @param adminToken what requests to the management API must carry
  */
 public record NodeConf(
         String id, String dataDirectory, String host, List<String> roles, List<String> join, Map<String, Integer> ports,
-        Optional<String> adminToken) {
+        int sharedGatewayPort, Optional<String> adminToken) {
 
     static final String FILE = "node.conf";
+    private static final String SHARED_GATEWAY = "lazuli.ports.shared-gateway";
     /** Up to so many nodes {@code lazuli.cluster.expected-nodes} changes nothing. */
     private static final int FEW_NODES = 8;
     /** Ports that speak no HTTP. */
@@ -80,12 +82,26 @@ public record NodeConf(
             Config config = ConfigFactory.parseFile(file.toFile()).withFallback(ConfigFactory.parseMap(defaults)).resolve();
             Map<String, Integer> ports = new LinkedHashMap<>();
             PortPlan.ports(1, 0).keySet().forEach(name -> ports.put(name, config.getInt("lazuli.ports." + name)));
+            int shared = config.hasPath(SHARED_GATEWAY) ? config.getInt(SHARED_GATEWAY) : usualSharedPort(directory, ports);
             return new NodeConf(
                     config.getString("lazuli.node.id"), config.getString("lazuli.node.data-dir"), config.getString("lazuli.node.host"),
-                    config.getStringList("lazuli.node.roles"), config.getStringList("lazuli.join"), ports,
+                    config.getStringList("lazuli.node.roles"), config.getStringList("lazuli.join"), ports, shared,
                     Optional.of(config.getString("lazuli.admin.token")).filter(token -> !token.isBlank()));
         } catch (ConfigException e) {
             throw new CliException("cannot use " + file + ": " + e.getMessage());
+        }
+    }
+
+    /** For a node whose file names none: that of the cloud's first node, which by default is its gateway's port. */
+    static int usualSharedPort(Path directory, Map<String, Integer> ports) {
+        Path first = directory.resolveSibling("node-1");
+        if (directory.equals(first) || !CloudDirectory.isOfNode(directory)) {
+            return ports.get("gateway");
+        }
+        try {
+            return read(first).sharedGatewayPort();
+        } catch (CliException lost) {
+            return PortPlan.ports(1, PortPlan.offset(CloudDirectory.number(directory), ports)).get("gateway");
         }
     }
 
@@ -119,6 +135,7 @@ public record NodeConf(
                   ports {
                 """.formatted(id, DataDirectory.HERE));
         ports.forEach((name, port) -> text.append("    ").append(name).append(" = ").append(port).append('\n'));
+        text.append("    shared-gateway = ").append(usualSharedPort(directory, ports)).append('\n');
         text.append("""
                   }
                   # All nodes share this machine's cores and disk: one Raft group makes the largest batches.

@@ -51,6 +51,7 @@ public final class NodeLauncher {
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(node.consoleLog().toFile()));
             builder.environment().putAll(environment);
+            builder.environment().put("LAZULI_SHARED_GATEWAY_PORT", Integer.toString(node.conf().sharedGatewayPort()));
             return builder.start().toHandle();
         } catch (IOException e) {
             throw new CliException("cannot start " + node.id() + ": " + e.getMessage());
