@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -25,8 +27,8 @@ import java.util.function.IntFunction;
 
 /**
  * Sends requests at a constant rate, whether answers come or not, as many independent clients together do. So what is
- * refused while nobody serves is seen in full, which a client that waits for its answers hides. Nothing is sent twice.
- * One thread, so that it costs the nodes on the same machine little.
+ * refused while nobody serves is seen in full, which a client that waits for its answers hides. Nothing is sent twice
+ * unless that is asked for. One thread, so that it costs the nodes on the same machine little.
  */
 final class ConstantRateClient implements AutoCloseable {
 
@@ -144,9 +146,13 @@ final class ConstantRateClient implements AutoCloseable {
     }
 
     private final int requestsPerSecond;
+    private final boolean repeatsOnce;
     private final List<Kind> kinds;
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final HttpClient http = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(MAX_OUTSTANDING));
+    private final HttpClient newConnections = vertx.createHttpClient(
+            new HttpClientOptions().setKeepAlive(false), new PoolOptions().setHttp1MaxSize(MAX_OUTSTANDING));
+    private final Map<String, Integer> repeated = new ConcurrentSkipListMap<>();
     private final CompletableFuture<Report> report = new CompletableFuture<>();
     private final long startNanos = System.nanoTime();
     /** This and what follows belongs to the client's thread. */
@@ -161,6 +167,12 @@ final class ConstantRateClient implements AutoCloseable {
      * @param operations take turns
      */
     ConstantRateClient(int requestsPerSecond, List<Operation> operations) {
+        this(requestsPerSecond, operations, false);
+    }
+
+    /** @param repeatsOnce whether a request without an answer is sent once more, on a new connection */
+    ConstantRateClient(int requestsPerSecond, List<Operation> operations, boolean repeatsOnce) {
+        this.repeatsOnce = repeatsOnce;
         this.requestsPerSecond = requestsPerSecond;
         this.kinds = operations.stream().map(operation -> new Kind(operation, new ServiceGap())).toList();
         vertx.setPeriodic(TICK_MILLIS, this::sendWhatIsDue);
@@ -172,6 +184,11 @@ final class ConstantRateClient implements AutoCloseable {
         for (int i = 0; i < goals.length; i++) {
             kinds.get(i).gap.awaitTotal(goals[i], SUCCESS_TIMEOUT_MILLIS);
         }
+    }
+
+    /** How many requests were sent twice, by method and reason. */
+    Map<String, Integer> repeated() {
+        return repeated;
     }
 
     void forgetGaps() {
@@ -231,6 +248,14 @@ final class ConstantRateClient implements AutoCloseable {
     }
 
     private Future<Answer> send(Call call, long sentNanos) {
+        Future<Answer> first = send(http, call, sentNanos);
+        return !repeatsOnce ? first : first.recover(failure -> {
+            repeated.merge(call.method() + " " + refusal(failure), 1, Integer::sum);
+            return send(newConnections, call, sentNanos);
+        });
+    }
+
+    private static Future<Answer> send(HttpClient http, Call call, long sentNanos) {
         RequestOptions options =
                 new RequestOptions().setMethod(call.method()).setAbsoluteURI(call.url()).setTimeout(TIMEOUT_MILLIS);
         call.headers().forEach(options::putHeader);
