@@ -21,6 +21,8 @@ final class ConnectionPool {
     private static final int MIN_READ_BYTES = 2 * 1024;
     private static final int FIRST_READ_BYTES = 16 * 1024;
     private static final int MAX_READ_BYTES = 128 * 1024;
+    /** When an instance closes, the native transport reads all that the kernel holds, even if reading is paused. */
+    private static final int SOCKET_BUFFER_BYTES = 256 * 1024;
 
     private final VertxInternal vertx;
     private final Bootstrap template;
@@ -31,6 +33,7 @@ final class ConnectionPool {
         this.vertx = vertx;
         template = new Bootstrap().group(eventLoop).channelFactory(vertx.transport().channelFactory(false))
                 .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) TimeUnit.NANOSECONDS.toMillis(connectTimeoutNanos))
                 .option(ChannelOption.RECVBUF_ALLOCATOR,
                         new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, FIRST_READ_BYTES, MAX_READ_BYTES))

@@ -137,10 +137,7 @@ final class ProxyLoop {
         pool.closeExpired(nowNanos);
         long bufferedBytes = 0;
         for (ClientConnection client : new ArrayList<>(clients)) {
-            client.review(nowNanos);
-            if (stopping && (stoppingQuickly || nowNanos - stoppingSinceNanos >= STOP_GRACE_NANOS)) {
-                client.stop(nowNanos - stoppingSinceNanos >= STOP_TIMEOUT_NANOS);
-            }
+            review(client, nowNanos);
             bufferedBytes += client.bufferedBytes();
         }
         long excessBytes = bufferedBytes - limits.bufferMemoryBytes() / shared.settings.eventLoops();
@@ -149,6 +146,18 @@ final class ProxyLoop {
         }
         if (stopping && clients.stream().allMatch(ClientConnection::lingers)) {
             stopped.complete(null);
+        }
+    }
+
+    /** A failure closes this connection, and does not keep the others from their review. */
+    private void review(ClientConnection client, long nowNanos) {
+        try {
+            client.review(nowNanos);
+            if (stopping && (stoppingQuickly || nowNanos - stoppingSinceNanos >= STOP_GRACE_NANOS)) {
+                client.stop(nowNanos - stoppingSinceNanos >= STOP_TIMEOUT_NANOS);
+            }
+        } catch (RuntimeException e) {
+            client.channel().pipeline().fireExceptionCaught(e);
         }
     }
 

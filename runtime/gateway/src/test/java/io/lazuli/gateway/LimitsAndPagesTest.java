@@ -44,7 +44,7 @@ class LimitsAndPagesTest extends GatewayFixture {
     @Test
     void nobodyIsWaitedForWithoutEnd() throws Exception {
         start("");
-        Wire unused = client();
+        Wire unused = client().send("\n");
         Wire slowHead = client().send("GET / HT");
         Wire slowBody = client().request("POST /", "Content-Length: 2").send("a");
         first.asked().read(1);

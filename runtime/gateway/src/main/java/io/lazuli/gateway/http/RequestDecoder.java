@@ -46,6 +46,12 @@ public final class RequestDecoder extends HttpRequestDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
+        byte next = in.isReadable() ? in.getByte(in.readerIndex()) : 0;
+        if (mode == Mode.BEFORE_REQUEST && (next == '\r' || next == '\n')) {
+            // Some clients end a body with an empty line. It begins no request.
+            in.skipBytes(1);
+            return;
+        }
         switch (mode) {
             case BEFORE_REQUEST, IN_REQUEST -> {
                 super.decode(context, in, out);
