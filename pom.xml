@@ -24,6 +24,7 @@
     <module>runtime/admin</module>
     <module>runtime/cli</module>
     <module>samples/word-count</module>
+    <module>samples/guestbook</module>
     <module>runtime/node</module>
     <module>storage/conformance</module>
     <module>runtime/bench</module>
@@ -73,6 +74,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-word-count</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-guestbook</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-conformance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-bench</artifactId><version>${project.version}</version></dependency>

@@ -28,6 +28,8 @@
     <!-- Not needed by the node: it makes the sample be built before, because it is part of the distribution. -->
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-word-count</artifactId><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-guestbook</artifactId><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId><scope>test</scope></dependency>
@@ -75,9 +77,10 @@
               <property name="root" value="${project.basedir}/../.."/>
               <property name="sample" value="${root}/samples/word-count/target"/>
               <copy file="${sample}/word-count.jar" tofile="${lazuli.distribution}/samples/word-count.jar" preservelastmodified="true"/>
+              <copy file="${root}/samples/guestbook/target/guestbook.jar" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
               <copy todir="${lazuli.distribution}/feeder-lib" preservelastmodified="true"><fileset dir="${sample}/feeder-lib"/></copy>
               <copy todir="${lazuli.distribution}/conf" preservelastmodified="true"><fileset dir="${root}/conf"/></copy>
-              <copy todir="${lazuli.distribution}" preservelastmodified="true"><fileset dir="${root}" includes="LICENSE,README.md,runtime/docs/*.md"/></copy>
+              <copy todir="${lazuli.distribution}" preservelastmodified="true"><fileset dir="${root}" includes="LICENSE,README.md,runtime/docs/*.md,samples/*/README.md"/></copy>
               <copy todir="${lazuli.distribution}/bin" preservelastmodified="true"><fileset dir="${root}/runtime/bin"/></copy>
               <chmod file="${lazuli.distribution}/bin/lazuli" perm="755"/>
               <touch file="${lazuli.distribution}/built"/>
