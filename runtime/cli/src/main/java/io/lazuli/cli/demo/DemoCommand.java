@@ -22,18 +22,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prepares a cloud for {@link Demonstration} and puts everything away afterwards, also after Ctrl-C. */
+/** Prepares a cloud for a demonstration and puts everything away afterwards, also after Ctrl-C. */
 @Command(name = "demo", description = {
     "Shows that the cloud loses nothing when a node dies.",
-    "Starts three nodes, counts the words of a file with the sample word-count, kills one node on the way, and compares the"
-            + " result with a plain count of the file."})
+    "Starts three nodes, deploys the sample guestbook, lets visitors sign it, kills one node on the way, and checks that no"
+            + " request has failed and that each signature is there exactly once.",
+    "With a FILE it counts that file's words with the sample word-count instead, and compares the result with a plain count."})
 public final class DemoCommand extends CloudCommand {
 
     static final int NODES = 3;
     private static final long START_TIMEOUT_MILLIS = 120_000;
     private static final long STOP_TIMEOUT_MILLIS = 30_000;
 
-    @Parameters(paramLabel = "FILE", arity = "0..1", description = "A text file (default: Lazuli's own LICENSE).")
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "A text file whose words are counted.")
     private Path file;
 
     @Option(names = "--keep", description = "Leave the cloud running afterwards.")
@@ -46,24 +47,28 @@ public final class DemoCommand extends CloudCommand {
     public Integer call() {
         long begin = System.nanoTime();
         Path home = Path.of(System.getProperty("lazuli.home", "."));
-        Path text = file != null ? file : home.resolve("LICENSE");
-        long lines = linesWithText(text);
+        long lines = file == null ? 0 : linesWithText(file);
         CloudDirectory cloud = newDirectory();
         Thread cleanUp = new Thread(() -> putAway(cloud), "put-demo-away");
         Runtime.getRuntime().addShutdownHook(cleanUp);
         Console story = json ? console().besideResults() : console();
-        Proof proof;
+        Outcome proof;
         try {
-            story.print(story.bold("Lazuli") + " counts the words of " + text.getFileName() + " (" + lines
-                    + " lines with text) on a cloud of three nodes, and kills one of them on the way.\n");
+            String task = file == null ? "runs a guestbook"
+                    : "counts the words of " + file.getFileName() + " (" + lines + " lines with text)";
+            story.print(story.bold("Lazuli") + " " + task + " on a cloud of three nodes, and kills one of them on the way.\n");
             StartArchive.recordIfMissing(story::note);
             CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(Map.of()), story::progress);
             int offset = PortPlan.freeOffset("127.0.0.1", NODES, 0)
                     .orElseThrow(() -> new CliException("there are not enough free ports for three nodes"));
             CloudStarter.Result started = starter.start(OptionalInt.of(NODES), OptionalInt.of(offset), START_TIMEOUT_MILLIS);
-            proof = new Demonstration(story, home, started, text, lines).run();
+            proof = file == null ? new GuestbookDemonstration(story, home, started).run()
+                    : new Demonstration(story, home, started, file, lines).run();
             if (keep) {
                 starter.start(OptionalInt.empty(), OptionalInt.empty(), START_TIMEOUT_MILLIS);
+                if (proof instanceof GuestbookProof guestbook) {
+                    story.print("Sign the guestbook yourself: " + story.bold(guestbook.deployed().url()));
+                }
             }
             story.clearProgress();
         } finally {

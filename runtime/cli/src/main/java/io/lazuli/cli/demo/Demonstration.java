@@ -1,5 +1,7 @@
 package io.lazuli.cli.demo;
 
+import static io.lazuli.cli.demo.Timeline.seconds;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
@@ -17,13 +19,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The demonstration itself, on a cloud that runs: deploy, feed, kill, watch, prove.
+ * The demonstration with word-count, on a cloud that runs: deploy, feed, kill, watch, prove.
  *
  * <p>Feeder and reader are clients with one endpoint each, as simple programs are; the node that dies is one of the others.
  * The feeder may be started again: each line has an id that follows from the file, so a line fed twice counts once.
@@ -53,7 +54,7 @@ final class Demonstration {
     private final long expectedLines;
     private final LocalNode endpoint;
     private volatile AdminClient admin;
-    private final long beganNanos = System.nanoTime();
+    private final Timeline timeline;
     private volatile long fed;
     private volatile boolean fedAll;
     private volatile long totalsWaiting;
@@ -65,6 +66,7 @@ final class Demonstration {
     /** @param expectedLines about how many lines the feeder will send */
     Demonstration(Console console, Path home, CloudStarter.Result cloud, Path file, long expectedLines) {
         this.console = console;
+        this.timeline = new Timeline(console);
         this.home = home;
         this.cloud = cloud;
         this.file = file;
@@ -74,15 +76,13 @@ final class Demonstration {
     }
 
     Proof run() {
-        step("%d nodes ready after %.1f s: %s".formatted(
-                cloud.nodes().size(), cloud.millis() / 1000.0, String.join(", ", cloud.nodes().stream()
-                        .map(node -> node.id() + " (pid " + node.process().map(ProcessHandle::pid).orElse(0L) + ")").toList())));
+        timeline.started(cloud);
         deploy();
         LocalNode victim = chooseVictim();
         Recovery recovery = new Recovery(adminWithout(victim), DEPLOYMENT, INSTANCES, victim.id());
         recovery.prepare(admin);
         String connection = ConnectionString.development(endpoint);
-        step("feeding with the Azure SDK for Java through " + endpoint.conf().endpoints().get("queue"));
+        timeline.step("feeding with the Azure SDK for Java through " + endpoint.conf().endpoints().get("queue"));
         boolean killed = false;
         Thread.ofVirtual().start(() -> watch(this::ready));
         Thread.ofVirtual().start(() -> watch(this::countFromQueue));
@@ -94,13 +94,13 @@ final class Demonstration {
                     if (attempts++ == FEEDER_ATTEMPTS) {
                         feeder.output();
                     }
-                    step("the feeder gave up; it starts again with the same lines");
+                    timeline.step("the feeder gave up; it starts again with the same lines");
                     feeder = startFeeder(connection);
                 }
                 killed = killed || killIfDue(victim, recovery);
                 look();
             }
-            step("all " + fed + " lines fed and acknowledged");
+            timeline.step("all " + fed + " lines fed and acknowledged");
             try (SampleProcess reader = SampleProcess.start(
                     home, "TotalsReader", List.of(connection, Long.toString(fed)), this::readerSaid)) {
                 while (reader.isRunning() || !killed || !recovery.isDone()) {
@@ -132,7 +132,7 @@ final class Demonstration {
             console.progress("deploying: " + instances);
             Processes.pause();
         }
-        step("word-count deployed, %d instances ready after %.1f s: %s".formatted(
+        timeline.step("word-count deployed, %d instances ready after %.1f s: %s".formatted(
                 INSTANCES, (System.nanoTime() - begin) / 1e9, instances));
     }
 
@@ -176,11 +176,8 @@ final class Demonstration {
         if (!due) {
             return false;
         }
-        ProcessHandle process = victim.process().orElseThrow(() -> new CliException(victim.id() + " has ended by itself"));
-        console.clearProgress();
-        console.print(console.red(at() + "  kill -9 " + process.pid() + "  (" + victim.id() + ", after " + worked() + " lines)"));
         admin = adminWithout(victim);
-        process.destroyForcibly();
+        timeline.kill(victim, "after " + worked() + " lines");
         recovery.begin();
         return true;
     }
@@ -201,9 +198,9 @@ final class Demonstration {
 
     private void look() {
         Processes.pause();
-        String text = at() + "  fed " + fed + (fedAll ? "" : " of about " + expectedLines) + ", counted " + worked()
+        String text = "fed " + fed + (fedAll ? "" : " of about " + expectedLines) + ", counted " + worked()
                 + (duplicates > 0 ? " (" + duplicates + " duplicates)" : "") + "; " + instances;
-        console.progress(text);
+        timeline.progress(text);
     }
 
     /** While nobody reads the totals, as many lines are counted as totals wait. */
@@ -218,7 +215,7 @@ final class Demonstration {
                 }
             }
         } catch (AdminException | CliException e) {
-            console.progress(at() + "  " + e.getMessage());
+            timeline.progress(e.getMessage());
         }
     }
 
@@ -246,7 +243,7 @@ final class Demonstration {
     }
 
     private Proof prove(WordTotals byCloud, WordTotals byFile, LocalNode victim, Recovery recovery) {
-        step("everything is counted\n");
+        timeline.step("everything is counted\n");
         Table table = new Table("WORD", "CLOUD", "FILE");
         byFile.top(TOP_WORDS).forEach(word -> table.row(word, byCloud.count(word), byFile.count(word)));
         console.print(table.toString());
@@ -262,17 +259,5 @@ final class Demonstration {
                 .formatted(victim.id(), seconds(recovery.queuesMillis()), INSTANCES, seconds(recovery.instancesMillis())));
         return new Proof(
                 byCloud, byFile, fed, counted, duplicates, victim.id(), recovery.queuesMillis(), recovery.instancesMillis());
-    }
-
-    private void step(String text) {
-        console.print(at() + "  " + text);
-    }
-
-    private String at() {
-        return "%6.1f s".formatted((System.nanoTime() - beganNanos) / 1e9);
-    }
-
-    private static String seconds(OptionalLong millis) {
-        return millis.isPresent() ? "%.1f s".formatted(millis.getAsLong() / 1000.0) : "never";
     }
 }

@@ -14,14 +14,16 @@ import java.util.OptionalLong;
  */
 record Proof(
         WordTotals byCloud, WordTotals byFile, long fed, long counted, long duplicates, String killed,
-        OptionalLong queuesMillis, OptionalLong instancesMillis) {
+        OptionalLong queuesMillis, OptionalLong instancesMillis) implements Outcome {
 
     /** Whether the cloud has counted what is in the file, and every line. */
-    boolean holds() {
+    @Override
+    public boolean holds() {
         return byCloud.differences(byFile).isEmpty() && fed == counted;
     }
 
-    ObjectNode json() {
+    @Override
+    public ObjectNode json() {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("equal", holds())
                 .put("linesFed", fed).put("linesCounted", counted).put("duplicates", duplicates).put("killedNode", killed);
         queuesMillis.ifPresent(millis -> json.put("queuesRecoveredMillis", millis));

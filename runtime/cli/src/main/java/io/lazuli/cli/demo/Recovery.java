@@ -49,8 +49,13 @@ final class Recovery {
 
     /** The victim dies now. */
     void begin() {
-        killedNanos = System.nanoTime();
+        beginWithoutQueues();
         PROBES.forEach(queue -> Thread.ofVirtual().start(() -> probe(queue)));
+    }
+
+    /** As {@link #begin}, for {@link #instancesMillis} alone. It needs no {@link #prepare}. */
+    void beginWithoutQueues() {
+        killedNanos = System.nanoTime();
         Thread.ofVirtual().start(this::watchInstances);
     }
 
