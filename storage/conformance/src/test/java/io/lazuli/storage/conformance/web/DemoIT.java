@@ -1,0 +1,41 @@
+package io.lazuli.storage.conformance.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** {@code lazuli demo}, the first command of the README. */
+class DemoIT {
+
+    @Test
+    void visitorsOfTheGuestbookDoNotNoticeThatANodeIsKilled() throws IOException {
+        JsonNode result = demo("demo", "--json");
+        assertEquals("[]", result.get("failedRequests").toString());
+        assertEquals(0, result.get("lost").asInt());
+        assertEquals(0, result.get("duplicates").asInt());
+        assertTrue(result.get("pictures").asInt() > 0);
+        assertEquals(result.get("pictures"), result.get("thumbnails"));
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "demo.file", matches = ".+", disabledReason = "takes a minute; give -Ddemo.file=FILE")
+    void theWordsOfAFileAreCountedAlthoughANodeIsKilled() throws IOException {
+        assertTrue(demo("demo", System.getProperty("demo.file"), "--json").get("equal").asBoolean());
+    }
+
+    private static JsonNode demo(String... command) throws IOException {
+        try (LazuliCloud cloud = new LazuliCloud(Files.createTempDirectory("lazuli-demo"), 3, "-XX:TieredStopAtLevel=1")) {
+            cloud.keepLogs();
+            LazuliCloud.Output output = cloud.command(command);
+            System.out.println(output.error());
+            cloud.deleteLogs();
+            return output.json();
+        }
+    }
+}
