@@ -30,12 +30,14 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The program that records the class data archive of role hosts. It acts as the node of one role host, which runs a
- * {@link RehearsedRole} and writes the archive as it ends. The archive is whole only if the exit code is 0.
+ * {@link RehearsedRole} and lists the classes that it loads. A second JVM writes the archive from that list.
+ * The archive is whole only if the exit code is 0.
  */
 public final class RoleHostArchive {
 
     private static final long TIMEOUT_MILLIS = 120_000;
     private static final long LOG_BYTES = 1 << 20;
+    private static final String CLASS_LIST = "classes.list";
     private static final String LOOPBACK = "127.0.0.1";
     private static final InstanceKey KEY = new InstanceKey("rehearsal", "web", 0);
 
@@ -43,22 +45,39 @@ public final class RoleHostArchive {
 
     /** @param args the archive to write, and a directory for scratch files */
     public static void main(String[] args) throws IOException, InterruptedException {
-        rehearse(List.of("-XX:ArchiveClassesAtExit=" + Path.of(args[0]).toAbsolutePath()), Path.of(args[1]).toAbsolutePath());
+        Path scratch = Path.of(args[1]).toAbsolutePath();
+        rehearse(List.of("-XX:DumpLoadedClassList=" + CLASS_LIST), scratch);
+        // Java 24 and later can also link the classes in advance.
+        Process dump = start(List.of(
+                "-Xshare:dump", "-XX:SharedClassListFile=" + CLASS_LIST,
+                "-XX:SharedArchiveFile=" + Path.of(args[0]).toAbsolutePath(),
+                "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+AOTClassLinking"), scratch);
+        dump.getInputStream().transferTo(System.out);
+        awaitSuccess(dump);
     }
 
     static void rehearse(List<String> jvmOptions, Path scratch) throws IOException, InterruptedException {
-        RoleHostSettings settings = new RoleHostSettings(TIMEOUT_MILLIS, TIMEOUT_MILLIS, TIMEOUT_MILLIS, "", jvmOptions);
-        Process host = new ProcessBuilder(RoleHostCommandLine.of(settings, PackageLimits.DEFAULT_MEMORY_MIB))
-                .directory(scratch.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-        // Its end also ends every wait below.
-        CompletableFuture.delayedExecutor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).execute(host::destroyForcibly);
+        Process host = start(jvmOptions, scratch);
         try {
             use(host, scratch);
-            if (host.waitFor() != 0) {
-                throw new IOException("the role host exited with code " + host.exitValue());
-            }
+            awaitSuccess(host);
         } finally {
             host.destroyForcibly();
+        }
+    }
+
+    /** It is killed at the timeout, which ends every wait for it. */
+    private static Process start(List<String> jvmOptions, Path scratch) throws IOException {
+        RoleHostSettings settings = new RoleHostSettings(TIMEOUT_MILLIS, TIMEOUT_MILLIS, TIMEOUT_MILLIS, "", jvmOptions);
+        Process jvm = new ProcessBuilder(RoleHostCommandLine.of(settings, PackageLimits.DEFAULT_MEMORY_MIB))
+                .directory(scratch.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        CompletableFuture.delayedExecutor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).execute(jvm::destroyForcibly);
+        return jvm;
+    }
+
+    private static void awaitSuccess(Process jvm) throws IOException, InterruptedException {
+        if (jvm.waitFor() != 0) {
+            throw new IOException("the JVM exited with code " + jvm.exitValue());
         }
     }
 

@@ -45,6 +45,10 @@ final class RoleHostCommandLine {
                 "-XX:+UseSerialGC",
                 "-XX:MaxMetaspaceSize=" + METASPACE_MIB + "m",
                 "-XX:ReservedCodeCacheSize=" + CODE_CACHE_MIB + "m",
+                // Five times the defaults: code that runs only at the start is not worth compiling.
+                "-XX:Tier3InvocationThreshold=1000",
+                "-XX:Tier3MinInvocationThreshold=500",
+                "-XX:Tier3CompileThreshold=10000",
                 "-XX:-UsePerfData",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:+DisplayVMOutputToStderr",

@@ -16,6 +16,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -28,6 +29,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
 
 /**
  * Sends requests of roles to the queue service, signed with the account's key; one per process, shared by its instances.
@@ -60,11 +65,29 @@ public final class QueueClient {
 
     /** Made when the first role asks for a queue: many never do. */
     private static final class Http {
-        static final HttpClient CLIENT = HttpClient.newBuilder()
+        static final HttpClient CLIENT = builder().sslContext(trustingNobody()).sslParameters(new SSLParameters()).build();
+
+        /** A client wants a context also for plain HTTP, and the default one reads every root certificate. */
+        private static SSLContext trustingNobody() {
+            try {
+                SSLContext context = SSLContext.getInstance("TLS");
+                context.init(new KeyManager[0], new TrustManager[0], null);
+                return context;
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("every JDK has TLS", e);
+            }
+        }
+    }
+
+    private static final class Https {
+        static final HttpClient CLIENT = builder().build();
+    }
+
+    private static HttpClient.Builder builder() {
+        return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(CONNECT_TIMEOUT)
-                .executor(Executors.newVirtualThreadPerTaskExecutor())
-                .build();
+                .executor(Executors.newVirtualThreadPerTaskExecutor());
     }
 
     public QueueClient(StorageAccess access, QueueSettings settings) {
@@ -181,7 +204,8 @@ public final class QueueClient {
                 request.header(name, value);
             }
         });
-        return await(Http.CLIENT.sendAsync(request.build(), info -> new BoundedBody(MAX_RESPONSE_BYTES)), timeout, givenUp);
+        HttpClient client = uri.getScheme().equalsIgnoreCase("https") ? Https.CLIENT : Http.CLIENT;
+        return await(client.sendAsync(request.build(), info -> new BoundedBody(MAX_RESPONSE_BYTES)), timeout, givenUp);
     }
 
     /** The client's own timeout ends with the headers; this one covers the body. */
