@@ -92,7 +92,7 @@ public final class StartArchive {
                 stopped = new CloudStopper(cloud, progress -> {}).stop(STOP_TIMEOUT_MILLIS);
             }
             if (stopped.killed().isEmpty() && Files.exists(fresh)) {
-                DurableFiles.moveInto(fresh, archive);
+                publish(fresh, archive);
             }
         } finally {
             Files.deleteIfExists(fresh);
@@ -112,11 +112,17 @@ public final class StartArchive {
             if (recorder.onExit().join().exitValue() != 0 || Files.notExists(fresh)) {
                 throw new CliException("a role host that was started for it failed; see " + log);
             }
-            DurableFiles.moveInto(fresh, archive);
+            publish(fresh, archive);
         } finally {
             Files.deleteIfExists(fresh);
             delete(scratch);
         }
+    }
+
+    /** Java 21 makes its archives read-only, and a file is opened for writing to be synced. */
+    private static void publish(Path fresh, Path archive) throws IOException {
+        fresh.toFile().setWritable(true);
+        DurableFiles.moveInto(fresh, archive);
     }
 
     /** What a recording left that was killed. */
