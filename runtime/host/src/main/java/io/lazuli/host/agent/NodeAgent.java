@@ -141,7 +141,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.node = node;
         this.faultDomain = faultDomain;
         this.host = network.host();
-        this.publisher = context.spawnAnonymous(WebPublisher.create(node));
+        this.publisher = context.spawn(WebPublisher.create(node), "publisher");
         context.watch(publisher);
         this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
         this.packages = new PackageCache(dataDirectory.resolve("host/packages"), source, blocking);

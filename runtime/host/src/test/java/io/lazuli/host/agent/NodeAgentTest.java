@@ -230,8 +230,8 @@ class NodeAgentTest extends AgentFixture {
     void instancesComeBackWhenTheOwnerOfTheirRoleHostIsGone() {
         assign(1, spec("d/r/0", 1, "Steady", Isolation.SERVICE));
         long first = await("d/r/0", status -> status.state() == InstanceState.READY).pid();
-        String everyChild = agent.path() + "/*";
-        Adapter.toClassic(kit.system()).actorSelection(everyChild).tell(PoisonPill.getInstance(), null);
+        String unnamedChildren = agent.path() + "/$*";
+        Adapter.toClassic(kit.system()).actorSelection(unnamedChildren).tell(PoisonPill.getInstance(), null);
         await("d/r/0", status -> status.state() == InstanceState.READY && status.pid() != first);
         assertTrue(awaitDeath(first));
     }
