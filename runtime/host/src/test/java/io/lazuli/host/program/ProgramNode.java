@@ -1,0 +1,105 @@
+package io.lazuli.host.program;
+
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.host.HostSettings;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.InstanceStatus;
+import io.lazuli.host.NodeAgentProtocol;
+import io.lazuli.host.NodeReport;
+import io.lazuli.host.PackageSource;
+import io.lazuli.host.RoleNetwork;
+import io.lazuli.host.agent.NodeAgent;
+import io.lazuli.host.packages.RoleManifest;
+import io.lazuli.host.packages.RolePackage;
+import io.lazuli.kernel.NodeId;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** A real node agent that runs one instance of the first role of a package. */
+final class ProgramNode implements AutoCloseable {
+
+    private static final InstanceKey KEY = InstanceKey.parse("shop/web/0");
+
+    private final Config config = ConfigFactory.parseString("lazuli.host.restart.min-backoff = 20 ms")
+            .withFallback(ConfigFactory.load());
+    private final ActorTestKit kit = ActorTestKit.create(config);
+    private final TestProbe<NodeReport> reports = kit.createTestProbe();
+    private final ActorRef<NodeAgentProtocol.Command> agent;
+
+    ProgramNode(Path jar, Map<String, String> settings) throws Exception {
+        agent = kit.spawn(NodeAgent.create(
+                HostSettings.of(config), new NodeId("node-1"), "rack-1", jar.resolveSibling("node"), new OnePackage(jar),
+                Programs.STORAGE, new RoleNetwork(Programs.HOST, URI.create("http://127.0.0.1:1"))));
+        RoleManifest role = RolePackage.read(jar).deployedWith(Map.of(), Map.of("web", settings)).roles().getFirst();
+        String digest = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar)));
+        assign(new InstanceSpec(
+                KEY, 1, digest, role.kind(), role.roleClass(), role.isolation(), role.settings(), role.stopTimeoutMillis(),
+                role.memoryMib(), role.options()));
+    }
+
+    /** Runs the package until its input ends, and prints the port when the instance is Ready. */
+    public static void main(String[] arguments) throws Exception {
+        try (ProgramNode node = new ProgramNode(Path.of(arguments[0]), Map.of())) {
+            System.out.println("port " + node.awaitReady(0).port());
+            System.in.readAllBytes();
+        }
+    }
+
+    void assign(InstanceSpec... instances) {
+        agent.tell(new NodeAgentProtocol.Assign(1, List.of(instances), List.of(), reports.getRef()));
+    }
+
+    InstanceStatus awaitReady(int restarts) {
+        agent.tell(new NodeAgentProtocol.Report(reports.getRef()));
+        while (true) {
+            for (InstanceStatus status : reports.receiveMessage(Programs.PATIENCE).instances()) {
+                assertNotEquals(InstanceState.FAILED, status.state(), status.lastError());
+                if (status.state() == InstanceState.READY && status.restartCount() >= restarts) {
+                    return status;
+                }
+            }
+        }
+    }
+
+    TestProbe<?> probe() {
+        return reports;
+    }
+
+    @Override
+    public void close() {
+        kit.shutdownTestKit();
+    }
+
+    private record OnePackage(Path jar) implements PackageSource {
+
+        @Override
+        public CompletionStage<Path> fetch(String digest) {
+            return CompletableFuture.completedFuture(jar);
+        }
+
+        @Override
+        public CompletionStage<String> store(Path file) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<Void> delete(String digest) {
+            throw new UnsupportedOperationException();
+        }
+    }
+}
