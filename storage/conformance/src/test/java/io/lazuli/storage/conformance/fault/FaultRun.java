@@ -37,8 +37,10 @@ final class FaultRun {
      * @param groups of the store; the clients have a queue, a table and a container for each
      * @param wholeTimeoutMillis after it a cloud counts as one that does not heal
      * @param nodeOptions of the nodes' JVMs
+     * @param deadTime a killed node is started again after this, and a few seconds of service without it
      */
-    record Settings(Path launcher, int requestsPerSecond, int groups, long wholeTimeoutMillis, String nodeOptions) {}
+    record Settings(
+            Path launcher, int requestsPerSecond, int groups, long wholeTimeoutMillis, String nodeOptions, Duration deadTime) {}
 
     private static final int STORAGE_NODES = 3;
     private static final int FIRST_PORT_OFFSET = 2_700;
@@ -180,7 +182,7 @@ final class FaultRun {
             happen(kind, victim, cloud);
             if (kind.leavesDeadNode()) {
                 // What follows from the death may come later than the first successes.
-                pass(SILENCE);
+                pass(settings.deadTime);
                 awaitService(client, STEADY_SECONDS * successesPerSecond);
             }
             long recoverNanos = System.nanoTime();
