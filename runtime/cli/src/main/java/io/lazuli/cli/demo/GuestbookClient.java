@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  */
 final class GuestbookClient implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient kept = newClient();

@@ -94,8 +94,9 @@ final class GuestbookDemonstration {
                 CloudDirectory.admin(survivors, "the demonstration"), DEPLOYMENT, INSTANCES, victim.id());
         Visitors visitors = new Visitors(client);
         try (visitors) {
-            timeline.step(Visitors.PER_SECOND + " visitors a second sign and read, some with a picture");
+            timeline.progress("the first visitor signs");
             visitors.start();
+            timeline.step(Visitors.PER_SECOND + " visitors a second sign and read, some with a picture");
             awaitSignatures(visitors);
             timeline.kill(victim, "with " + String.join(", ", instancesOn(victim)));
             recovery.beginWithoutQueues();
@@ -108,8 +109,8 @@ final class GuestbookDemonstration {
         }
         List<Entry> book = readWhenWorkersAreDone(client);
         timeline.step("the visitors have left, and the whole book is read\n");
-        return new GuestbookProof(
-                deployed, client.requests(), visitors.acknowledged(), book, victim.id(), recovery.instancesMillis());
+        return new GuestbookProof(deployed, client.requests(), visitors.acknowledged(), book, victim.id(),
+                recovery.instancesMillis(), visitors.stayedAway());
     }
 
     private void awaitSignatures(Visitors visitors) {
@@ -180,6 +181,10 @@ final class GuestbookDemonstration {
         Requests requests = proof.requests();
         console.print("Requests    %d sent, %d repeated on a new connection, %s".formatted(requests.sent(),
                 requests.repeated().size(), verdict(requests.failed().isEmpty(), requests.failed().size() + " failed.")));
+        if (proof.stayedAway() > 0) {
+            console.print("            %d visitors stayed away while %d others waited for slow answers.".formatted(
+                    proof.stayedAway(), Visitors.MAX_INSIDE));
+        }
         console.print("Signatures  %d acknowledged, %d lost, %d twice. %s".formatted(
                 proof.acknowledged().size(), proof.lost(), proof.duplicates(),
                 verdict(proof.exactlyOnce(), proof.exactlyOnce() ? "Each is in the book exactly once." : "NOT EXACTLY ONCE.")));

@@ -15,10 +15,11 @@ import java.util.stream.Collectors;
  * @param acknowledged the ids of the visitors' signatures
  * @param book all entries at the end, also those of people who have signed in a browser meanwhile
  * @param recoveredMillis from the kill until all instances were ready again; empty if one never was
+ * @param stayedAway visitors who sent nothing, because too many others waited for answers
  */
 record GuestbookProof(
         Deployed deployed, Requests requests, Set<String> acknowledged, List<Entry> book, String killed,
-        OptionalLong recoveredMillis) implements Outcome {
+        OptionalLong recoveredMillis, int stayedAway) implements Outcome {
 
     /** The times count from the beginning of the upload. */
     record Deployed(String url, int instances, long firstAnswerMillis, long readyMillis) {}
@@ -60,7 +61,8 @@ record GuestbookProof(
                 .put("instancesReadyMillis", deployed.readyMillis()).put("killedNode", killed);
         recoveredMillis.ifPresent(millis -> json.put("instancesRecoveredMillis", millis));
         json.put("signatures", acknowledged.size()).put("lost", lost()).put("duplicates", duplicates())
-                .put("pictures", pictures()).put("thumbnails", thumbnails()).put("requests", requests.sent());
+                .put("pictures", pictures()).put("thumbnails", thumbnails()).put("requests", requests.sent())
+                .put("visitorsStayedAway", stayedAway);
         requests.repeated().forEach(json.putArray("repeatedRequests")::add);
         requests.failed().forEach(json.putArray("failedRequests")::add);
         return json;

@@ -8,16 +8,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * People who sign the guestbook and then read it. They arrive at a constant rate, however slow the answers are. The client's
- * timeout bounds how many are there at a time.
+ * People who sign the guestbook and then read it. They arrive at a constant rate, without waiting for each other. Only when
+ * {@link #MAX_INSIDE} wait for answers do further ones stay away, so that they do not overload a slow machine.
  */
 final class Visitors implements AutoCloseable {
 
-    static final int PER_SECOND = 10;
+    static final int PER_SECOND = 5;
+    static final int MAX_INSIDE = 10 * PER_SECOND;
 
     private static final int VISITORS_PER_PICTURE = 3;
     private static final List<String> NAMES = List.of(
@@ -31,14 +33,30 @@ final class Visitors implements AutoCloseable {
     private final ScheduledExecutorService arrivals = Executors.newSingleThreadScheduledExecutor();
     private final ExecutorService visits = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicInteger arrived = new AtomicInteger();
+    private final Semaphore room = new Semaphore(MAX_INSIDE);
+    private final AtomicInteger stayedAway = new AtomicInteger();
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
 
     Visitors(GuestbookClient client) {
         this.client = client;
     }
 
+    /** The first visitor comes alone: that signature creates the table and the container. */
     void start() {
-        arrivals.scheduleAtFixedRate(() -> visits.execute(this::visit), 0, 1000 / PER_SECOND, TimeUnit.MILLISECONDS);
+        visit();
+        arrivals.scheduleAtFixedRate(() -> visits.execute(this::arrive), 0, 1000 / PER_SECOND, TimeUnit.MILLISECONDS);
+    }
+
+    private void arrive() {
+        if (!room.tryAcquire()) {
+            stayedAway.incrementAndGet();
+            return;
+        }
+        try {
+            visit();
+        } finally {
+            room.release();
+        }
     }
 
     private void visit() {
@@ -49,6 +67,10 @@ final class Visitors implements AutoCloseable {
             acknowledged.add(id);
         }
         client.readNewest();
+    }
+
+    int stayedAway() {
+        return stayedAway.get();
     }
 
     /** The ids of the signatures so far. */

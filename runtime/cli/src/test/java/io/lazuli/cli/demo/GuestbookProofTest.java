@@ -61,6 +61,6 @@ class GuestbookProofTest {
 
     private static boolean holds(Requests requests, Entry... book) {
         GuestbookProof.Deployed deployed = new GuestbookProof.Deployed("http://guestbook.localhost:10088/", 8, 1, 2);
-        return new GuestbookProof(deployed, requests, Set.of("a", "b"), List.of(book), "node-1", OptionalLong.of(1)).holds();
+        return new GuestbookProof(deployed, requests, Set.of("a", "b"), List.of(book), "node-1", OptionalLong.of(1), 0).holds();
     }
 }

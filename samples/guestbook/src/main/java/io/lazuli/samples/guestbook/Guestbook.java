@@ -30,7 +30,7 @@ record Guestbook(Storage storage, RoleQueue queue) {
     private static final String LIST = "list";
     private static final String NAME = "guestbook";
     /** Much longer than storage needs to get over the death of a node. */
-    private static final Duration RETRY_TIME = Duration.ofSeconds(15);
+    private static final Duration RETRY_TIME = Duration.ofSeconds(25);
 
     /** Each deployment has a book of its own. Its name may have hyphens, which that of a table may not. */
     static Guestbook of(RoleContext context) {

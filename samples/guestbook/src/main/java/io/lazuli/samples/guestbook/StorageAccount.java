@@ -18,6 +18,8 @@ import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -31,16 +33,21 @@ import javax.crypto.spec.SecretKeySpec;
 final class StorageAccount {
 
     private static final String VERSION = "2021-12-02";
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+    /** Long, because repeating what a slow service still works on would make it slower. */
+    private static final int READ_TIMEOUT_MILLIS = 30_000;
+    private static final int MAX_REQUESTS_UNDER_WAY = 8;
+    private static final int MAX_REQUESTS_WAITING = 256;
     private static final long FIRST_BACKOFF_MILLIS = 50;
     private static final long MAX_BACKOFF_MILLIS = 1_000;
     private static final DateTimeFormatter HTTP_DATE =
             DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.US).withZone(ZoneOffset.UTC);
 
     private final Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Semaphore underWay = new Semaphore(MAX_REQUESTS_UNDER_WAY, /* fair= */ true);
     private final Duration retryTime;
 
-    /** @param retryTime no attempt begins later than this after the first */
+    /** @param retryTime how long a request may wait for its turn and be repeated */
     StorageAccount(String connectionString, Duration retryTime) {
         this.retryTime = retryTime;
         for (String field : connectionString.split(";")) {
@@ -73,14 +80,32 @@ final class StorageAccount {
         Map<String, String> signed = new TreeMap<>(headers);
         signed.put("Authorization", "SharedKeyLite " + account + ":" + hmac(signedLines + "/" + account + uri.getRawPath()));
         long deadlineNanos = System.nanoTime() + retryTime.toNanos();
+        try {
+            if (underWay.getQueueLength() >= MAX_REQUESTS_WAITING
+                    || !underWay.tryAcquire(retryTime.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new IOException("too many requests wait for storage");
+            }
+            try {
+                return sendUntil(deadlineNanos, method, uri, signed, body);
+            } finally {
+                underWay.release();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for storage");
+        }
+    }
+
+    private static Response sendUntil(long deadlineNanos, String method, URI uri, Map<String, String> headers, byte[] body)
+            throws IOException, InterruptedException {
         for (long backoffMillis = FIRST_BACKOFF_MILLIS; ; backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS)) {
             try {
-                return sendOnce(method, uri, signed, body);
+                return sendOnce(method, uri, headers, body);
             } catch (IOException e) {
                 if (deadlineNanos - System.nanoTime() < backoffMillis * 1_000_000) {
                     throw e;
                 }
-                sleep(backoffMillis);
+                Thread.sleep(backoffMillis);
             }
         }
     }
@@ -88,8 +113,8 @@ final class StorageAccount {
     private static Response sendOnce(String method, URI uri, Map<String, String> headers, byte[] body) throws IOException {
         HttpURLConnection http = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
         http.setRequestMethod(method);
-        http.setConnectTimeout(TIMEOUT_MILLIS);
-        http.setReadTimeout(TIMEOUT_MILLIS);
+        http.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
+        http.setReadTimeout(READ_TIMEOUT_MILLIS);
         headers.forEach(http::setRequestProperty);
         if (!method.equals("GET")) {
             http.setDoOutput(true);
@@ -124,15 +149,6 @@ final class StorageAccount {
             throw new IllegalArgumentException("the connection string has no " + name);
         }
         return value;
-    }
-
-    private static void sleep(long millis) throws InterruptedIOException {
-        try {
-            Thread.sleep(millis);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for storage");
-        }
     }
 
     /** The body of a success must be read or closed, which frees the connection. Asking for that of a refusal throws. */
