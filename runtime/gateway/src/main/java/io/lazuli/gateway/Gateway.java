@@ -82,7 +82,11 @@ public final class Gateway implements AutoCloseable {
         return sharedListener.map(Listener::bind).orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
-    /** Replaces all that the gateway knows. It holds for every request that begins after the call. One caller at a time. */
+    /**
+     * Replaces all that the gateway knows. It holds for every request that begins after the call. One caller at a time.
+     *
+     * @param roles if two have the same route, the first gets it
+     */
     public void update(List<WebRoleInfo> roles, List<WebInstance> instances) {
         shared.log.keepOnly(roles.stream().map(WebRoleInfo::deployment).collect(Collectors.toSet()));
         shared.table = shared.table.update(roles, instances, shared.clock.nanos());

@@ -27,7 +27,6 @@ final class Pages {
     static final Page STOPPED = Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "This gateway has stopped.");
 
     private static final String READY_PATH = "/ready";
-    private static final String IDENTITY_PATH = "/.lazuli/gateway";
     private static final int MAX_LISTED = 100;
 
     private final GatewayPlace place;
@@ -41,12 +40,12 @@ final class Pages {
     /** For a request that no role takes. */
     Page unrouted(RequestHead request, RouteTable table) {
         RequestTarget target = request.target();
-        boolean own = !table.hasHost(target.host()) && (request.method().equals(HttpMethod.GET) || request.isHead());
+        boolean own = table.namesGateway(target.host()) && (request.method().equals(HttpMethod.GET) || request.isHead());
         if (own && target.path().equals(READY_PATH)) {
             return nodeReady.getAsBoolean() ? new Page(HttpResponseStatus.OK, "ready\n")
                     : new Page(HttpResponseStatus.SERVICE_UNAVAILABLE, "not ready\n");
         }
-        if (own && target.path().equals(IDENTITY_PATH)) {
+        if (own && target.path().equals(RouteTable.IDENTITY_PATH)) {
             return new Page(HttpResponseStatus.OK, place.cloudId() + " " + place.node());
         }
         String text = "No web role has the address " + target.host() + RequestLog.printable(target.path());

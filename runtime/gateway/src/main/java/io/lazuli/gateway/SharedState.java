@@ -26,6 +26,6 @@ final class SharedState {
         log = new RequestLog(settings.limits().logEntriesPerDeployment(), settings.limits().logEntries());
         connections = new Semaphore(settings.limits().connections());
         waitingRequests = new Semaphore(settings.limits().waitingRequests());
-        table = new RouteTable(place.cloudDomain());
+        table = new RouteTable(place.cloudDomain(), place.host());
     }
 }

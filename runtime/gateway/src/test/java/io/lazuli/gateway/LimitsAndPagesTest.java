@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.gateway.http.RequestDecoder;
 import io.lazuli.host.InstanceState;
+import io.lazuli.host.Route;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.SettingsException;
@@ -97,6 +98,8 @@ class LimitsAndPagesTest extends GatewayFixture {
         get(LOOPBACK, "/ready").expect(200);
         nodeReady.set(false);
         get(LOOPBACK, "/ready").expect(503);
+        gateway.update(List.of(new WebRoleInfo("shop", "web", List.of(Route.parse(LOOPBACK)), "")), List.of());
+        assertEquals("cloud node-1", get(LOOPBACK, "/.lazuli/gateway").expect(200));
     }
 
     @Test

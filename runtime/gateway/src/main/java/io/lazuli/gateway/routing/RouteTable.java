@@ -4,6 +4,7 @@ import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
+import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,6 +22,9 @@ import java.util.stream.Collectors;
 /** Which role takes which requests. A table does not change; its successor takes its upstreams over. */
 public final class RouteTable {
 
+    /** Where a gateway says who it is. */
+    public static final String IDENTITY_PATH = "/.lazuli/gateway";
+
     /** @param strippedPrefix the start of the path that the role does not get; mostly empty */
     public record Match(ServedRole role, String strippedPrefix) {}
 
@@ -33,20 +37,22 @@ public final class RouteTable {
     }
 
     private final String cloudDomain;
+    private final String nodeHost;
     private final Map<String, ServedRole> roles = new TreeMap<>();
-    /** Longest prefix first. */
+    /** Longest prefix first; equal ones in the order in which their roles were listed. */
     private final Map<String, List<Entry>> entriesByHost = new HashMap<>();
     /** Also those that are no longer listed, while they have requests. */
     private final Map<Upstream.Id, Upstream> upstreams = new HashMap<>();
 
     /** An empty table. */
-    public RouteTable(String cloudDomain) {
+    public RouteTable(String cloudDomain, String nodeHost) {
         this.cloudDomain = cloudDomain.toLowerCase(Locale.ROOT);
+        this.nodeHost = nodeHost.toLowerCase(Locale.ROOT);
     }
 
     /** The next table. Instances that it withdraws get no more requests through this table either. */
     public RouteTable update(List<WebRoleInfo> infos, List<WebInstance> instances, long nowNanos) {
-        RouteTable next = new RouteTable(cloudDomain);
+        RouteTable next = new RouteTable(cloudDomain, nodeHost);
         handUpstreamsTo(next, instances, nowNanos);
         Map<String, List<WebInstance>> instancesByRole = instances.stream()
                 .collect(Collectors.groupingBy(instance -> name(instance.key().deployment(), instance.key().role())));
@@ -59,7 +65,7 @@ public final class RouteTable {
             OptionalLong servedAtNanos = before.serves() ? OptionalLong.of(nowNanos) : before.servedAtNanos();
             next.roles.put(name, new ServedRole(info, own, ready, servedAtNanos, before.turn()));
         }
-        next.roles.values().forEach(next::addRoutes);
+        infos.forEach(info -> next.addRoutes(next.role(info)));
         next.entriesByHost.values().forEach(entries -> entries.sort(Comparator.comparingInt(entry -> -entry.prefix().length())));
         return next;
     }
@@ -94,8 +100,9 @@ public final class RouteTable {
     /** Null if no role takes the request. */
     public Match match(String host, String path) {
         List<Entry> entries = entriesByHost.get(host);
-        if (entries == null) {
-            return path.startsWith(RoleNetwork.ROLES_PATH) ? matchByName(path) : null;
+        boolean byName = path.startsWith(RoleNetwork.ROLES_PATH);
+        if (entries == null || (byName || path.equals(IDENTITY_PATH)) && namesGateway(host)) {
+            return byName ? matchByName(path) : null;
         }
         for (Entry entry : entries) {
             if (entry.takes(path)) {
@@ -112,8 +119,9 @@ public final class RouteTable {
         return role == null ? null : new Match(role, RoleNetwork.ROLES_PATH + name);
     }
 
-    public boolean hasHost(String host) {
-        return entriesByHost.containsKey(host);
+    /** Whether the gateway serves its own paths under this host. No route has an IPv6 address. */
+    public boolean namesGateway(String host) {
+        return !entriesByHost.containsKey(host) || host.equals(nodeHost) || NetUtil.isValidIpV4Address(host);
     }
 
     /** The role of this name; without instances if the table does not have it. */

@@ -25,7 +25,7 @@ class RouteTableTest {
     private static final List<WebInstance> INSTANCES = IntStream.range(0, 3)
             .mapToObj(i -> new WebInstance(new InstanceKey("shop", "web", i), "node", 1 + i, InstanceState.READY, "")).toList();
 
-    private final RouteTable table = new RouteTable("cloud.test").update(ROLES, INSTANCES, 0);
+    private RouteTable table = new RouteTable("cloud.test", "Node.test").update(ROLES, INSTANCES, 0);
 
     private static WebRoleInfo role(String name, String... routes) {
         return new WebRoleInfo("shop", name, Stream.of(routes).map(Route::parse).toList(), "");
@@ -50,11 +50,27 @@ class RouteTableTest {
     }
 
     @Test
-    void rolesAreFoundByPathOnlyUnderAHostWithoutRoutes() {
+    void rolesAreNotFoundByPathUnderTheNameOfAnApplication() {
         assertEquals("api", roleAt("localhost", "/.lazuli/roles/shop/api/x"));
         assertEquals("web", roleAt("shop.localhost", "/.lazuli/roles/shop/api/x"));
         assertNull(roleAt("own.test", "/.lazuli/roles/shop/api/x"));
         assertNull(roleAt("localhost", "/.lazuli/roles/shop"));
+    }
+
+    @Test
+    void aRouteForTheNodesAddressLeavesTheGatewayItsPaths() {
+        table = table.update(List.of(role("web", "127.0.0.1", "node.test"), role("api")), List.of(), 0);
+        for (String host : List.of("127.0.0.1", "node.test")) {
+            assertEquals("web", roleAt(host, "/"));
+            assertEquals("api", roleAt(host, "/.lazuli/roles/shop/api/x"));
+            assertNull(roleAt(host, RouteTable.IDENTITY_PATH));
+        }
+    }
+
+    @Test
+    void theRoleThatIsListedFirstWinsAClash() {
+        table = table.update(List.of(role("old", "own.test"), role("new", "own.test")), List.of(), 0);
+        assertEquals("old", roleAt("own.test", "/"));
     }
 
     @Test
