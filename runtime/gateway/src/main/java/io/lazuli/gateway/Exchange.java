@@ -99,9 +99,8 @@ final class Exchange {
     }
 
     private void awaitInstance(long nowNanos) {
-        long limitNanos = loop.times.instanceWaitNanos();
-        if (attempts.waitedNanos(nowNanos) < limitNanos && role.expectsInstance(limitNanos, nowNanos)
-                && (state == State.WAITING || shared.waitingRequests.tryAcquire())) {
+        long limitNanos = loop.stoppingQuickly() ? 0 : role.waitNanos(loop.times.instanceWaitNanos(), nowNanos);
+        if (attempts.waitedNanos(nowNanos) < limitNanos && (state == State.WAITING || shared.waitingRequests.tryAcquire())) {
             state = State.WAITING;
         } else {
             fail(shared.pages.unavailable(role));
@@ -243,8 +242,8 @@ final class Exchange {
         } else if (upstream.standing() == Upstream.Standing.LOST && !replay.discarded()
                 && (state == State.CONNECTING || !shared.table.role(role.info()).ready().isEmpty())) {
             tryAnother();
-        } else if (silentNanos >= loop.times.silenceNanos()) {
-            boolean awaitsBody = state == State.SENT && !client.requestComplete() && backlogBytes() == 0;
+        } else if (state == State.SENT && silentNanos >= loop.times.silenceNanos()) {
+            boolean awaitsBody = !client.requestComplete() && backlogBytes() == 0;
             fail(awaitsBody || client.backlogBytes() > 0 ? Pages.CLIENT_TOO_SLOW
                     : shared.pages.failed(HttpResponseStatus.GATEWAY_TIMEOUT, role, "did not answer in time"));
         }

@@ -104,9 +104,9 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Stops accepting for good, and lets requests under way finish for at most 4 s.
+     * Stops accepting for good, and lets requests under way finish for at most 10 s.
      *
-     * @param quickly whether unused connections and streams are closed at once
+     * @param quickly whether unused connections and streams are closed at once, and no request waits for an instance
      */
     public CompletionStage<Void> stop(boolean quickly) {
         long sinceNanos = shared.clock.nanos();

@@ -25,7 +25,7 @@ final class ProxyLoop {
 
     /** How long a gateway that stops waits for the next request of a kept connection, to answer it with "close". */
     private static final long STOP_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long STOP_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final long STOP_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long REVIEW_INTERVAL_MILLIS = 100;
     /** Connections above the limit that stay open until their client has read the 503. More are just closed. */
@@ -60,6 +60,10 @@ final class ProxyLoop {
 
     long nowNanos() {
         return shared.clock.nanos();
+    }
+
+    boolean stoppingQuickly() {
+        return stoppingQuickly;
     }
 
     String newRequestId() {

@@ -141,9 +141,11 @@ class FailoverTest extends GatewayFixture {
 
         list(instance(0, 0, InstanceState.STARTING));
         Wire late = client().request("GET /");
+        passMillis(29_000);
+        list(instance(0, 0, InstanceState.STARTING));
         settle();
         assertFalse(late.hasInput());
-        passMillis(10_000);
+        passMillis(1000);
         assertTrue(late.expect(503).contains("Starting"));
     }
 

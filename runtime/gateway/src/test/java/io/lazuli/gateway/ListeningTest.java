@@ -74,12 +74,22 @@ class ListeningTest extends GatewayFixture {
             assertEquals(200, head.status());
         } while (head.get("Connection") == null);
         assertThrows(ConnectException.class, this::client);
-        clock.advanceMillis(1000);
+        clock.advanceMillis(9000);
         assertEquals("", kept.rest() + unused.rest());
         assertFalse(stopped.isDone());
         instance.ok("");
         assertEquals("close", busy.head().get("Connection"));
         await(stopped);
+    }
+
+    @Test
+    void aQuickStopDoesNotWaitForInstances() throws Exception {
+        start("");
+        list();
+        Wire waiting = client().request("GET /");
+        settle();
+        await(gateway.stop(true));
+        waiting.expect(503);
     }
 
     @Test
@@ -90,7 +100,7 @@ class ListeningTest extends GatewayFixture {
         first.asked();
         CompletionStage<Void> stopped = gateway.stop(true);
         assertEquals("", unused.rest());
-        clock.advanceMillis(4000);
+        clock.advanceMillis(10_000);
         await(stopped);
         busy.expect(503);
         assertThrows(ExecutionException.class, () -> await(gateway.listen()));

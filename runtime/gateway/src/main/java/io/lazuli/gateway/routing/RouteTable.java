@@ -12,11 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /** Which role takes which requests. A table does not change; its successor takes its upstreams over. */
@@ -61,9 +59,7 @@ public final class RouteTable {
             List<WebInstance> own = instancesByRole.getOrDefault(name, List.of());
             List<Upstream> ready = own.stream().filter(instance -> instance.port() > 0)
                     .map(instance -> next.upstreams.get(Upstream.Id.of(instance))).filter(Upstream::ready).distinct().toList();
-            ServedRole before = role(info);
-            OptionalLong servedAtNanos = before.serves() ? OptionalLong.of(nowNanos) : before.servedAtNanos();
-            next.roles.put(name, new ServedRole(info, own, ready, servedAtNanos, before.turn()));
+            next.roles.put(name, role(info).update(info, own, ready, nowNanos));
         }
         infos.forEach(info -> next.addRoutes(next.role(info)));
         next.entriesByHost.values().forEach(entries -> entries.sort(Comparator.comparingInt(entry -> -entry.prefix().length())));
@@ -127,7 +123,7 @@ public final class RouteTable {
     /** The role of this name; without instances if the table does not have it. */
     public ServedRole role(WebRoleInfo info) {
         ServedRole role = roles.get(name(info.deployment(), info.role()));
-        return role != null ? role : new ServedRole(info, List.of(), List.of(), OptionalLong.empty(), new AtomicInteger());
+        return role != null ? role : ServedRole.withoutInstances(info);
     }
 
     /** Sorted by name. */

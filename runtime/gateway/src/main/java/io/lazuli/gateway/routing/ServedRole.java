@@ -6,28 +6,53 @@ import io.lazuli.host.WebRoleInfo;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A web role with its instances.
  *
  * @param servedAtNanos the last update before which an instance was Ready or Stopping
+ * @param crashed whether an instance has ended by itself and is not Ready again
  * @param turn counts choices, so that instances with equal load take turns
  */
 public record ServedRole(
-        WebRoleInfo info, List<WebInstance> instances, List<Upstream> ready, OptionalLong servedAtNanos, AtomicInteger turn) {
+        WebRoleInfo info, List<WebInstance> instances, List<Upstream> ready, OptionalLong servedAtNanos, boolean crashed,
+        AtomicInteger turn) {
 
-    /**
-     * Whether waiting for an instance has a point.
-     *
-     * @param gapNanos how long it may take from the end of an instance until its successor is listed as Starting
-     */
-    public boolean expectsInstance(long gapNanos, long nowNanos) {
-        return serves() || has(InstanceState.STARTING)
-                || info.problem().isEmpty() && servedAtNanos.isPresent() && nowNanos - servedAtNanos.getAsLong() < gapNanos;
+    /** The longest wait for an instance that has crashed or refuses connections. It may never serve again. */
+    static final long FAULT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** How long it may take from the end of an instance until its successor is listed as Starting. */
+    private static final long GAP_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    static ServedRole withoutInstances(WebRoleInfo info) {
+        return new ServedRole(info, List.of(), List.of(), OptionalLong.empty(), false, new AtomicInteger());
     }
 
-    boolean serves() {
+    ServedRole update(WebRoleInfo nextInfo, List<WebInstance> nextInstances, List<Upstream> nextReady, long nowNanos) {
+        return new ServedRole(nextInfo, nextInstances, nextReady, serves() ? OptionalLong.of(nowNanos) : servedAtNanos,
+                nextInstances.stream().anyMatch(this::showsCrash), turn);
+    }
+
+    private boolean showsCrash(WebInstance instance) {
+        return switch (instance.state()) {
+            case CYCLING, FAILED -> true;
+            // The error alone does not tell: a slow first start has one too.
+            case STARTING -> crashed && !instance.lastError().isEmpty();
+            case READY, UNHEALTHY, STOPPING, STOPPED -> false;
+        };
+    }
+
+    /** How long a request that no instance takes may wait in all; 0 if none is expected. */
+    public long waitNanos(long maxNanos, long nowNanos) {
+        boolean inGap = info.problem().isEmpty() && servedAtNanos.isPresent() && nowNanos - servedAtNanos.getAsLong() < GAP_NANOS;
+        if (!serves() && !has(InstanceState.STARTING) && !inGap) {
+            return 0;
+        }
+        return crashed || !ready.isEmpty() ? Math.min(maxNanos, FAULT_WAIT_NANOS) : maxNanos;
+    }
+
+    private boolean serves() {
         return !ready.isEmpty() || has(InstanceState.STOPPING);
     }
 

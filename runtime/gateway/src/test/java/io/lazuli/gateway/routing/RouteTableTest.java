@@ -14,12 +14,14 @@ import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RouteTableTest {
 
+    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final List<WebRoleInfo> ROLES = List.of(
             role("web"), role("api", "/api", "own.test/v1"), role("files", "/api/files"));
     private static final List<WebInstance> INSTANCES = IntStream.range(0, 3)
@@ -71,6 +73,24 @@ class RouteTableTest {
     void theRoleThatIsListedFirstWinsAClash() {
         table = table.update(List.of(role("old", "own.test"), role("new", "own.test")), List.of(), 0);
         assertEquals("old", roleAt("own.test", "/"));
+    }
+
+    @Test
+    void requestsWaitLongForAPlannedStartAndBrieflyAfterACrash() {
+        assertEquals(WAIT_NANOS, waitNanosWhen(InstanceState.STOPPING, "", 0));
+        assertEquals(WAIT_NANOS, waitNanosWhen(InstanceState.STOPPED, "", 15));
+        assertEquals(WAIT_NANOS, waitNanosWhen(InstanceState.STARTING, "does not listen yet", 30));
+        assertEquals(0, waitNanosWhen(InstanceState.CYCLING, "exit 1", 31));
+        assertEquals(ServedRole.FAULT_WAIT_NANOS, waitNanosWhen(InstanceState.STARTING, "exit 1", 32));
+        assertEquals(ServedRole.FAULT_WAIT_NANOS, waitNanosWhen(InstanceState.STARTING, "exit 1", 33));
+        assertEquals(0, waitNanosWhen(InstanceState.FAILED, "exit 1", 34));
+        assertEquals(WAIT_NANOS, waitNanosWhen(InstanceState.STARTING, "", 35));
+    }
+
+    private long waitNanosWhen(InstanceState state, String lastError, long nowSeconds) {
+        long nowNanos = TimeUnit.SECONDS.toNanos(nowSeconds);
+        table = table.update(ROLES, List.of(new WebInstance(INSTANCES.getFirst().key(), "node", 1, state, lastError)), nowNanos);
+        return table.role(ROLES.getFirst()).waitNanos(WAIT_NANOS, nowNanos);
     }
 
     @Test
