@@ -72,7 +72,10 @@ public final class Gateway implements AutoCloseable {
                 task -> Thread.ofPlatform().name("gateway-start").start(task));
     }
 
-    /** Binds the node's own port, unless it is bound. Fails with an {@link IOException} whose message is for people. */
+    /**
+     * Binds the node's own port, unless it is bound. Fails with an {@link java.io.IOException} whose message is for people.
+     * Without the native transport a shared port that is taken is no failure: the gateway binds it when it is free.
+     */
     public CompletionStage<Void> listen() {
         return ownListener.bind();
     }

@@ -10,15 +10,21 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** One port of the gateway. Thread-safe. */
 final class Listener {
 
+    private static final long STANDBY_RETRY_MILLIS = 250;
+
     private final VertxInternal vertx;
     private final String host;
     private final int port;
     private final ServerBootstrap bootstrap;
+    /** Whether the port is shared, but only one process at a time can have it. */
+    private final boolean takesTurns;
+    /** The newest attempt. Its result is null while this listener stands by. */
     private CompletableFuture<Channel> bound;
     private boolean closed;
 
@@ -38,30 +44,53 @@ final class Listener {
                         accept.accept(channel);
                     }
                 });
-        if (sharedWithOthers && vertx.isNativeTransportEnabled()) {
+        takesTurns = sharedWithOthers && !vertx.isNativeTransportEnabled();
+        if (sharedWithOthers && !takesTurns) {
             bootstrap.option(UnixChannelOption.SO_REUSEPORT, true);
         }
     }
 
+    /** Also succeeds if it is the turn of another process. The port is then bound as soon as it is free. */
     synchronized CompletionStage<Void> bind() {
-        if (closed || vertx.acceptorEventLoopGroup().isShuttingDown()) {
+        if (stopped()) {
             return CompletableFuture.failedFuture(new IOException("the gateway has stopped"));
         }
         if (bound == null || bound.isCompletedExceptionally()) {
-            CompletableFuture<Channel> attempt = new CompletableFuture<>();
-            bound = attempt;
-            vertx.workerPool().executor().execute(() -> bindBlocking(attempt));
+            beginAttempt(false);
         }
         return bound.thenApply(channel -> null);
     }
 
-    private void bindBlocking(CompletableFuture<Channel> attempt) {
+    private boolean stopped() {
+        return closed || vertx.acceptorEventLoopGroup().isShuttingDown();
+    }
+
+    private void beginAttempt(boolean standingBy) {
+        CompletableFuture<Channel> attempt = new CompletableFuture<>();
+        vertx.workerPool().executor().execute(() -> bindBlocking(attempt, standingBy));
+        bound = attempt;
+    }
+
+    private synchronized void retry() {
+        if (!stopped()) {
+            beginAttempt(true);
+        }
+    }
+
+    private void bindBlocking(CompletableFuture<Channel> attempt, boolean standingBy) {
         try {
             attempt.complete(bootstrap.bind(InetAddress.getByName(host), port).syncUninterruptibly().channel());
         } catch (IOException | RuntimeException e) {
             String reason = String.valueOf(e.getMessage());
-            attempt.completeExceptionally(new IOException("the gateway cannot listen on " + host + ":" + port + ": "
-                    + (reason.contains("already in use") ? "the port is taken by another process" : reason), e));
+            boolean taken = reason.contains("already in use");
+            if (standingBy || takesTurns && taken) {
+                attempt.complete(null);
+                CompletableFuture.runAsync(
+                        this::retry, CompletableFuture.delayedExecutor(STANDBY_RETRY_MILLIS, TimeUnit.MILLISECONDS));
+            } else {
+                attempt.completeExceptionally(new IOException("the gateway cannot listen on " + host + ":" + port + ": "
+                        + (taken ? "the port is taken by another process" : reason), e));
+            }
         }
     }
 
@@ -72,7 +101,7 @@ final class Listener {
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
         bound.whenComplete((channel, failure) -> {
-            if (failure == null && channel.isOpen()) {
+            if (channel != null && channel.isOpen()) {
                 channel.close().addListener(result -> done.complete(null));
             } else {
                 done.complete(null);

@@ -8,6 +8,8 @@ import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.ManualClock;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -102,6 +104,13 @@ abstract class GatewayFixture {
         Config config = ConfigFactory.parseString("lazuli.gateway { event-loops = 1, connect-timeout = 60s\n" + settings + "}")
                 .withFallback(ConfigFactory.defaultReference());
         return closedLater(await(Gateway.start(GatewaySettings.of(config), place, time, nodeReady::get)));
+    }
+
+    /** Without the native transport. */
+    Vertx plainVertx() {
+        Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setPreferNativeTransport(false));
+        closedLater(() -> await(vertx.close().toCompletionStage()));
+        return vertx;
     }
 
     /** A port that refuses connections. On Linux a gateway can listen on it while it is given to nobody else. */

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.netty.channel.Channel;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.net.NetClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.HashSet;
@@ -46,6 +49,24 @@ class ListeningTest extends GatewayFixture {
         for (int i = 0; i < 20; i++) {
             assertEquals("cloud two", whoAnswers());
         }
+    }
+
+    @Test
+    void withoutTheNativeTransportAListenerStandsByAndTakesTheSharedPortOver() throws Exception {
+        VertxInternal vertx = (VertxInternal) plainVertx();
+        port = reservePort();
+        CompletableFuture<Void> reached = new CompletableFuture<>();
+        Listener holder = new Listener(vertx, LOOPBACK, port, true, Channel::close);
+        Listener leaver = new Listener(vertx, LOOPBACK, port, true, Channel::close);
+        Listener heir = new Listener(vertx, LOOPBACK, port, true, channel -> reached.complete(null));
+        for (Listener each : List.of(holder, leaver, heir)) {
+            await(each.bind());
+        }
+        await(leaver.close());
+        await(holder.close());
+        NetClient caller = vertx.createNetClient();
+        vertx.setPeriodic(50, timer -> caller.connect(port, LOOPBACK));
+        await(reached);
     }
 
     @Test
