@@ -1,5 +1,6 @@
 package io.lazuli.gateway.http;
 
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +16,8 @@ import java.util.regex.Pattern;
 public record RequestTarget(String authority, String host, String port, String path, String query) {
 
     private static final int MAX_AUTHORITY_CHARS = 260;
+    /** Not allowed in a path or query. Browsers send most of them as they are, and strict servers answer 400. */
+    private static final String TO_ESCAPE = "\"<>[\\]^`{|}";
     private static final Pattern ABSOLUTE_FORM = Pattern.compile("(?is)https?://([^/?]+)/?(.*)");
 
     /** @param target of the request line; if it is a whole URL, its authority counts instead of {@code hostHeader} */
@@ -59,8 +62,19 @@ public record RequestTarget(String authority, String host, String port, String p
         return true;
     }
 
-    /** Path and query without a prefix that the path is known to have. */
+    /** Path and query for an instance, without a prefix that the path is known to have. */
     public String below(String prefix) {
-        return (path.length() == prefix.length() ? "/" : path.substring(prefix.length())) + query;
+        return escaped((path.length() == prefix.length() ? "/" : path.substring(prefix.length())) + query);
+    }
+
+    private static String escaped(String target) {
+        String result = target;
+        for (int i = 0; i < TO_ESCAPE.length(); i++) {
+            char c = TO_ESCAPE.charAt(i);
+            if (target.indexOf(c) >= 0) {
+                result = result.replace(String.valueOf(c), "%" + HexFormat.of().withUpperCase().toHexDigits((byte) c));
+            }
+        }
+        return result;
     }
 }

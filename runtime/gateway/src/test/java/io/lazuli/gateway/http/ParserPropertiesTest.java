@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,6 +43,15 @@ class ParserPropertiesTest {
             }
         }
         assertTrue(accepted > 0);
+    }
+
+    @Test
+    void whatBrowsersLeaveUnescapedBecomesAValidUriWithTheSameMeaning() throws Refusal {
+        for (int i = 0; i < CASES; i++) {
+            String sent = "/a" + mix("/", "?", "%41", "|", "{", "}", "^", "`", "[", "]", "\\", "\"", "<", ">");
+            URI passed = URI.create(RequestTarget.parse(sent, "host").below(""));
+            assertEquals(sent.replace("%41", "A"), passed.getPath() + (sent.contains("?") ? "?" + passed.getQuery() : ""));
+        }
     }
 
     @Test
