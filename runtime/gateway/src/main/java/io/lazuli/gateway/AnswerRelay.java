@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -80,15 +81,17 @@ final class AnswerRelay {
     private void passFinalHead(HttpResponse head) {
         HttpHeaders headers = head.headers();
         status = head.status().code();
-        // An instance that answers early may leave the rest of the body unread, and take it for the next request.
-        upstreamIdleNanos = client.requestComplete() ? HopByHop.idleNanos(head, loop.times.upstreamIdleNanos()) : 0;
+        // An instance that answers early or expects no body may leave it unread, and take it for the next request.
+        boolean reusable = client.requestComplete() && !request.hasUnusualBody();
+        upstreamIdleNanos = reusable ? HopByHop.idleNanos(head, loop.times.upstreamIdleNanos()) : 0;
         if (headers.contains(HttpHeaderNames.TRANSFER_ENCODING) || status == HttpResponseStatus.NO_CONTENT.code()) {
             headers.remove(HttpHeaderNames.CONTENT_LENGTH);
         }
         boolean openEnded = !AnswerDecoder.hasNoBody(status, request.isHead())
                 && !headers.contains(HttpHeaderNames.CONTENT_LENGTH);
         chunked = openEnded && !request.http10();
-        eventStream = openEnded
+        // Events that answer a POST are its result. The client cannot connect again for the rest.
+        eventStream = openEnded && request.method().equals(HttpMethod.GET)
                 && headers.get(HttpHeaderNames.CONTENT_TYPE, "").regionMatches(true, 0, EVENT_STREAM, 0, EVENT_STREAM.length());
         HopByHop.replace(headers, chunked, false);
         client.beginAnswer(head, openEnded && !chunked);

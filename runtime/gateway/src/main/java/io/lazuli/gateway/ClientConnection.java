@@ -142,6 +142,11 @@ final class ClientConnection extends Connection {
         return requestComplete;
     }
 
+    /** Reads on, unless requests that were sent ahead wait already: they would pile up faster than they are served. */
+    void resumeBody() {
+        reading(!requestComplete || decoder.bufferedBytes() == 0);
+    }
+
     /** Answers without a valid request, and closes. */
     void refuse(Page page) {
         requestId = loop.newRequestId();

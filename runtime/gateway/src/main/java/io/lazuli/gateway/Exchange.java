@@ -128,7 +128,7 @@ final class Exchange {
         connection.serve(this, request);
         loop.encoder.requestHead(connection.channel(), request, request.target().below(strippedPrefix));
         if (request.bodyBytes() != 0) {
-            client.reading(true);
+            client.resumeBody();
             forward(replay.content(), client.requestComplete());
         }
         if (!request.idempotent() || request.bodyBytes() > loop.limits.replayBodyBytes()
@@ -175,7 +175,7 @@ final class Exchange {
 
     void upstreamDrained() {
         client.progressed();
-        client.reading(true);
+        client.resumeBody();
     }
 
     void answerReceived(Object message) {

@@ -112,6 +112,27 @@ class ForwardingTest extends GatewayFixture {
     }
 
     @Test
+    void aConnectionIsNotUsedAgainAfterABodyThatTheInstanceMayIgnore() throws Exception {
+        start("");
+        Wire client = client().send("GET / HTTP/1.1\nHost: shop.localhost\nContent-Length: 2\n\nhi");
+        assertEquals("hi", first.asked().ok("").rest());
+        client.expect(200);
+    }
+
+    @Test
+    void pipelinedUploadsArriveOneByOne() throws Exception {
+        start("");
+        String body = "a".repeat(3000);
+        Wire client = client().send(("POST / HTTP/1.1\nHost: shop.localhost\nContent-Length: 3000\n\n" + body).repeat(5));
+        for (int i = 0; i < 5; i++) {
+            Wire instance = first.asked();
+            assertEquals(body, instance.read(body.length()));
+            assertEquals("", instance.send("HTTP/1.1 204 OK\nConnection: close\n\n").rest());
+            client.expect(204);
+        }
+    }
+
+    @Test
     void http10WorksOnBothSides() throws Exception {
         start("");
         Wire client = client().request("GET /");

@@ -95,6 +95,20 @@ class StreamingTest extends GatewayFixture {
     }
 
     @Test
+    void eventsThatAnswerAPostAreFinishedByAStoppingInstance() throws Exception {
+        start("");
+        Wire client = client().request("POST /");
+        Wire instance = first.asked().send("HTTP/1.1 200 OK\nContent-Type: text/event-stream\n\n");
+        Wire.Head head = client.head();
+        list(first.as(InstanceState.STOPPING));
+        passMillis(20_000);
+        list(first.as(InstanceState.STOPPING), second.ready());
+        settle();
+        instance.send("data: end").close();
+        assertEquals("data: end", client.body(head));
+    }
+
+    @Test
     void aSlowReceiverHoldsTheSenderBackInBothDirections() throws Exception {
         start("");
         Wire client = client().request("PUT /", "Content-Length: " + LARGE_BYTES);

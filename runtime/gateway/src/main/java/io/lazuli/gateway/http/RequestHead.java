@@ -95,6 +95,11 @@ public record RequestHead(
         return method.equals(HttpMethod.HEAD);
     }
 
+    /** Whether it has a body although HTTP gives that no meaning for its method. */
+    public boolean hasUnusualBody() {
+        return bodyBytes != 0 && IDEMPOTENT.contains(method) && !method.equals(HttpMethod.PUT);
+    }
+
     /** Whether it does no harm if the application gets the request twice. */
     public boolean idempotent() {
         return IDEMPOTENT.contains(method) || !headers.get(IDEMPOTENCY_KEY, "").isEmpty();
