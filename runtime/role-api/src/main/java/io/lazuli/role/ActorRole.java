@@ -4,7 +4,7 @@ import org.apache.pekko.actor.typed.Behavior;
 
 /**
  * A role whose instances are actors: each instance is one actor with this behavior, supervised by the cloud. It is Ready
- * when it has been started. An actor that fails, or stops without being asked to, is recycled: {@link #behavior} is called
+ * when its setup has returned. An actor that fails, or stops without being asked to, is recycled: {@link #behavior} is called
  * anew after a back-off, on a new object in a class loader of its own.
  */
 public non-sealed interface ActorRole<M> extends Role {

@@ -61,6 +61,7 @@ public interface RoleContext {
      * A directory of this instance alone, as an absolute path. It is empty at each start and removed when the instance
      * ends. Relative paths do not lead here, because instances share a process.
      *
+     * @throws java.io.UncheckedIOException if it cannot be made, as on a full disk
      * @throws UnsupportedOperationException in a context that is not the cloud's and has no directory
      */
     default Path workDirectory() {

@@ -111,10 +111,15 @@ final class ActorCode implements InstanceCode {
                 supervisor = self;
                 if (stopAsked) {
                     self.tell(RoleActorSupervisor.Command.STOP);
-                    return;
                 }
             }
-            events.ready();
+        }
+
+        @Override
+        public void ready() {
+            if (!ended.get() && !context.stopping()) {
+                events.ready();
+            }
         }
 
         @Override

@@ -4,6 +4,8 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleQueue;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -114,7 +116,11 @@ final class InstanceContext implements RoleContext {
 
     @Override
     public Path workDirectory() {
-        return place.workDirectory();
+        try {
+            return place.makeWorkDirectory();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot make the working directory", e);
+        }
     }
 
     @Override

@@ -21,9 +21,12 @@ public final class RoleActorSupervisor {
     /** STOP asks the role's actor; END stops it after the message that it is working on. */
     public enum Command { STOP, END }
 
-    /** Called on the supervisor's thread. */
+    /** Called by the supervisor, except {@code ready}. */
     interface Listener {
         void started(ActorRef<Command> self);
+
+        /** Called by the role's actor when its setup has returned, which may be before {@code started}. */
+        void ready();
 
         void stopped();
 
@@ -37,7 +40,8 @@ public final class RoleActorSupervisor {
             Behavior<Object> role, Object stopMessage, ClassLoader loader, InstanceLog log, Listener listener) {
         return Behaviors.setup(context -> {
             ActorRef<Object> child = context.spawn(
-                    Behaviors.intercept(() -> new RoleScope(loader, log), role), "role", DispatcherSelector.sameAsParent());
+                    Behaviors.intercept(() -> new RoleScope(loader, log, listener), role), "role",
+                    DispatcherSelector.sameAsParent());
             context.watch(child);
             listener.started(context.getSelf());
             return Behaviors.receive(Command.class)
@@ -79,16 +83,20 @@ public final class RoleActorSupervisor {
 
         private final ClassLoader loader;
         private final InstanceLog log;
+        private final Listener listener;
 
-        RoleScope(ClassLoader loader, InstanceLog log) {
+        RoleScope(ClassLoader loader, InstanceLog log, Listener listener) {
             super(Object.class);
             this.loader = loader;
             this.log = log;
+            this.listener = listener;
         }
 
         @Override
         public Behavior<Object> aroundStart(TypedActorContext<Object> context, PreStartTarget<Object> target) {
-            return inScope(() -> target.start(context));
+            Behavior<Object> started = inScope(() -> target.start(context));
+            listener.ready();
+            return started;
         }
 
         @Override

@@ -65,7 +65,7 @@ final class HealthProbe {
 
     private static Result checkNow(String host, int port, String path, long timeoutMillis) {
         String authority = (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
-        String asked = path.isEmpty() ? "connecting to " + authority : "GET " + path;
+        String asked = path.isEmpty() ? "connecting" : "GET " + path;
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             TimedInput timed = new TimedInput(socket, timeoutMillis);
             socket.connect(new InetSocketAddress(host, port), (int) timeoutMillis);

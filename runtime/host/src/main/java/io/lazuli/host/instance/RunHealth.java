@@ -66,7 +66,7 @@ final class RunHealth {
         }
         String problem = hostSilent ? "its role host gives no sign of life" : startProblem;
         return List.of(start.tick()
-                ? new Verdict.Recycle("not Ready within " + text(startTimeoutMillis) + " ('start-timeout'): " + problem)
+                ? new Verdict.Recycle("exceeded 'start-timeout' (" + text(startTimeoutMillis) + "): " + problem)
                 : new Verdict.Failing(problem));
     }
 
@@ -92,7 +92,7 @@ final class RunHealth {
         }
         failures++;
         failingMillis += waitMillis + (result.timedOut() ? settings.timeoutMillis() : 0);
-        startProblem = "health check: " + problem;
+        startProblem = problem;
         if (failures < MIN_FAILURES || failingMillis < settings.unhealthyAfterMillis()) {
             return List.of(nextCheck());
         }
@@ -100,11 +100,12 @@ final class RunHealth {
             return List.of(new Verdict.Recycle(
                     "failed its health check for " + text(settings.recycleAfterMillis()) + ": " + problem));
         }
-        return List.of(new Verdict.Failing("health check: " + problem), nextCheck());
+        return List.of(new Verdict.Failing(started ? "health check: " + problem : problem), nextCheck());
     }
 
     List<Verdict> hung() {
-        return List.of(new Verdict.Recycle("gave no heartbeat for " + text(options.heartbeatTimeoutMillis())));
+        return List.of(new Verdict.Recycle(
+                "exceeded 'heartbeat' (" + text(options.heartbeatTimeoutMillis()) + "): it has not called heartbeat()"));
     }
 
     static String text(long millis) {

@@ -26,7 +26,7 @@ public final class Places {
     private final WorkDirectories directories;
     private final Map<Integer, DatagramSocket> reservations = new ConcurrentHashMap<>();
 
-    /** @param directory of this object alone; what it holds now is removed */
+    /** @param directory of this node alone; what no run uses there is removed */
     public Places(PortSettings settings, RoleNetwork network, Path directory, Executor blocking) {
         this.network = network;
         this.blocking = blocking;
@@ -39,14 +39,8 @@ public final class Places {
     /** Fails with a message for people. */
     public CompletionStage<CodePlace> take(InstanceKey key, RoleKind kind) {
         return CompletableFuture.supplyAsync(() -> {
-            Path directory = directories.create(key);
-            try {
-                int port = kind == RoleKind.WEB ? reservePort() : NO_PORT;
-                return new CodePlace(network.host(), port, directory, network.rolesOf(key.deployment()));
-            } catch (RuntimeException e) {
-                directories.release(directory);
-                throw e;
-            }
+            int port = kind == RoleKind.WEB ? reservePort() : NO_PORT;
+            return new CodePlace(network.host(), port, directories.reserve(key), network.rolesOf(key.deployment()));
         }, blocking);
     }
 

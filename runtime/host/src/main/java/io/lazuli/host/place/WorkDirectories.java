@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,28 +22,25 @@ import org.slf4j.LoggerFactory;
 final class WorkDirectories {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(WorkDirectories.class);
+    /** In use, or being removed. Of the whole JVM: an agent that has ended may still sweep while its successor starts runs. */
+    private static final Set<Path> TAKEN = ConcurrentHashMap.newKeySet();
 
     private final Path root;
-    /** In use, or being removed. */
-    private final Set<Path> taken = ConcurrentHashMap.newKeySet();
 
     WorkDirectories(Path root) {
         this.root = root;
     }
 
-    synchronized Path create(InstanceKey key) {
-        try {
-            Files.createDirectories(root);
-            Path directory = Files.createTempDirectory(root, key.deployment() + "." + key.role() + "." + key.index() + "-");
-            taken.add(directory);
-            return directory;
-        } catch (IOException e) {
-            throw new UncheckedIOException("the node cannot make a working directory: " + e, e);
-        }
+    /** The run makes the directory when it needs it. */
+    Path reserve(InstanceKey key) {
+        String unique = Long.toUnsignedString(ThreadLocalRandom.current().nextLong(), Character.MAX_RADIX);
+        Path directory = root.resolve(key.deployment() + "." + key.role() + "." + key.index() + "-" + unique);
+        TAKEN.add(directory);
+        return directory;
     }
 
     void release(Path directory) {
-        taken.remove(directory);
+        TAKEN.remove(directory);
         sweep();
     }
 
@@ -54,14 +52,14 @@ final class WorkDirectories {
             } catch (IOException | UncheckedIOException e) {
                 LOGGER.warn("Cannot remove the working directory {}: {}", waste, e.toString());
             } finally {
-                taken.remove(waste);
+                TAKEN.remove(waste);
             }
         }
     }
 
-    private synchronized List<Path> takeWaste() {
+    private List<Path> takeWaste() {
         try {
-            return Files.isDirectory(root) ? entries(root).stream().filter(taken::add).toList() : List.of();
+            return Files.isDirectory(root) ? entries(root).stream().filter(TAKEN::add).toList() : List.of();
         } catch (IOException e) {
             LOGGER.warn("Cannot list the working directories: {}", e.toString());
             return List.of();

@@ -1,5 +1,6 @@
 package io.lazuli.host.process;
 
+import io.lazuli.host.Exits;
 import io.lazuli.host.log.InstanceLog;
 import java.io.IOException;
 import java.io.InputStream;
@@ -153,9 +154,9 @@ final class RoleHostProcess {
     }
 
     private void keep(String level, String line) {
-        int words = line.indexOf(RoleHostExit.OUT_OF_MEMORY_WORDS);
+        int words = line.indexOf(Exits.OUT_OF_MEMORY_WORDS);
         if (words >= 0) {
-            lacking = line.substring(words + RoleHostExit.OUT_OF_MEMORY_WORDS.length());
+            lacking = line.substring(words + Exits.OUT_OF_MEMORY_WORDS.length());
         }
         log.write(level, line);
     }

@@ -1,22 +1,14 @@
 package io.lazuli.host.program;
 
+import io.lazuli.host.Exits;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Says in one line why a program has ended. */
 final class ProgramExit {
 
-    /** What HotSpot exits with and prints under {@code -XX:+ExitOnOutOfMemoryError}. Any program can exit with this code. */
-    private static final int OUT_OF_MEMORY_CODE = 3;
-    private static final Pattern OUT_OF_MEMORY = Pattern.compile("Terminating due to java\\.lang\\.OutOfMemoryError: (.{1,80})");
-    /** The JDK and shells give a signal as this plus its number. An exit with such a code looks the same. */
-    private static final int SIGNAL_BASE = 128;
-    /** Those that have the same number on Linux and macOS. */
-    private static final Map<Integer, String> SIGNALS = Map.of(
-            1, "SIGHUP", 2, "SIGINT", 3, "SIGQUIT", 4, "SIGILL", 6, "SIGABRT", 8, "SIGFPE", 9, "SIGKILL", 11, "SIGSEGV",
-            13, "SIGPIPE", 15, "SIGTERM");
+    private static final Pattern OUT_OF_MEMORY = Pattern.compile(Pattern.quote(Exits.OUT_OF_MEMORY_WORDS) + "(.{1,80})");
     private static final Pattern STACK_FRAME = Pattern.compile("\\s+(at |\\.\\.\\. \\d)");
     private static final Pattern TERMINAL_CODE = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]|[\\p{Cc}&&[^\\t\\r\\n]]");
     private static final int MAX_LINE_CHARS = 200;
@@ -27,20 +19,15 @@ final class ProgramExit {
     static String describe(int code, String tail, int memoryMib) {
         String text = TERMINAL_CODE.matcher(tail).replaceAll("");
         Matcher outOfMemory = OUT_OF_MEMORY.matcher(text);
-        if (code == OUT_OF_MEMORY_CODE && outOfMemory.find()) {
-            return "the program ran out of memory (" + outOfMemory.group(1) + "); raise 'memory' in service.conf, now "
-                    + memoryMib + " MiB";
+        if (code == Exits.OUT_OF_MEMORY_CODE && outOfMemory.find()) {
+            return Exits.outOfMemory(outOfMemory.group(1), memoryMib);
         }
         List<String> lines = text.lines().filter(line -> !line.isBlank() && !STACK_FRAME.matcher(line).lookingAt()).toList();
         return how(code) + (lines.isEmpty() ? "" : "; last output: " + shorten(lines.getLast().strip()));
     }
 
     private static String how(int code) {
-        String signal = SIGNALS.get(code - SIGNAL_BASE);
-        if (signal != null) {
-            return "the program ended with code " + code + ", which stands for " + signal;
-        }
-        return "the program exited with code " + code + (code == 0 ? ", but it must run until it is stopped" : "");
+        return "the program " + Exits.describe(code) + (code == 0 ? ", but it must run until it is stopped" : "");
     }
 
     private static String shorten(String line) {

@@ -13,9 +13,11 @@ import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.program.ProgramPort.Owner;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -86,6 +88,10 @@ public final class ProgramRun {
             }
         } catch (FileNotFoundException | InvalidPackageException e) {
             reason = "the program cannot start: " + e.getMessage();
+        } catch (FileSystemException e) {
+            // The reason stands before the long path.
+            String why = Objects.requireNonNullElse(e.getReason(), e.getClass().getSimpleName());
+            reason = "the node cannot run the program: " + why + ": " + e.getFile();
         } catch (IOException | InterruptedException | RuntimeException e) {
             reason = "the node cannot run the program: " + Errors.describe(e);
         } finally {
@@ -95,7 +101,7 @@ public final class ProgramRun {
 
     /** Fills the working directory. @return the script that starts the program there */
     private String prepare(Launch launch) throws IOException, InvalidPackageException {
-        Path directory = code.place().workDirectory();
+        Path directory = code.place().makeWorkDirectory();
         if (ProgramCommand.isJava(code.options().command())) {
             Files.createDirectory(directory.resolve(Launch.JAVA_TEMPORARY_DIRECTORY));
         }

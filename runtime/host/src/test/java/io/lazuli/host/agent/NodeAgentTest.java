@@ -206,7 +206,7 @@ class NodeAgentTest extends AgentFixture {
 
     @Test
     void outOfMemoryEndsTheRoleHostAloneAndItsInstancesComeBack() {
-        assertRoleHostIsReplaced("Hungry", "the role host ran out of memory (Java heap space); raise 'memory' in service.conf, now 32 MiB");
+        assertRoleHostIsReplaced("Hungry", "out of memory: raise 'memory' in service.conf, now 32 MiB (Java heap space)");
     }
 
     @Test

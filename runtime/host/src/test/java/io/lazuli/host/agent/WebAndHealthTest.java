@@ -71,6 +71,12 @@ class WebAndHealthTest extends AgentFixture {
                 }""").source("Unborn", """
                 public class Unborn extends Plain {
                     public Unborn() throws Exception { Thread.sleep(3_600_000); }
+                }""").source("UnbornActor", """
+                import org.apache.pekko.actor.typed.javadsl.Behaviors;
+                public class UnbornActor implements io.lazuli.role.ActorRole<String> {
+                    public org.apache.pekko.actor.typed.Behavior<String> behavior(io.lazuli.role.RoleContext c) {
+                        return Behaviors.setup(actor -> { c.stopped().toCompletableFuture().join(); return Behaviors.empty(); });
+                    }
                 }""").source("Stuck", """
                 public class Stuck implements io.lazuli.role.WorkerRole {
                     public void run(io.lazuli.role.RoleContext c) {
@@ -127,7 +133,7 @@ class WebAndHealthTest extends AgentFixture {
     void anInstanceIsReadyOnlyWhileItsCheckPasses() throws IOException {
         String key = "d/cold/0";
         assign(1, web(key, "Site", Isolation.NODE, CHECKED));
-        InstanceStatus site = await(key, status -> status.lastError().equals("health check: GET /health answered 503"));
+        InstanceStatus site = await(key, status -> status.lastError().equals("GET /health answered 503"));
         assertEquals(InstanceState.STARTING, site.state());
         get(site, "/200");
         assertEquals("", awaitState(key, InstanceState.READY).lastError());
@@ -165,10 +171,30 @@ class WebAndHealthTest extends AgentFixture {
         RoleOptions sleeping = new RoleOptions(List.of("sleep", "600"), "", 200, 0, List.of(), true);
         assign(1, web(KEY, "Unborn", Isolation.NODE, new RoleOptions(List.of(), "", 200, 0, List.of(), true)),
                 web("d/program/0", "", Isolation.PROCESS, sleeping));
-        String late = "not Ready within 200 ms ('start-timeout'): ";
+        String late = "exceeded 'start-timeout' (200 ms): ";
         assertEquals(late + "its constructor or onStart has not returned", errorAfterRestart(KEY));
         String error = errorAfterRestart("d/program/0");
         assertTrue(error.startsWith(late + "the program does not listen on $PORT"), error);
+    }
+
+    @Test
+    void anActorWhoseSetupDoesNotReturnIsRecycled() {
+        assign(1, new InstanceSpec(
+                InstanceKey.parse(KEY), 1, digest, RoleKind.ACTOR, "UnbornActor", Isolation.NODE, Map.of(), NEVER_MILLIS, 32,
+                new RoleOptions(List.of(), "", 500, 0, List.of(), true)));
+        assertEquals("exceeded 'start-timeout' (500 ms): its constructor or behavior has not returned", errorAfterRestart(KEY));
+        assign(1);
+        awaitGone(KEY);
+    }
+
+    @Test
+    void aDiskThatTakesNoDirectoryStopsOnlyRolesThatNeedOne() throws IOException {
+        Files.createFile(Files.createDirectories(directory.resolve("host")).resolve("instances"));
+        assign(1, web(KEY, "Plain", Isolation.NODE, RoleOptions.NONE),
+                web("d/program/0", "", Isolation.PROCESS, new RoleOptions(List.of("true"), "", 0, 0, List.of(), true)));
+        assertEquals("!", get(awaitState(KEY, InstanceState.READY), "/"));
+        String error = errorAfterRestart("d/program/0");
+        assertTrue(error.matches("the node cannot run the program: [^/]+: /.*instances.*"), error);
     }
 
     @Test
@@ -178,7 +204,7 @@ class WebAndHealthTest extends AgentFixture {
         assign(1, sibling, other);
         awaitState("d/other/0", InstanceState.READY);
         assign(1, sibling, other, worker("d/w/0", "Stuck", 2_000));
-        assertEquals("gave no heartbeat for 2 s", errorAfterRestart("d/w/0"));
+        assertEquals("exceeded 'heartbeat' (2 s): it has not called heartbeat()", errorAfterRestart("d/w/0"));
         assertEquals("instance d/w/0 did not stop in time; its role host was ended", errorAfterRestart("d/w/1"));
         assertEquals(0, awaitState("d/other/0", InstanceState.READY).restartCount());
     }

@@ -1,6 +1,7 @@
 package io.lazuli.host.instance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.Countdown;
 import io.lazuli.host.HostSettings.HealthSettings;
@@ -16,9 +17,9 @@ class RunHealthTest {
     private static final Result REFUSED = Result.failed("refused");
     private static final Result LATE = new Result("late", true);
     private static final Verdict AGAIN = new Verdict.Check(1_000);
+    private static final HealthSettings SETTINGS = new HealthSettings(60_000, 1_000, 2_000, 3_000, 30_000);
 
-    private final RunHealth health =
-            new RunHealth(new HealthSettings(60_000, 1_000, 2_000, 3_000, 30_000), RoleKind.WEB, RoleOptions.NONE, 20_000);
+    private final RunHealth health = new RunHealth(SETTINGS, RoleKind.WEB, RoleOptions.NONE, 20_000);
 
     @Test
     void aStartingInstanceIsPolledQuicklyAndOnlyItsStartTimeoutRecyclesIt() {
@@ -30,10 +31,24 @@ class RunHealthTest {
             assertEquals(AGAIN, health.checked(REFUSED).getLast());
         }
         for (int i = 1; i < Countdown.TICKS; i++) {
-            assertEquals(List.of(new Verdict.Failing("health check: refused")), health.startTick());
+            assertEquals(List.of(new Verdict.Failing("refused")), health.startTick());
         }
-        assertEquals(List.of(new Verdict.Recycle("not Ready within 60 s ('start-timeout'): health check: refused")),
-                health.startTick());
+        assertEquals(List.of(new Verdict.Recycle("exceeded 'start-timeout' (60 s): refused")), health.startTick());
+    }
+
+    @Test
+    void keyAndCauseOfALateStartFitTheColumnOfPs() {
+        for (RoleKind kind : RoleKind.values()) {
+            for (List<String> command : List.of(List.<String>of(), List.of("server"))) {
+                RunHealth late =
+                        new RunHealth(SETTINGS, kind, new RoleOptions(command, "", 3_600_000, 0, List.of(), true), 20_000);
+                for (int i = 1; i < Countdown.TICKS; i++) {
+                    late.startTick();
+                }
+                String why = ((Verdict.Recycle) late.startTick().getFirst()).why();
+                assertTrue(why.length() <= 80, why);
+            }
+        }
     }
 
     @Test

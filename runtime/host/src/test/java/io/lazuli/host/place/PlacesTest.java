@@ -57,14 +57,24 @@ class PlacesTest {
         Path outside = Files.createFile(Files.createDirectory(directory.resolve("outside")).resolve("kept"));
         Places places = startNode();
         CompletionStage<CodePlace> ending = places.take(KEY, RoleKind.WORKER);
-        Path first = ending.toCompletableFuture().join().workDirectory();
-        Path second = places.take(KEY, RoleKind.WORKER).toCompletableFuture().join().workDirectory();
+        Path first = ending.toCompletableFuture().join().makeWorkDirectory();
+        Path second = places.take(KEY, RoleKind.WORKER).toCompletableFuture().join().makeWorkDirectory();
         Files.createSymbolicLink(first.resolve("link"), outside.getParent());
         assertTrue(first.toFile().setWritable(false));
         places.release(ending);
         assertEquals(List.of(false, true, true), Stream.of(first, second, outside).map(Files::exists).toList());
+        Path leftByCrash = Files.createDirectory(second.resolveSibling("d.r.0-left"));
         startNode();
-        assertFalse(Files.exists(second));
+        assertFalse(Files.exists(leftByCrash));
+    }
+
+    @Test
+    void aLateReleaseByAnEndedAgentSparesTheRunsOfItsSuccessor() throws IOException {
+        Places ended = startNode();
+        CompletionStage<CodePlace> old = ended.take(KEY, RoleKind.WORKER);
+        Path inUse = startNode().take(KEY, RoleKind.WORKER).toCompletableFuture().join().makeWorkDirectory();
+        ended.release(old);
+        assertTrue(Files.exists(inUse));
     }
 
     private Places startNode() {

@@ -82,7 +82,7 @@ class ProgramRunTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             it's a tool         | exited with code 7; last output: from the package
             true                | exited with code 0, but it must run until it is stopped
-            sh,-c,kill -9 $$    | ended with code 137, which stands for SIGKILL
+            sh,-c,kill -9 $$    | ended with code 137, by SIGKILL or by its own exit
             no-such-program     | cannot start: 'no-such-program' was not found in the package or on the PATH of this node
             ./data              | cannot start: './data' is not an executable file
             bin/odd             | cannot start: the interpreter /no/interpreter of 'bin/odd' was not found on this node
@@ -95,11 +95,12 @@ class ProgramRunTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "exit | exited with code 3", "hungry | ran out of memory (Java heap space); raise 'memory' in service.conf, now 32 MiB"})
+        "exit | the program exited with code 3",
+        "hungry | out of memory: raise 'memory' in service.conf, now 32 MiB (Java heap space)"})
     void onlyLackOfMemoryNamesTheMemoryKey(String mode, String reason) throws IOException {
         settings = Map.of("MODE", mode);
         start(OWN_JAR);
-        assertEquals("the program " + reason, awaitEnd());
+        assertEquals(reason, awaitEnd());
     }
 
     @Test
