@@ -14,8 +14,21 @@ import java.util.Map;
 /** What follows for Pekko from the node's settings, over the node's whole configuration ({@code lazuli-pekko.conf} among it). */
 final class ClusterConfig {
 
-    private static final long GOSSIP_INTERVAL_MILLIS = 100;
-    private static final long MAX_GOSSIP_INTERVAL_MILLIS = 1_000;
+    /**
+     * Keys below {@code pekko.cluster} that are short for a quick fail-over, and how long they get in a large cloud. There each
+     * round costs many nodes work, and what is repeated before it could end keeps them from ever ending it.
+     */
+    private static final Map<String, Duration> LONGEST = Map.of(
+            "gossip-interval", Duration.ofSeconds(1),
+            "leader-actions-interval", Duration.ofMillis(500),
+            "distributed-data.gossip-interval", Duration.ofSeconds(2),
+            "distributed-data.notify-subscribers-interval", Duration.ofMillis(500),
+            "singleton-proxy.singleton-identification-interval", Duration.ofSeconds(1),
+            "sharding.retry-interval", Duration.ofSeconds(2),
+            "sharding.rebalance-interval", Duration.ofSeconds(5),
+            "sharding.waiting-for-state-timeout", Duration.ofSeconds(5),
+            "sharding.updating-state-timeout", Duration.ofSeconds(10),
+            "sharding.shard-start-timeout", Duration.ofSeconds(10));
     /** Up to so many nodes it costs little that all look after all. With more, each does it as many times less often. */
     private static final int FEW_NODES = BroadcastPace.FEW_NODES;
     /** But never more than so many times less often: somebody has to notice a silent node. */
@@ -38,8 +51,20 @@ final class ClusterConfig {
                 Duration.ofMillis(Math.round(rarer * settings.acceptablePauseMillis())));
         own.put("pekko.cluster.failure-detector.expected-response-after", heartbeatInterval);
         // Work grows with the square of the number: everybody tells the whole membership.
-        own.put("pekko.cluster.gossip-interval", Duration.ofMillis(
-                Math.min(Math.round(rarer * rarer * GOSSIP_INTERVAL_MILLIS), MAX_GOSSIP_INTERVAL_MILLIS)));
+        LONGEST.forEach((key, longest) -> {
+            long setMillis = nodeConfig.getDuration("pekko.cluster." + key).toMillis();
+            long grownMillis = Math.min(Math.round(rarer * rarer * setMillis), longest.toMillis());
+            own.put("pekko.cluster." + key, Duration.ofMillis(Math.max(setMillis, grownMillis)));
+        });
+        // A node that joins connects to all at once. Pekko bans for good those with whom that takes too long.
+        for (String key : List.of("handshake-timeout", "handshake-retry-interval", "tcp.connection-timeout")) {
+            String path = "pekko.remote.artery.advanced." + key;
+            own.put(path, Duration.ofMillis(Math.round(rarer * nodeConfig.getDuration(path).toMillis())));
+        }
+        // Sharding has replicators of its own, whose settings were copied from these when the configuration was read.
+        for (String key : List.of("distributed-data.gossip-interval", "distributed-data.notify-subscribers-interval")) {
+            own.put("pekko.cluster.sharding." + key, own.get("pekko.cluster." + key));
+        }
         Config result = nodeConfig;
         for (Map.Entry<String, Object> entry : own.entrySet()) {
             result = result.withValue(entry.getKey(), ConfigValueFactory.fromAnyRef(entry.getValue()));

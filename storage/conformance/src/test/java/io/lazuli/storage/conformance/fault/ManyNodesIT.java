@@ -22,12 +22,14 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /**
  * A cloud of many nodes on one machine: it forms, serves while as many nodes are dead as every group's majority allows, and
  * becomes whole again. {@code -Dlazuli.fault.nodes=20} says how many; without it nothing runs.
+ * {@code lazuli.fault.nodeOptions} are more options of their JVMs.
  */
 @EnabledIfSystemProperty(named = "lazuli.fault.nodes", matches = "\\d+")
 class ManyNodesIT {
 
     private static final int NODES = Integer.getInteger("lazuli.fault.nodes", 5);
     private static final String SMALL_HEAPS = "-Xms64m -Xmn32m -Xmx256m";
+    private static final String MORE_OPTIONS = System.getProperty("lazuli.fault.nodeOptions", "");
     private static final long WHOLE_MILLIS = TimeUnit.MINUTES.toMillis(10);
     private static final int QUEUES = 6;
     private static final int MESSAGES = 20;
@@ -36,7 +38,7 @@ class ManyNodesIT {
 
     @Test
     void servesWithAllThatWasAcknowledgedWhileAsManyNodesAreDeadAsMajoritiesAllow() {
-        try (LazuliCloud cloud = LazuliCloud.start(NODES, SMALL_HEAPS)) {
+        try (LazuliCloud cloud = LazuliCloud.start(NODES, SMALL_HEAPS + " " + MORE_OPTIONS)) {
             cloud.keepLogs();
             JsonNode before = cloud.status();
             Set<String> dead = victims(before);
