@@ -66,6 +66,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     private final Cluster cluster;
     private final long silenceNanos;
     private final DowningPlan plan = new DowningPlan();
+    private final Quarantines quarantines = new Quarantines();
     private final Lateness lateness;
     /** The silent node may be on this machine, and it may have too much to do. */
     private final Crowding crowding = new Crowding(Runtime.getRuntime().availableProcessors());
@@ -99,10 +100,10 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
         cluster.subscriptions().tell(Subscribe.create(
                 context.messageAdapter(ReachabilityChanged.class, change -> new Reachable(broken(change.reachability()))),
                 ReachabilityChanged.class));
-        ActorRef<ThisActorSystemQuarantinedEvent> quarantines = context.messageAdapter(
+        ActorRef<ThisActorSystemQuarantinedEvent> refusals = context.messageAdapter(
                 ThisActorSystemQuarantinedEvent.class,
                 event -> new Quarantined(new UniqueAddress(event.remoteAddress().address(), event.remoteAddress().uid())));
-        context.getSystem().eventStream().tell(new EventStream.Subscribe<>(ThisActorSystemQuarantinedEvent.class, quarantines));
+        context.getSystem().eventStream().tell(new EventStream.Subscribe<>(ThisActorSystemQuarantinedEvent.class, refusals));
         timers.startTimerWithFixedDelay(Tick.NOW, TICK);
     }
 
@@ -136,6 +137,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     private Behavior<Command> onTick(Tick tick) {
         lateness.tick(clock.nanos());
         crowding.tick(MachineLoad.runningThreads(), ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        endIfRemoved();
         if (!broken.isEmpty()) {
             probe();
             decide();
@@ -144,13 +146,20 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     }
 
     private Behavior<Command> onQuarantined(Quarantined quarantined) {
-        boolean byMember = CollectionConverters.asJava(cluster.state().members()).stream()
-                .anyMatch(member -> member.uniqueAddress().equals(quarantined.by()));
-        if (byMember) {
-            LOG.warn("{} has removed this node from the cluster", quarantined.by().address());
-            down(cluster.selfMember().address());
-        }
+        quarantines.add(quarantined.by(), clock.nanos());
+        endIfRemoved();
         return this;
+    }
+
+    private void endIfRemoved() {
+        if (quarantines.isEmpty()) {
+            return;
+        }
+        DowningPlan.View view = view(clock.nanos());
+        if (view.members().containsKey(view.self()) && quarantines.proveRemoval(view.members().keySet(), clock.nanos())) {
+            LOG.warn("the others have removed this node from the cluster");
+            down(view.self().address());
+        }
     }
 
     /**
