@@ -93,6 +93,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         this.subscriber = context.messageAdapter(WebReport.class, Reported::new);
         ActorRef<Receptionist.Command> receptionist = context.getSystem().receptionist();
         receptionist.tell(Receptionist.register(SERVICE_KEY, context.getSelf()));
+        receptionist.tell(Receptionist.register(WebPublisher.GATEWAYS_KEY, subscriber));
         receptionist.tell(Receptionist.subscribe(
                 WebPublisher.SERVICE_KEY, context.messageAdapter(Receptionist.Listing.class, Listed::new)));
     }
@@ -107,7 +108,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
             case Listed(Receptionist.Listing listing) -> {
                 reports.list(listing.getAllServiceInstances(WebPublisher.SERVICE_KEY),
                         listing.getServiceInstances(WebPublisher.SERVICE_KEY));
-                reports.reachablePublishers().stream().filter(this::isUnheard).forEach(this::watch);
+                reports.reachablePublishers().stream().filter(this::isUnheard).forEach(this::poll);
                 update();
             }
             case Reported(WebReport report) -> {
@@ -131,9 +132,8 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
 
     private void onTick() {
         ticksAsMember += isMember() ? 1 : 0;
-        // A publisher takes a gateway at a former member's address for dead until it sees the new member as up.
         if (pace.isDue(isMember(), reports.reachablePublishers(), Clock.system().nanos())) {
-            reports.reachablePublishers().forEach(this::watch);
+            reports.reachablePublishers().forEach(this::poll);
         }
         reports.all().forEach(this::release);
         listenIfInformed();
@@ -143,8 +143,8 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         return reports.sequenceOf(publisher) == 0;
     }
 
-    private void watch(ActorRef<WebPublisher.Command> publisher) {
-        publisher.tell(new WebPublisher.Watch(subscriber, reports.sequenceOf(publisher)));
+    private void poll(ActorRef<WebPublisher.Command> publisher) {
+        publisher.tell(new WebPublisher.Poll(subscriber, reports.sequenceOf(publisher)));
     }
 
     private void update() {

@@ -45,7 +45,7 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1317, WebInstance.class)
                 .message(1318, WebCatalog.class)
                 .message(1319, WebReport.class)
-                .message(1320, WebPublisher.Watch.class)
+                .message(1320, WebPublisher.Poll.class)
                 .message(1321, WebPublisher.Release.class)
                 .message(1322, NodeAgentProtocol.Suspend.class);
     }

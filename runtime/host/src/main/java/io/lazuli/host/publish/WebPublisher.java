@@ -28,22 +28,24 @@ import org.apache.pekko.actor.typed.receptionist.ServiceKey;
  * node agent, registered under {@link #SERVICE_KEY}.
  *
  * <pre>
- * gateway ── Watch, every few seconds ──▶ publisher
+ * gateway ── Poll, every few seconds ───▶ publisher
  *         ◀─ WebReport, at each change ──            an instance that is to stop is STOPPING in it
  *         ── Release, when it is idle ──▶            from all gateways: the instance stops
  * </pre>
  *
- * <p>Only gateways that watch know of instances, so the publisher knows whom it has to wait for. Bounded by the cluster's
+ * <p>Only listed gateways know of instances, so the publisher knows whom it has to wait for. Bounded by the cluster's
  * members and the node's instances.
  */
 public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
 
     public static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "web-publisher");
+    /** Gateways register here. Death watch would not do: Pekko ignores it while the gateway's node is still joining. */
+    public static final ServiceKey<WebReport> GATEWAYS_KEY = ServiceKey.create(WebReport.class, "web-reports");
 
     public sealed interface Command {}
 
-    /** Asks for all further reports, and for the current one unless it has the known sequence number. */
-    public record Watch(ActorRef<WebReport> gateway, long knownSequence) implements Command, WireMessage {}
+    /** Asks for the current report unless it has the known sequence number: a report may have been lost. */
+    public record Poll(ActorRef<WebReport> gateway, long knownSequence) implements Command, WireMessage {}
 
     /** The gateway has no request under way on the instance, and begins none. */
     public record Release(ActorRef<WebReport> gateway, InstanceKey key, int port) implements Command, WireMessage {}
@@ -60,7 +62,7 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
 
     private record DrainTimedOut(InstanceKey key) implements Command {}
 
-    private record GatewayGone(ActorRef<WebReport> gateway) implements Command {}
+    private record GatewaysListed(Set<ActorRef<WebReport>> gateways) implements Command {}
 
     private record Draining(Drain drain, Set<ActorRef<WebReport>> awaited) {}
 
@@ -78,6 +80,8 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
         this.timers = timers;
         this.report = new WebReport(context.getSelf(), node, 1, WebCatalog.UNKNOWN, List.of());
         context.getSystem().receptionist().tell(Receptionist.register(SERVICE_KEY, context.getSelf()));
+        context.getSystem().receptionist().tell(Receptionist.subscribe(GATEWAYS_KEY, context.messageAdapter(
+                Receptionist.Listing.class, listing -> new GatewaysListed(listing.getAllServiceInstances(GATEWAYS_KEY)))));
     }
 
     @Override
@@ -87,7 +91,11 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
 
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
-            case Watch watch -> onWatch(watch);
+            case Poll poll -> {
+                if (gateways.contains(poll.gateway()) && poll.knownSequence() != report.sequence()) {
+                    poll.gateway().tell(report);
+                }
+            }
             case Publish publish -> onPublish(publish);
             case Drain drain -> {
                 drains.put(drain.key(), new Draining(drain, new HashSet<>(gateways)));
@@ -99,10 +107,7 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
                     draining.awaited().remove(release.gateway());
                 }
             }
-            case GatewayGone gone -> {
-                gateways.remove(gone.gateway());
-                drains.values().forEach(draining -> draining.awaited().remove(gone.gateway()));
-            }
+            case GatewaysListed listed -> onGatewaysListed(listed.gateways());
             case DrainTimedOut late -> stopIf(draining -> draining.drain().key().equals(late.key()));
             case CutShort now -> stopIf(draining -> true);
         }
@@ -110,14 +115,15 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
         return this;
     }
 
-    private void onWatch(Watch watch) {
-        if (gateways.add(watch.gateway())) {
-            getContext().watchWith(watch.gateway(), new GatewayGone(watch.gateway()));
-            // The report that it gets may still show these instances as Ready.
-            drains.values().forEach(draining -> draining.awaited().add(watch.gateway()));
-        }
-        if (watch.knownSequence() != report.sequence()) {
-            watch.gateway().tell(report);
+    private void onGatewaysListed(Set<ActorRef<WebReport>> listed) {
+        gateways.retainAll(listed);
+        drains.values().forEach(draining -> draining.awaited().retainAll(listed));
+        for (ActorRef<WebReport> gateway : listed) {
+            if (gateways.add(gateway)) {
+                // The report may still show these instances as Ready.
+                drains.values().forEach(draining -> draining.awaited().add(gateway));
+                gateway.tell(report);
+            }
         }
     }
 

@@ -13,34 +13,35 @@ import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.junit.jupiter.api.AfterAll;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class WebPublisherTest {
 
-    private static final ActorTestKit KIT = ActorTestKit.create();
     private static final InstanceKey KEY = InstanceKey.parse("shop/web/0");
     private static final int PORT = 20_000;
     private static final Duration LONG = Duration.ofHours(1);
 
-    private final ActorRef<WebPublisher.Command> publisher = KIT.spawn(WebPublisher.create(new NodeId("node-1")));
-    private final TestProbe<WebReport> first = KIT.createTestProbe();
-    private final TestProbe<WebReport> second = KIT.createTestProbe();
-    private final TestProbe<RoleInstance.Command> instance = KIT.createTestProbe();
+    private final ActorTestKit kit = ActorTestKit.create();
+    private final ActorRef<WebPublisher.Command> publisher = kit.spawn(WebPublisher.create(new NodeId("node-1")));
+    private final TestProbe<WebReport> first = kit.createTestProbe();
+    private final TestProbe<WebReport> second = kit.createTestProbe();
+    private final TestProbe<RoleInstance.Command> instance = kit.createTestProbe();
 
     @BeforeEach
     void twoGatewaysKnowAReadyInstance() {
         publish(InstanceState.READY, PORT);
         for (TestProbe<WebReport> gateway : List.of(first, second)) {
-            publisher.tell(new WebPublisher.Watch(gateway.ref(), 0));
+            kit.system().receptionist().tell(Receptionist.register(WebPublisher.GATEWAYS_KEY, gateway.ref()));
             assertEquals(InstanceState.READY, gateway.receiveMessage().instances().getFirst().state());
         }
     }
 
-    @AfterAll
-    static void stop() {
-        KIT.shutdownTestKit();
+    @AfterEach
+    void stop() {
+        kit.shutdownTestKit();
     }
 
     @Test
