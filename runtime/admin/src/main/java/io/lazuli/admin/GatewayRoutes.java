@@ -24,7 +24,8 @@ final class GatewayRoutes {
     /** For load balancers: of this node alone, and without anything that a stranger must not know. */
     Answer ready() {
         List<String> reasons = gateways.obstacle().stream().toList();
-        return new Answer(reasons.isEmpty() ? 200 : 503, AdminJson.readiness(new CloudView.Readiness(reasons.isEmpty(), reasons)));
+        CloudView.Readiness readiness = new CloudView.Readiness(reasons.isEmpty(), reasons);
+        return new Answer(readiness.ready() ? 200 : 503, AdminJson.readiness(readiness));
     }
 
     CompletionStage<Answer> requests(RoutingContext request) {

@@ -9,4 +9,4 @@ package io.lazuli.gateway;
  * @param development whether error pages tell details
  */
 public record GatewayPlace(
-        String node, String cloudId, String host, int port, int sharedPort, String cloudDomain, boolean development) {}
+        String node, String processId, String host, int port, int sharedPort, String cloudDomain, boolean development) {}

@@ -46,7 +46,7 @@ final class Pages {
                     : new Page(HttpResponseStatus.SERVICE_UNAVAILABLE, "not ready\n");
         }
         if (own && target.path().equals(RouteTable.IDENTITY_PATH)) {
-            return new Page(HttpResponseStatus.OK, place.cloudId() + " " + place.node());
+            return new Page(HttpResponseStatus.OK, place.processId() + " " + place.node());
         }
         String text = "No web role has the address " + target.host() + RequestLog.printable(target.path());
         return Page.error(HttpResponseStatus.NOT_FOUND, place.development() ? text + "\n\n" + deployed(table, target) : text);
