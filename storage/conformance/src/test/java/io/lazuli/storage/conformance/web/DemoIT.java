@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** {@code lazuli demo}, the first command of the README. */
+@EnabledIfSystemProperty(named = "lazuli.demo", matches = "true", disabledReason = "takes minutes; give -Dlazuli.demo=true")
 class DemoIT {
 
     @Test
@@ -24,9 +25,9 @@ class DemoIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "demo.file", matches = ".+", disabledReason = "takes a minute; give -Ddemo.file=FILE")
     void theWordsOfAFileAreCountedAlthoughANodeIsKilled() throws IOException {
-        assertTrue(demo("demo", System.getProperty("demo.file"), "--json").get("equal").asBoolean());
+        String file = LazuliCloud.launcher().resolveSibling("../../LICENSE").toString();
+        assertTrue(demo("demo", file, "--json").get("equal").asBoolean());
     }
 
     private static JsonNode demo(String... command) throws IOException {
