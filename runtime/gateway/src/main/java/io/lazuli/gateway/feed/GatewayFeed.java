@@ -90,7 +90,12 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         this.state = state;
         this.warnings = warnings;
         this.cluster = Cluster.get(context.getSystem());
-        this.subscriber = context.messageAdapter(WebReport.class, Reported::new);
+        // No adapter: all adapters of an actor are one reference, and the receptionist fails if one registers and subscribes.
+        ActorRef<Command> self = context.getSelf();
+        this.subscriber = context.spawnAnonymous(Behaviors.<WebReport>receiveMessage(report -> {
+            self.tell(new Reported(report));
+            return Behaviors.same();
+        }));
         ActorRef<Receptionist.Command> receptionist = context.getSystem().receptionist();
         receptionist.tell(Receptionist.register(SERVICE_KEY, context.getSelf()));
         receptionist.tell(Receptionist.register(WebPublisher.GATEWAYS_KEY, subscriber));
