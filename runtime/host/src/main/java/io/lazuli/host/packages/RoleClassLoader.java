@@ -1,9 +1,11 @@
 package io.lazuli.host.packages;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLConnection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,22 @@ public final class RoleClassLoader extends URLClassLoader {
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         return isShared(name) ? host.loadClass(name) : super.loadClass(name, resolve);
+    }
+
+    /** The inherited method reads from one jar file for the whole JVM, which the first instance that ends would close. */
+    @Override
+    public InputStream getResourceAsStream(String name) {
+        URL resource = getResource(name);
+        if (resource == null) {
+            return null;
+        }
+        try {
+            URLConnection connection = resource.openConnection();
+            connection.setUseCaches(false);
+            return connection.getInputStream();
+        } catch (IOException unreadable) {
+            return null;
+        }
     }
 
     private static boolean isShared(String name) {
