@@ -38,6 +38,8 @@ final class ConstantRateClient implements AutoCloseable {
     private static final long SLACK_MILLIS = 30_000;
     private static final long SUCCESS_TIMEOUT_MILLIS = 120_000;
     private static final long TICK_MILLIS = 1;
+    /** A killed process closes its sockets one by one: a connection made at once could still reach it. */
+    private static final long RECONNECT_MILLIS = 100;
 
     /**
      * @param url with its signature
@@ -251,7 +253,7 @@ final class ConstantRateClient implements AutoCloseable {
         Future<Answer> first = send(http, call, sentNanos);
         return !repeatsOnce ? first : first.recover(failure -> {
             repeated.merge(call.method() + " " + refusal(failure), 1, Integer::sum);
-            return send(newConnections, call, sentNanos);
+            return vertx.timer(RECONNECT_MILLIS).compose(due -> send(newConnections, call, sentNanos));
         });
     }
 
