@@ -61,9 +61,10 @@ final class ClusterConfig {
             String path = "pekko.remote.artery.advanced." + key;
             own.put(path, Duration.ofMillis(Math.round(rarer * nodeConfig.getDuration(path).toMillis())));
         }
-        // Sharding has replicators of its own, whose settings were copied from these when the configuration was read.
+        // Sharding and the receptionist have replicators of their own, with copies of these settings.
         for (String key : List.of("distributed-data.gossip-interval", "distributed-data.notify-subscribers-interval")) {
             own.put("pekko.cluster.sharding." + key, own.get("pekko.cluster." + key));
+            own.put("pekko.cluster.typed.receptionist." + key, own.get("pekko.cluster." + key));
         }
         Config result = nodeConfig;
         for (Map.Entry<String, Object> entry : own.entrySet()) {
