@@ -11,10 +11,12 @@ import java.util.List;
  * @param heartbeatTimeoutMillis how long a Ready instance may go without a heartbeat; 0 if it need not give any
  * @param routes of a web role, beside its default names
  * @param ownHeap whether the role's host has the role's {@code memory} as its heap, and not the sum of all roles
+ * @param maxUnavailable how many instances an update stops at once; 0 if the package does not say
+ * @param beforeUpdate the job's position in {@code before-update}, from 1; 0 if it is not listed there
  */
 public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
-        boolean ownHeap) {
+        boolean ownHeap, int maxUnavailable, int beforeUpdate) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -24,12 +26,24 @@ public record RoleOptions(
         routes = List.copyOf(routes);
     }
 
+    public RoleOptions(
+            List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
+            boolean ownHeap) {
+        this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, 0, 0);
+    }
+
     /** @param sent null if the sender is of a version without options */
     public static RoleOptions orNone(RoleOptions sent) {
         return sent == null ? NONE : sent;
     }
 
     public RoleOptions withRoutes(List<Route> others) {
-        return new RoleOptions(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap);
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate);
+    }
+
+    public RoleOptions withOwnHeap() {
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate);
     }
 }

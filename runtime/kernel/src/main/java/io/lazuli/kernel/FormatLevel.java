@@ -15,7 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * {@code FormatKeeper}). A component added at the end of a message needs no level.
  *
  * <p>Levels: 2 is the first. Rows, events and entries that the release {@code 78f5267} has stored are of level 2, too;
- * its messages are not ({@link FormatRange#FIRST_RELEASE}). 3 is {@link #SELF_HEALING}, 4 {@link #WEB_ROLES}.
+ * its messages are not ({@link FormatRange#FIRST_RELEASE}). 3 is {@link #SELF_HEALING}, 4 {@link #WEB_ROLES},
+ * 5 {@link #UPDATES}.
  *
  * <p>One for the process, as a process is one node. Any thread. Kept in the node's directory, from where a restarted
  * process learns it before it writes anything.
@@ -23,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 4);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 5);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -35,6 +36,9 @@ public final class FormatLevel {
 
     /** From here on deployments may have web roles, programs and the options of roles, and nodes can be drained. */
     public static final int WEB_ROLES = 4;
+
+    /** From here on deployments can be updated and may have jobs, and packages are stored as blobs. */
+    public static final int UPDATES = 5;
 
     private static final AtomicInteger CURRENT = new AtomicInteger(UNDERSTOOD.lowest());
 

@@ -23,11 +23,15 @@ final class RoleConf {
         if (role.has("heartbeat") && !command.isEmpty()) {
             throw role.wrong("heartbeat", "is only for a class, because a program cannot give one; a web program has 'health'");
         }
+        if (role.has("max-unavailable") && (kind == RoleKind.WEB || kind == RoleKind.JOB)) {
+            throw role.wrong("max-unavailable", "is only for workers and actors, because an update stops no others first");
+        }
         return new RoleOptions(
                 command, role.has("health") ? healthPath(role) : "",
                 timeoutMillis(role, "start-timeout", PackageLimits.MAX_START_TIMEOUT_MILLIS),
                 timeoutMillis(role, "heartbeat", PackageLimits.MAX_HEARTBEAT_MILLIS),
-                role.has("routes") ? routes(role) : List.of(), false);
+                role.has("routes") ? routes(role) : List.of(), false,
+                role.has("max-unavailable") ? role.intIn("max-unavailable", 1, PackageLimits.MAX_INSTANCES_PER_ROLE) : 0, 0);
     }
 
     private static long timeoutMillis(SettingsReader role, String key, long maxMillis) {

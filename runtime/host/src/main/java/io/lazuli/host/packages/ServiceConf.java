@@ -45,7 +45,7 @@ final class ServiceConf {
     private static final Pattern ROLE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final Set<String> ROLE_KEYS = Set.of(
             "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
-            "command", "health", "start-timeout", "heartbeat", "routes");
+            "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable");
     private static final Config DEFAULTS = ConfigFactory.parseMap(Map.of(
             "instances", 1, "stop-timeout", PackageLimits.DEFAULT_STOP_TIMEOUT_MILLIS + " ms", "required-settings", List.of()));
     private static final long MIB = 1L << 20;
@@ -108,9 +108,7 @@ final class ServiceConf {
     }
 
     private static RoleManifest withOwnHeap(RoleManifest role) {
-        RoleOptions read = role.options();
-        return role.withOptions(new RoleOptions(
-                read.command(), read.healthPath(), read.startTimeoutMillis(), read.heartbeatTimeoutMillis(), read.routes(), true));
+        return role.withOptions(role.options().withOwnHeap());
     }
 
     private static RoleManifest role(String name, ConfigValue value, DefaultCode defaultCode) throws InvalidPackageException {
