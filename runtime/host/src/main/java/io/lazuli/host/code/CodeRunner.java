@@ -29,7 +29,7 @@ public final class CodeRunner {
         long heartbeatMillis = spec.options().heartbeatTimeoutMillis();
         CodeEvents watched = heartbeatMillis > 0 ? new HeartbeatWatch(heartbeatMillis, context, events) : events;
         return switch (spec.kind()) {
-            case WORKER -> WorkerCode.start(spec, context, log, watched, WorkerRole.class::cast);
+            case WORKER, JOB -> WorkerCode.start(spec, context, log, watched, WorkerRole.class::cast);
             case WEB -> WorkerCode.start(spec, context, log, watched, role -> new WebWorker(spec, (HttpHandler) role, log));
             case ACTOR -> ActorCode.start(spec, context, log, watched, spawner);
         };

@@ -115,7 +115,7 @@ public final class RolePackage {
     private static void checkRoleClass(RoleManifest role, Class<?> type) throws InvalidPackageException {
         String who = "class " + type.getName() + " of role '" + role.name() + "'";
         Class<?> wanted = switch (role.kind()) {
-            case WORKER -> WorkerRole.class;
+            case WORKER, JOB -> WorkerRole.class;
             case ACTOR -> ActorRole.class;
             case WEB -> HttpHandler.class;
         };
