@@ -1,12 +1,16 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.host.PackageSource;
+import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.host.packages.RolePackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,6 +21,7 @@ public final class MemoryPackages implements PackageSource {
 
     public final Set<String> stored = ConcurrentHashMap.newKeySet();
     public volatile boolean broken;
+    private final Map<String, PackageManifest> manifests = new ConcurrentHashMap<>();
 
     @Override
     public CompletionStage<String> store(Path jar) {
@@ -25,11 +30,23 @@ public final class MemoryPackages implements PackageSource {
         }
         try {
             String digest = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar)));
+            manifests.put(digest, RolePackage.read(jar));
             stored.add(digest);
             return CompletableFuture.completedStage(digest);
-        } catch (IOException | NoSuchAlgorithmException e) {
+        } catch (IOException | InvalidPackageException | NoSuchAlgorithmException e) {
             return CompletableFuture.failedStage(e);
         }
+    }
+
+    @Override
+    public CompletionStage<Boolean> keep(String digest) {
+        return CompletableFuture.completedStage(stored.contains(digest));
+    }
+
+    @Override
+    public CompletionStage<PackageManifest> manifest(String digest) {
+        return stored.contains(digest) ? CompletableFuture.completedStage(manifests.get(digest))
+                : CompletableFuture.failedStage(new IOException("no package " + digest + " is stored"));
     }
 
     @Override
