@@ -6,14 +6,16 @@ import java.util.Map;
 /**
  * All that a node needs to run one instance.
  *
- * @param generation grows whenever the instance must be replaced by a new one (a new package, a requested restart)
+ * @param generation changes whenever the instance must be replaced by a new one (a new package, a requested restart)
  * @param packageDigest lower-case hex SHA-256 of the package
  * @param stopTimeoutMillis how long stopping may take before the instance is ended
  * @param memoryMib heap of the role-host JVM that instances with isolation {@code service} share
+ * @param roleGeneration the same for all instances of a role that have the same code and settings; 0 until an update
  */
 public record InstanceSpec(
         InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,
-        Map<String, String> settings, long stopTimeoutMillis, int memoryMib, RoleOptions options) implements WireMessage {
+        Map<String, String> settings, long stopTimeoutMillis, int memoryMib, RoleOptions options, long roleGeneration)
+        implements WireMessage {
 
     public InstanceSpec {
         settings = Map.copyOf(settings);
@@ -24,5 +26,15 @@ public record InstanceSpec(
             InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,
             Map<String, String> settings, long stopTimeoutMillis, int memoryMib) {
         this(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, RoleOptions.NONE);
+    }
+
+    public InstanceSpec(
+            InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,
+            Map<String, String> settings, long stopTimeoutMillis, int memoryMib, RoleOptions options) {
+        this(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, options, 0);
+    }
+
+    public CopyId copy() {
+        return new CopyId(key, generation);
     }
 }

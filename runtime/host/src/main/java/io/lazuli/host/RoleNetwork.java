@@ -1,5 +1,6 @@
 package io.lazuli.host;
 
+import io.lazuli.kernel.FormatLevel;
 import java.net.URI;
 
 /**
@@ -13,8 +14,17 @@ public record RoleNetwork(String host, URI gateway) {
     /** Below it a gateway serves every web role as {@code DEPLOYMENT/ROLE/}, so that no name has to be resolved. */
     public static final String ROLES_PATH = "/.lazuli/roles/";
 
+    /** Between the deployment and the role generation of a web instance that calls, so that staged roles reach each other. */
+    public static final String CALLER_MARK = "~";
+
     /** A role's URL is this, its name and a slash. */
     public URI rolesOf(String deployment) {
         return gateway.resolve(ROLES_PATH + deployment + "/");
+    }
+
+    /** The same for calls by this instance. */
+    public URI rolesOf(InstanceSpec caller) {
+        boolean mayBeStaged = caller.kind() == RoleKind.WEB && FormatLevel.current() >= FormatLevel.UPDATES;
+        return rolesOf(caller.key().deployment() + (mayBeStaged ? CALLER_MARK + caller.roleGeneration() : ""));
     }
 }

@@ -1,10 +1,16 @@
 package io.lazuli.host;
 
 /**
- * An instance of a web role as gateways know it. While it moves to another node, there are two with the same key.
+ * An instance of a web role as gateways know it. Two have the same key while it moves, is updated or is staged.
  *
  * @param host with {@code port} where it listens; the port is 0 while no code runs
  * @param state it gets requests only when this is {@code READY}
  * @param lastError one line, empty if there was none
+ * @param roleGeneration as in its {@link InstanceSpec}
  */
-public record WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError) {}
+public record WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration) {
+
+    public WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError) {
+        this(key, host, port, state, lastError, 0);
+    }
+}

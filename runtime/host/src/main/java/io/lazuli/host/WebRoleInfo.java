@@ -10,20 +10,40 @@ import java.util.Set;
  *
  * @param routes its own, beside the default names
  * @param problem why no instance of it has a node, for people; empty if one has
+ * @param staged whether it belongs to the staged version, which has names of its own and no custom hosts
+ * @param roleGenerations of the instances that serve it; of two Ready copies of an instance, the one that comes first here.
+ *     Empty for all
  */
-public record WebRoleInfo(String deployment, String role, List<Route> routes, String problem) {
+public record WebRoleInfo(
+        String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations) {
 
     /** The role that has the deployment's name for itself. */
     public static final String MAIN_ROLE = "web";
     public static final String LOCAL_DOMAIN = "localhost";
 
+    private static final String STAGING_PREFIX = "staging-";
+
     public WebRoleInfo {
         routes = List.copyOf(routes);
+        roleGenerations = List.copyOf(roleGenerations);
+    }
+
+    public WebRoleInfo(String deployment, String role, List<Route> routes, String problem) {
+        this(deployment, role, routes, problem, false, List.of());
+    }
+
+    /** The same role as a part of the staged version. */
+    public WebRoleInfo asStaged() {
+        return new WebRoleInfo(deployment, role, routes, problem, true, roleGenerations);
+    }
+
+    private String site() {
+        return staged ? STAGING_PREFIX + deployment : deployment;
     }
 
     /** The first part of its default names. */
     public String label() {
-        return role.equals(MAIN_ROLE) ? deployment : role + "-" + deployment;
+        return role.equals(MAIN_ROLE) ? site() : role + "-" + site();
     }
 
     /**
@@ -37,8 +57,8 @@ public record WebRoleInfo(String deployment, String role, List<Route> routes, St
         domains.forEach(domain -> all.add(new Route(label() + "." + domain, Route.ALL_PATHS)));
         for (Route route : routes) {
             if (route.host().isEmpty()) {
-                domains.forEach(domain -> all.add(new Route(deployment + "." + domain, route.pathPrefix())));
-            } else {
+                domains.forEach(domain -> all.add(new Route(site() + "." + domain, route.pathPrefix())));
+            } else if (!staged) {
                 all.add(route);
             }
         }

@@ -3,6 +3,7 @@ package io.lazuli.gateway.feed;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.NodeId;
@@ -23,6 +24,7 @@ final class WebReports {
     private Set<ActorRef<WebPublisher.Command>> listed = Set.of();
     private Set<ActorRef<WebPublisher.Command>> reachable = Set.of();
     private WebCatalog catalog = WebCatalog.UNKNOWN;
+    private Set<String> stagedGenerations = Set.of();
 
     /** The instances of all other publishers are gone. The catalog stays. */
     void list(Set<ActorRef<WebPublisher.Command>> all, Set<ActorRef<WebPublisher.Command>> answering) {
@@ -39,6 +41,9 @@ final class WebReports {
         reports.put(report.publisher(), report);
         if (report.catalog().isNewerThan(catalog)) {
             catalog = report.catalog();
+            stagedGenerations = catalog.roles().stream().filter(WebRoleInfo::staged)
+                    .map(role -> role.deployment() + "/" + role.role() + "/" + role.roleGenerations().getFirst())
+                    .collect(Collectors.toSet());
         }
         return true;
     }
@@ -70,7 +75,7 @@ final class WebReports {
     List<WebInstance> instances() {
         List<WebInstance> sure = instancesOf(true).toList();
         Set<String> served = sure.stream().filter(instance -> instance.state() == InstanceState.READY)
-                .map(WebReports::roleOf).collect(Collectors.toSet());
+                .map(this::roleOf).collect(Collectors.toSet());
         return Stream.concat(sure.stream(), instancesOf(false).filter(instance -> !served.contains(roleOf(instance))))
                 .sorted(Comparator.comparing(WebInstance::key)).toList();
     }
@@ -80,7 +85,10 @@ final class WebReports {
                 .flatMap(report -> report.instances().stream());
     }
 
-    private static String roleOf(WebInstance instance) {
-        return instance.key().deployment() + "/" + instance.key().role();
+    /** A staged role counts as one of its own. */
+    private String roleOf(WebInstance instance) {
+        String role = instance.key().deployment() + "/" + instance.key().role();
+        String generation = role + "/" + instance.roleGeneration();
+        return stagedGenerations.contains(generation) ? generation : role;
     }
 }

@@ -1,5 +1,7 @@
 package io.lazuli.gateway.routing;
 
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceState;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebInstance;
@@ -9,19 +11,24 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Which role takes which requests. A table does not change; its successor takes its upstreams over. */
 public final class RouteTable {
 
     /** Where a gateway says who it is. */
     public static final String IDENTITY_PATH = "/.lazuli/gateway";
+    /** Ends the key of a staged role. */
+    private static final String STAGED = "/staged";
 
     /** @param strippedPrefix the start of the path that the role does not get; mostly empty */
     public record Match(ServedRole role, String strippedPrefix) {}
@@ -37,6 +44,8 @@ public final class RouteTable {
     private final String cloudDomain;
     private final String nodeHost;
     private final Map<String, ServedRole> roles = new TreeMap<>();
+    /** How staged instances name their deployment below {@link RoleNetwork#ROLES_PATH}. */
+    private final Set<String> stagedCallers = new HashSet<>();
     /** Longest prefix first; equal ones in the order in which their roles were listed. */
     private final Map<String, List<Entry>> entriesByHost = new HashMap<>();
     /** Also those that are no longer listed, while they have requests. */
@@ -55,15 +64,30 @@ public final class RouteTable {
         Map<String, List<WebInstance>> instancesByRole = instances.stream()
                 .collect(Collectors.groupingBy(instance -> name(instance.key().deployment(), instance.key().role())));
         for (WebRoleInfo info : infos) {
-            String name = name(info.deployment(), info.role());
-            List<WebInstance> own = instancesByRole.getOrDefault(name, List.of());
-            List<Upstream> ready = own.stream().filter(instance -> instance.port() > 0)
+            List<WebInstance> own = instancesByRole.getOrDefault(name(info.deployment(), info.role()), List.of()).stream()
+                    .filter(instance -> info.roleGenerations().isEmpty() || rank(info, instance) >= 0).toList();
+            List<Upstream> ready = preferred(info, own).filter(instance -> instance.port() > 0)
                     .map(instance -> next.upstreams.get(Upstream.Id.of(instance))).filter(Upstream::ready).distinct().toList();
-            next.roles.put(name, role(info).update(info, own, ready, nowNanos));
+            next.roles.put(name(info), role(info).update(info, own, ready, nowNanos));
+            if (info.staged()) {
+                info.roleGenerations().forEach(
+                        generation -> next.stagedCallers.add(info.deployment() + RoleNetwork.CALLER_MARK + generation));
+            }
         }
         infos.forEach(info -> next.addRoutes(next.role(info)));
         next.entriesByHost.values().forEach(entries -> entries.sort(Comparator.comparingInt(entry -> -entry.prefix().length())));
         return next;
+    }
+
+    /** A new copy gets no requests while the old one serves, because it has yet to prove healthy. */
+    private static Stream<WebInstance> preferred(WebRoleInfo info, List<WebInstance> own) {
+        Map<InstanceKey, Integer> best = own.stream().filter(instance -> instance.state() == InstanceState.READY)
+                .collect(Collectors.toMap(WebInstance::key, instance -> rank(info, instance), Math::min));
+        return own.stream().filter(instance -> rank(info, instance) <= best.getOrDefault(instance.key(), Integer.MAX_VALUE));
+    }
+
+    private static int rank(WebRoleInfo info, WebInstance instance) {
+        return info.roleGenerations().indexOf(instance.roleGeneration());
     }
 
     private void handUpstreamsTo(RouteTable next, List<WebInstance> instances, long nowNanos) {
@@ -110,9 +134,12 @@ public final class RouteTable {
 
     private Match matchByName(String path) {
         String[] segments = path.substring(RoleNetwork.ROLES_PATH.length()).split("/", 3);
-        String name = segments.length < 2 ? "" : name(segments[0], segments[1]);
-        ServedRole role = roles.get(name);
-        return role == null ? null : new Match(role, RoleNetwork.ROLES_PATH + name);
+        if (segments.length < 2) {
+            return null;
+        }
+        String deployment = segments[0].split(RoleNetwork.CALLER_MARK, 2)[0];
+        ServedRole role = roles.get(name(deployment, segments[1]) + (stagedCallers.contains(segments[0]) ? STAGED : ""));
+        return role == null ? null : new Match(role, RoleNetwork.ROLES_PATH + name(segments[0], segments[1]));
     }
 
     /** Whether the gateway serves its own paths under this host. No route has an IPv6 address. */
@@ -122,7 +149,7 @@ public final class RouteTable {
 
     /** The role of this name; without instances if the table does not have it. */
     public ServedRole role(WebRoleInfo info) {
-        ServedRole role = roles.get(name(info.deployment(), info.role()));
+        ServedRole role = roles.get(name(info));
         return role != null ? role : ServedRole.withoutInstances(info);
     }
 
@@ -134,6 +161,10 @@ public final class RouteTable {
     public CompletionStage<Void> idle(WebInstance instance) {
         Upstream upstream = upstreams.get(Upstream.Id.of(instance));
         return upstream == null ? CompletableFuture.completedFuture(null) : upstream.idle();
+    }
+
+    private static String name(WebRoleInfo info) {
+        return name(info.deployment(), info.role()) + (info.staged() ? STAGED : "");
     }
 
     private static String name(String deployment, String role) {

@@ -1,43 +1,48 @@
 package io.lazuli.host.agent;
 
+import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleKind;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * What a node agent has to do for its node to run what it was assigned. Pure. An instance whose generation differs is
- * stopped first and started when it has finished, so that a node never runs two of the same key.
+ * What a node agent has to do for its node to run what it was assigned. Pure. A copy of an instance starts when the one before
+ * it has finished, so that ids are unique. Only a web instance runs beside one of another version.
  */
-record AssignmentPlan(List<InstanceSpec> toStart, List<InstanceKey> toStop) {
+record AssignmentPlan(List<InstanceSpec> toStart, List<CopyId> toStop) {
 
-    /** An instance that the node has. */
-    record Held(long generation, boolean stopping) {}
+    /** A copy that the node has. */
+    record Held(InstanceSpec spec, boolean stopping) {}
 
     AssignmentPlan {
         toStart = List.copyOf(toStart);
         toStop = List.copyOf(toStop);
     }
 
-    /** @param maxInstances what is assigned beyond it is not started */
-    static AssignmentPlan of(List<InstanceSpec> assigned, Map<InstanceKey, Held> held, int maxInstances) {
-        Map<InstanceKey, InstanceSpec> wanted = new LinkedHashMap<>();
-        assigned.forEach(spec -> wanted.put(spec.key(), spec));
+    /** @param maxInstances what is assigned beyond it is not started; the copies of an instance count once */
+    static AssignmentPlan of(List<InstanceSpec> assigned, List<Held> held, int maxInstances) {
+        Map<InstanceKey, List<InstanceSpec>> present = new HashMap<>();
+        held.forEach(copy -> present.computeIfAbsent(copy.spec().key(), key -> new ArrayList<>()).add(copy.spec()));
         List<InstanceSpec> toStart = new ArrayList<>();
-        for (InstanceSpec spec : wanted.values()) {
-            if (!held.containsKey(spec.key()) && held.size() + toStart.size() < maxInstances) {
+        for (InstanceSpec spec : assigned) {
+            List<InstanceSpec> others = present.get(spec.key());
+            if (others == null ? present.size() < maxInstances : others.stream().allMatch(other -> mayOverlap(spec, other))) {
+                present.computeIfAbsent(spec.key(), key -> new ArrayList<>()).add(spec);
                 toStart.add(spec);
             }
         }
-        List<InstanceKey> toStop = new ArrayList<>();
-        held.forEach((key, instance) -> {
-            InstanceSpec spec = wanted.get(key);
-            if (!instance.stopping() && (spec == null || spec.generation() != instance.generation())) {
-                toStop.add(key);
-            }
-        });
-        return new AssignmentPlan(toStart, toStop);
+        Set<CopyId> wanted = assigned.stream().map(InstanceSpec::copy).collect(Collectors.toSet());
+        return new AssignmentPlan(toStart, held.stream().filter(copy -> !copy.stopping()).map(copy -> copy.spec().copy())
+                .filter(copy -> !wanted.contains(copy)).toList());
+    }
+
+    private static boolean mayOverlap(InstanceSpec one, InstanceSpec other) {
+        return one.roleGeneration() != other.roleGeneration() && (one.kind() == RoleKind.WEB || other.kind() == RoleKind.WEB);
     }
 }

@@ -1,7 +1,7 @@
 package io.lazuli.host.agent;
 
+import io.lazuli.host.CopyId;
 import io.lazuli.host.HostSettings;
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
@@ -17,7 +17,6 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.WebCatalog;
-import io.lazuli.host.WebInstance;
 import io.lazuli.host.code.CodeRunner;
 import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.instance.RoleInstance;
@@ -61,10 +60,10 @@ import org.slf4j.Logger;
  *
  * <pre>
  * NodeAgent
- *  ├─ RoleInstance, one per instance: supervises from outside of the role's code
+ *  ├─ RoleInstance, one per copy of an instance: supervises from outside of the role's code
  *  │   └─ RoleActorSupervisor (actor roles with isolation node) ─ the role's actor
  *  ├─ WebPublisher: tells gateways of web instances, and drains those that are to stop
- *  └─ RoleHost, one per role with isolation service: owns the role-host process
+ *  └─ RoleHost, one per generation of a role with isolation service: owns the role-host process
  * </pre>
  *
  * <p>Bounded: instances by {@code max-instances}, subscribers by {@link #MAX_SUBSCRIBERS}; changes are gathered for
@@ -91,7 +90,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private record InstanceHeard(RoleInstance.Event event) implements LocalCommand {}
 
-    private record InstanceTerminated(InstanceKey key, ActorRef<RoleInstance.Command> instance) implements LocalCommand {}
+    private record InstanceTerminated(CopyId copy, ActorRef<RoleInstance.Command> instance) implements LocalCommand {}
 
     private record SubscriberGone(ActorRef<NodeReport> subscriber) implements LocalCommand {}
 
@@ -100,14 +99,6 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private record ReportNow() implements LocalCommand {}
 
     private record Reconcile() implements LocalCommand {}
-
-    private record Running(InstanceSpec spec, ActorRef<RoleInstance.Command> instance, InstanceStatus status, boolean stopping) {
-        /** An instance that is being drained does not know yet that it stops. */
-        InstanceStatus shown() {
-            return !stopping || status.port() == 0 ? status : new InstanceStatus(status.key(), status.generation(), InstanceState.STOPPING,
-                    status.restartCount(), status.sinceMillis(), status.lastError(), status.pid(), status.port());
-        }
-    }
 
     private final TimerScheduler<Command> timers;
     private final HostSettings settings;
@@ -124,7 +115,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final RoleInstance.Surroundings instanceSurroundings;
     private final RoleHosts roleHosts;
     private final ActorRef<RoleInstance.Event> instanceEvents;
-    private final Map<InstanceKey, Running> running = new TreeMap<>();
+    private final Map<CopyId, Running> running = new TreeMap<>();
     private final Set<ActorRef<NodeReport>> subscribers = new LinkedHashSet<>();
     /** Who waits until none of which instances runs. */
     private final Map<ActorRef<Done>, Predicate<InstanceSpec>> waiting = new HashMap<>();
@@ -228,7 +219,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onHandOver(HandOver handOver) {
-        workload.leave(spec -> spec.kind() == RoleKind.WEB && running.containsKey(spec.key()));
+        workload.leave(spec -> spec.kind() == RoleKind.WEB && running.containsKey(spec.copy()));
         timers.startSingleTimer(Timeout.CONTROLLER, CONTROLLER_TIMEOUT);
         return answerWhenStopped(handOver.replyTo(), spec -> spec.kind() == RoleKind.WEB && !workload.isSuspended());
     }
@@ -261,15 +252,15 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private Behavior<Command> onInstanceHeard(InstanceHeard heard) {
         switch (heard.event()) {
             case RoleInstance.Changed changed -> {
-                Running instance = current(changed.status().key(), changed.instance());
+                Running instance = current(changed.status().copy(), changed.instance());
                 if (instance != null) {
-                    running.put(changed.status().key(), new Running(instance.spec(), instance.instance(), changed.status(), instance.stopping()));
+                    running.put(changed.status().copy(), new Running(instance.spec(), instance.instance(), changed.status(), instance.stopping()));
                     changed();
                 }
             }
             case RoleInstance.Finished finished -> {
-                if (current(finished.status().key(), finished.instance()) != null) {
-                    forget(finished.status().key());
+                if (current(finished.status().copy(), finished.instance()) != null) {
+                    forget(finished.status().copy());
                     reconcile();
                 }
             }
@@ -279,9 +270,9 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     /** Without having finished: the supervisor itself failed. Its instance is started anew, after a wait. */
     private Behavior<Command> onInstanceTerminated(InstanceTerminated terminated) {
-        if (current(terminated.key(), terminated.instance()) != null) {
-            getContext().getLog().error("The supervisor of {} failed", terminated.key());
-            forget(terminated.key());
+        if (current(terminated.copy(), terminated.instance()) != null) {
+            getContext().getLog().error("The supervisor of {} failed", terminated.copy());
+            forget(terminated.copy());
             timers.startSingleTimer(Reconcile.class, new Reconcile(), Duration.ofMillis(settings.restart().minBackoffMillis()));
         }
         return this;
@@ -304,8 +295,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private Behavior<Command> onReportNow(ReportNow now) {
         publisher.tell(new WebPublisher.Publish(catalog, running.values().stream()
-                .filter(instance -> instance.spec().kind() == RoleKind.WEB).map(Running::shown)
-                .map(status -> new WebInstance(status.key(), host, status.port(), status.state(), status.lastError())).toList()));
+                .filter(instance -> instance.spec().kind() == RoleKind.WEB).map(instance -> instance.published(host)).toList()));
         NodeReport report = report();
         subscribers.forEach(subscriber -> subscriber.tell(report));
         return this;
@@ -320,13 +310,13 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         List<InstanceSpec> assigned = workload.instances();
         notePackagesUsed();
         roleHosts.reconcile(assigned, running.values().stream().map(Running::spec).toList());
-        Map<InstanceKey, AssignmentPlan.Held> held = new TreeMap<>();
-        running.forEach((key, instance) -> held.put(key, new AssignmentPlan.Held(instance.spec().generation(), instance.stopping())));
+        List<AssignmentPlan.Held> held = running.values().stream().map(Running::held).toList();
         AssignmentPlan plan = AssignmentPlan.of(assigned, held, settings.maxInstances());
         plan.toStop().forEach(this::stop);
         plan.toStart().forEach(this::start);
-        if (assigned.size() > settings.maxInstances()) {
-            getContext().getLog().warn("Assigned {} instances, more than the {} that this node takes", assigned.size(), settings.maxInstances());
+        long count = assigned.stream().map(InstanceSpec::key).distinct().count();
+        if (count > settings.maxInstances()) {
+            getContext().getLog().warn("Assigned {} instances, more than the {} that this node takes", count, settings.maxInstances());
         }
     }
 
@@ -337,27 +327,27 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             case PROCESS -> RoleInstance.asProgram(spec, instanceSurroundings, instanceEvents);
         };
         ActorRef<RoleInstance.Command> instance = getContext().spawnAnonymous(behavior);
-        getContext().watchWith(instance, new InstanceTerminated(spec.key(), instance));
+        getContext().watchWith(instance, new InstanceTerminated(spec.copy(), instance));
         InstanceStatus status = new InstanceStatus(
                 spec.key(), spec.generation(), InstanceState.STARTING, 0, Clock.system().epochMillis(), "", 0);
-        running.put(spec.key(), new Running(spec, instance, status, false));
+        running.put(spec.copy(), new Running(spec, instance, status, false));
         changed();
     }
 
-    private void stop(InstanceKey key) {
-        Running instance = running.get(key);
-        running.put(key, new Running(instance.spec(), instance.instance(), instance.status(), true));
+    private void stop(CopyId copy) {
+        Running instance = running.get(copy);
+        running.put(copy, new Running(instance.spec(), instance.instance(), instance.status(), true));
         if (instance.status().port() == 0) {
             instance.instance().tell(new RoleInstance.Stop());
         } else {
             Duration timeout = Duration.ofMillis(Math.max(MIN_DRAIN_MILLIS, instance.spec().stopTimeoutMillis()));
-            publisher.tell(new WebPublisher.Drain(key, instance.status().port(), timeout, instance.instance()));
+            publisher.tell(new WebPublisher.Drain(copy.key(), instance.status().port(), timeout, instance.instance()));
             changed();
         }
     }
 
-    private void forget(InstanceKey key) {
-        running.remove(key);
+    private void forget(CopyId copy) {
+        running.remove(copy);
         changed();
         retainPackages();
         answerWaiting();
@@ -391,8 +381,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         });
     }
 
-    private Running current(InstanceKey key, ActorRef<RoleInstance.Command> instance) {
-        Running held = running.get(key);
+    private Running current(CopyId copy, ActorRef<RoleInstance.Command> instance) {
+        Running held = running.get(copy);
         return held != null && held.instance().equals(instance) ? held : null;
     }
 

@@ -12,12 +12,12 @@ import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
-/** The role hosts of a node, one for each role with isolation {@code service}. Part of the state of its {@link NodeAgent}. */
+/** The role hosts of a node, one for each generation of a role with isolation {@code service}. Part of its {@link NodeAgent}. */
 final class RoleHosts {
 
-    record RoleKey(String deployment, String role) {
+    record RoleKey(String deployment, String role, long roleGeneration) {
         boolean hosts(InstanceSpec spec) {
-            return inRoleHostOf(deployment, spec) && spec.key().role().equals(role);
+            return inRoleHostOf(deployment, spec) && spec.key().role().equals(role) && spec.roleGeneration() == roleGeneration;
         }
     }
 
@@ -39,15 +39,16 @@ final class RoleHosts {
         if (spec.options().ownHeap()) {
             return spec.memoryMib();
         }
-        Map<String, Integer> byRole = new HashMap<>(Map.of(spec.key().role(), spec.memoryMib()));
+        Map<String, Integer> byRole = new HashMap<>();
         assigned.stream()
                 .filter(other -> inRoleHostOf(spec.key().deployment(), other))
                 .forEach(other -> byRole.merge(other.key().role(), other.memoryMib(), Math::max));
+        byRole.put(spec.key().role(), spec.memoryMib());
         return byRole.values().stream().mapToInt(Integer::intValue).sum();
     }
 
     ActorRef<RoleHost.Command> of(InstanceSpec spec) {
-        return hosts.computeIfAbsent(new RoleKey(spec.key().deployment(), spec.key().role()), role -> {
+        return hosts.computeIfAbsent(new RoleKey(spec.key().deployment(), spec.key().role(), spec.roleGeneration()), role -> {
             ActorRef<RoleHost.Command> host =
                     agent.spawnAnonymous(RoleHost.create(role.deployment(), role.role(), heapMib(spec, assigned), surroundings));
             agent.watchWith(host, new Terminated(role, host));

@@ -1,8 +1,11 @@
 package io.lazuli.host.agent;
 
+import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceSpec;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Which of the assigned instances a node runs. That is all of them, unless the node or the whole cloud is about to stop. */
 final class Workload {
@@ -13,7 +16,8 @@ final class Workload {
 
     /** A node that is leaving gives instances up, and takes no others. */
     void assign(List<InstanceSpec> instances) {
-        assigned = leaving ? instances.stream().filter(assigned::contains).toList() : instances;
+        Set<CopyId> before = assigned.stream().map(InstanceSpec::copy).collect(Collectors.toSet());
+        assigned = leaving ? instances.stream().filter(spec -> before.contains(spec.copy())).toList() : instances;
     }
 
     /** From now on the node runs only those of its instances that are to be kept. */

@@ -58,6 +58,7 @@ public final class InstanceLife {
     /** Why the current run is not READY yet. It is no error once the run is. */
     private String startProblem = "";
     private int quickEnds;
+    private int failures;
     private String lastError = "";
 
     public InstanceLife(RestartSettings settings, long nowMillis) {
@@ -118,9 +119,18 @@ public final class InstanceLife {
         startProblem = "";
         boolean quick = !ready || nowMillis - readyAtMillis < settings.resetAfterMillis();
         quickEnds = quick ? quickEnds + 1 : 1;
+        failures = quick ? failures + 1 : 1;
         boolean failed = quick && quickEnds >= settings.failedAfter();
         enter(failed ? InstanceState.FAILED : InstanceState.CYCLING, nowMillis);
         return List.of(new Step.WaitBackoff(failed ? settings.maxBackoffMillis() : backoffMillis(quickEnds)));
+    }
+
+    /** The node could not start the run. That is no failure of the code. */
+    public List<Step> notStarted(long run, String error, long nowMillis) {
+        int before = failures;
+        List<Step> steps = ended(run, error, nowMillis);
+        failures = before;
+        return steps;
     }
 
     public List<Step> backoffOver(long nowMillis) {
@@ -167,6 +177,11 @@ public final class InstanceLife {
     /** When it entered its state, epoch milliseconds. */
     public long sinceMillis() {
         return sinceMillis;
+    }
+
+    /** Quick ends of the code in a row. */
+    public int failures() {
+        return failures;
     }
 
     public int restartCount() {

@@ -4,6 +4,7 @@ import io.lazuli.host.HostSettings;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
+import io.lazuli.host.Isolation;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodePlace;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -84,6 +86,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
 
     private static final DispatcherSelector ROLE_DISPATCHER = DispatcherSelector.fromConfig("lazuli.host.role-dispatcher");
     private static final long NO_PID = 0;
+    private static final long MAX_EXIT_MILLIS = 5_000;
 
     private final TimerScheduler<Command> timers;
     private final InstanceSpec spec;
@@ -159,13 +162,28 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         InstanceStatus before = status();
         boolean finished = perform(decide(command, surroundings.clock().epochMillis()));
         if (finished) {
-            agent.tell(new Finished(getContext().getSelf(), status()));
-            return Behaviors.stopped();
+            return command instanceof StopTimeout && spec.isolation() != Isolation.NODE ? finishAfterExit(before.pid()) : finish();
         }
         if (!status().equals(before)) {
             report();
         }
         return this;
+    }
+
+    private Behavior<Command> finish() {
+        agent.tell(new Finished(getContext().getSelf(), status()));
+        return Behaviors.stopped();
+    }
+
+    /** The successor may run in another process. It must not start while the killed one still works under the same id. */
+    private Behavior<Command> finishAfterExit(long killedPid) {
+        Optional<ProcessHandle> process = killedPid == NO_PID ? Optional.empty() : ProcessHandle.of(killedPid);
+        if (process.isEmpty()) {
+            return finish();
+        }
+        getContext().pipeToSelf(
+                process.get().onExit().orTimeout(MAX_EXIT_MILLIS, TimeUnit.MILLISECONDS), (exited, failure) -> new StopTimeout());
+        return Behaviors.receiveMessage(command -> command instanceof StopTimeout ? finish() : Behaviors.same());
     }
 
     private List<InstanceLife.Step> decide(Command command, long nowMillis) {
@@ -256,7 +274,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
 
     private List<InstanceLife.Step> ended(long run, String error, long nowMillis) {
         boolean current = life.isCurrent(run);
-        List<InstanceLife.Step> steps = life.ended(run, error, nowMillis);
+        List<InstanceLife.Step> steps =
+                code.isPresent() ? life.ended(run, error, nowMillis) : life.notStarted(run, error, nowMillis);
         if (current) {
             forgetRun();
             log(life.state() == InstanceState.STOPPED ? "stopped" : "ended: " + life.lastError());
@@ -291,7 +310,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     }
 
     private void takePlace(long run, RoleJars jars) {
-        place = Optional.of(surroundings.places().take(spec.key(), spec.kind()));
+        place = Optional.of(surroundings.places().take(spec));
         getContext().pipeToSelf(place.get(), (taken, failure) -> failure == null
                 ? new PlaceTaken(run, jars, taken)
                 : new CannotStart(run, String.valueOf(Failures.cause(failure).getMessage())));
@@ -322,7 +341,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     private InstanceStatus status() {
         return new InstanceStatus(
                 spec.key(), spec.generation(), life.state(), life.restartCount(), life.sinceMillis(), life.lastError(), pid,
-                code.map(running -> running.place().port()).orElse(0));
+                code.map(running -> running.place().port()).orElse(0), life.failures());
     }
 
     /** A line of the supervisor's in the instance's log, written while no code of the instance runs. */

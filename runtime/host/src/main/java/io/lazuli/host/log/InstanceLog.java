@@ -7,11 +7,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -19,7 +22,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * kind of crash of the process (not of the machine). At most {@code maxBytes} and one older file of the same size are
  * kept. A full disk loses log lines and nothing else.
  *
- * <p>One process writes a log at a time: the node before and after, the role host while the instance's code runs in it.
+ * <p>The copies of an instance share its log, so a writer follows the rotations of others. If two rotate in the same
+ * instant, the older file is lost early.
  *
  * <p>Each file begins with a header that says how many bytes the log had before it, so that readers
  * can follow a log over rotations with one growing offset.
@@ -37,6 +41,7 @@ public final class InstanceLog implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     /** Not a channel: those are closed by an interrupt of the thread that writes, and role code is interrupted to stop. */
     private FileOutputStream out;
+    private Object fileKey;
     private long firstOffset;
     private long bytes;
 
@@ -69,7 +74,8 @@ public final class InstanceLog implements AutoCloseable {
     private void append(byte[] record) {
         lock.lock();
         try {
-            if (out == null) {
+            if (out == null || !followOtherWriters()) {
+                close();
                 open();
             }
             if (bytes + record.length > maxBytes && bytes > LogFile.HEADER_BYTES) {
@@ -84,9 +90,24 @@ public final class InstanceLog implements AutoCloseable {
         }
     }
 
+    /** @return false if the open file is not the log's current one any more */
+    private boolean followOtherWriters() throws IOException {
+        try {
+            BasicFileAttributes current = Files.readAttributes(file, BasicFileAttributes.class);
+            bytes = current.size();
+            return Objects.equals(current.fileKey(), fileKey);
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
     private void open() throws IOException {
         Files.createDirectories(file.getParent());
-        openAt(Files.exists(file) ? LogFile.open(file).firstOffset() : 0);
+        if (Files.exists(file) && Files.size(file) > 0) {
+            openAt(LogFile.open(file).firstOffset());
+        } else {
+            openAt(Files.exists(oldFile(file)) ? LogFile.open(oldFile(file)).endOffset() : 0);
+        }
     }
 
     private void rotate() throws IOException {
@@ -99,7 +120,9 @@ public final class InstanceLog implements AutoCloseable {
     private void openAt(long firstOffset) throws IOException {
         this.firstOffset = firstOffset;
         out = new FileOutputStream(file.toFile(), true);
-        bytes = Files.size(file);
+        BasicFileAttributes opened = Files.readAttributes(file, BasicFileAttributes.class);
+        fileKey = opened.fileKey();
+        bytes = opened.size();
         if (bytes == 0) {
             byte[] header = LogFile.header(firstOffset);
             out.write(header);

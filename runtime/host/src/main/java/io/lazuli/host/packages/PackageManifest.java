@@ -8,11 +8,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What a role package holds: its roles, in the order of their names. Immutable; made by {@link RolePackage#read}. */
-public record PackageManifest(List<RoleManifest> roles) implements WireMessage {
+/**
+ * What a role package holds: its roles, in the order of their names. Immutable; made by {@link RolePackage#read}.
+ *
+ * @param name that the package gives its deployment; empty if it gives none
+ */
+public record PackageManifest(List<RoleManifest> roles, String name) implements WireMessage {
 
     public PackageManifest {
         roles = List.copyOf(roles);
@@ -32,18 +37,22 @@ public record PackageManifest(List<RoleManifest> roles) implements WireMessage {
      */
     public PackageManifest deployedWith(Map<String, Integer> counts, Map<String, Map<String, String>> settings)
             throws InvalidPackageException {
-        TreeSet<String> unknown = new TreeSet<>(counts.keySet());
-        unknown.addAll(settings.keySet());
+        checkRoles(counts.keySet());
+        checkRoles(settings.keySet());
+        List<RoleManifest> deployed = new ArrayList<>();
+        for (RoleManifest role : roles) {
+            deployed.add(deployed(role, counts.getOrDefault(role.name(), role.instances()), settings.getOrDefault(role.name(), Map.of())));
+        }
+        return new PackageManifest(deployed, name);
+    }
+
+    public void checkRoles(Set<String> names) throws InvalidPackageException {
+        TreeSet<String> unknown = new TreeSet<>(names);
         roles.forEach(role -> unknown.remove(role.name()));
         if (!unknown.isEmpty()) {
             throw new InvalidPackageException(Code.UNKNOWN_ROLE, "the package has no role '" + unknown.first() + "'; its roles are "
                     + roles.stream().map(RoleManifest::name).collect(Collectors.joining(", ")));
         }
-        List<RoleManifest> deployed = new ArrayList<>();
-        for (RoleManifest role : roles) {
-            deployed.add(deployed(role, counts.getOrDefault(role.name(), role.instances()), settings.getOrDefault(role.name(), Map.of())));
-        }
-        return new PackageManifest(deployed);
     }
 
     private static RoleManifest deployed(RoleManifest role, int instances, Map<String, String> overrides) throws InvalidPackageException {

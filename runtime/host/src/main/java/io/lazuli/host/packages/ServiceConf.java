@@ -86,7 +86,7 @@ final class ServiceConf {
     }
 
     private static PackageManifest manifest(ConfigObject root, DefaultCode defaultCode) throws InvalidPackageException {
-        refuseUnknownKeys(root, Set.of("roles"), "at its top");
+        refuseUnknownKeys(root, Set.of("name", "roles"), "at its top");
         ConfigValue roles = root.get("roles");
         if (roles != null && roles.valueType() != ConfigValueType.OBJECT) {
             throw invalid("'roles' must be an object with one object per role");
@@ -104,7 +104,15 @@ final class ServiceConf {
             manifests.add(role(entry.getKey(), entry.getValue(), defaultCode));
         }
         boolean sharedHeap = manifests.stream().allMatch(role -> role.kind() != RoleKind.WEB && role.options().equals(RoleOptions.NONE));
-        return new PackageManifest(sharedHeap ? manifests : manifests.stream().map(ServiceConf::withOwnHeap).toList());
+        return new PackageManifest(sharedHeap ? manifests : manifests.stream().map(ServiceConf::withOwnHeap).toList(), name(root));
+    }
+
+    private static String name(ConfigObject root) throws InvalidPackageException {
+        String name = root.containsKey("name") ? scalar(root, "name") : "";
+        if (root.containsKey("name") && !ROLE_NAME.matcher(name).matches()) {
+            throw invalid("'name' must have 1 to 63 characters: a-z, 0-9 and hyphens, none at its start or end, not '" + name + "'");
+        }
+        return name;
     }
 
     private static RoleManifest withOwnHeap(RoleManifest role) {

@@ -2,10 +2,12 @@ package io.lazuli.host.place;
 
 import io.lazuli.host.HostSettings.PortSettings;
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.code.CodePlace;
 import java.net.DatagramSocket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
@@ -37,10 +39,18 @@ public final class Places {
     }
 
     /** Fails with a message for people. */
+    public CompletionStage<CodePlace> take(InstanceSpec spec) {
+        return take(spec.key(), spec.kind(), network.rolesOf(spec));
+    }
+
     public CompletionStage<CodePlace> take(InstanceKey key, RoleKind kind) {
+        return take(key, kind, network.rolesOf(key.deployment()));
+    }
+
+    private CompletionStage<CodePlace> take(InstanceKey key, RoleKind kind, URI roles) {
         return CompletableFuture.supplyAsync(() -> {
             int port = kind == RoleKind.WEB ? reservePort() : NO_PORT;
-            return new CodePlace(network.host(), port, directories.reserve(key), network.rolesOf(key.deployment()));
+            return new CodePlace(network.host(), port, directories.reserve(key), roles);
         }, blocking);
     }
 

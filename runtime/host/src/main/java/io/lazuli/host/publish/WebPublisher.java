@@ -60,7 +60,7 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
     /** Stops the instances that are being drained without waiting any longer. */
     public record CutShort() implements Command {}
 
-    private record DrainTimedOut(InstanceKey key) implements Command {}
+    private record DrainTimedOut(int port) implements Command {}
 
     private record GatewaysListed(Set<ActorRef<WebReport>> gateways) implements Command {}
 
@@ -68,7 +68,8 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
 
     private final TimerScheduler<Command> timers;
     private final Set<ActorRef<WebReport>> gateways = new HashSet<>();
-    private final Map<InstanceKey, Draining> drains = new HashMap<>();
+    /** By port: two copies of an instance may stop at the same time. */
+    private final Map<Integer, Draining> drains = new HashMap<>();
     private WebReport report;
 
     public static Behavior<Command> create(NodeId node) {
@@ -98,17 +99,17 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
             }
             case Publish publish -> onPublish(publish);
             case Drain drain -> {
-                drains.put(drain.key(), new Draining(drain, new HashSet<>(gateways)));
-                timers.startSingleTimer(drain.key(), new DrainTimedOut(drain.key()), drain.timeout());
+                drains.put(drain.port(), new Draining(drain, new HashSet<>(gateways)));
+                timers.startSingleTimer(drain.port(), new DrainTimedOut(drain.port()), drain.timeout());
             }
             case Release release -> {
-                Draining draining = drains.get(release.key());
-                if (draining != null && draining.drain().port() == release.port()) {
+                Draining draining = drains.get(release.port());
+                if (draining != null && draining.drain().key().equals(release.key())) {
                     draining.awaited().remove(release.gateway());
                 }
             }
             case GatewaysListed listed -> onGatewaysListed(listed.gateways());
-            case DrainTimedOut late -> stopIf(draining -> draining.drain().key().equals(late.key()));
+            case DrainTimedOut late -> stopIf(draining -> draining.drain().port() == late.port());
             case CutShort now -> stopIf(draining -> true);
         }
         stopIf(draining -> draining.awaited().isEmpty());
@@ -140,8 +141,8 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
 
     private void stopIf(Predicate<Draining> due) {
         for (Drain drain : drains.values().stream().filter(due).map(Draining::drain).toList()) {
-            drains.remove(drain.key());
-            timers.cancel(drain.key());
+            drains.remove(drain.port());
+            timers.cancel(drain.port());
             drain.instance().tell(new RoleInstance.Stop());
         }
     }
