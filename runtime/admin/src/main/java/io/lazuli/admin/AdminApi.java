@@ -79,6 +79,9 @@ public final class AdminApi {
 
     private Router router(Vertx vertx, ManagedCloud managed) {
         DeploymentRoutes deployments = new DeploymentRoutes(vertx, settings, managed.fabric(), managed.gateways());
+        UpdateRoutes updates = new UpdateRoutes(managed.fabric().updates(), managed.gateways(), request -> {
+            throw AdminErrors.invalid("'package' must be the digest of a stored package");
+        });
         GatewayRoutes gateways = new GatewayRoutes(managed.gateways());
         QueueRoutes queues = new QueueRoutes(managed.queues());
         AccountRoutes accounts = new AccountRoutes(managed.accounts(), managed.blobSettings());
@@ -100,8 +103,17 @@ public final class AdminApi {
         routes(router, "/ready", Map.of(HttpMethod.GET, this::ready));
         routes(router, "/status", Map.of(HttpMethod.GET, request -> cloud.status().thenApply(status -> Answer.ok(AdminJson.status(status)))));
         routes(router, "/deployments", Map.of(HttpMethod.GET, deployments::list));
-        router.put(BASE + "/deployments/:name").handler(context -> serve(context, deployments::deploy, 2 * settings.uploadTimeoutMillis()));
+        router.put(BASE + "/deployments/:name").handler(context -> serve(context,
+                request -> UpdateRoutes.takesDeploy(request) ? updates.deploy(request) : deployments.deploy(request), 2 * settings.uploadTimeoutMillis()));
         routes(router, "/deployments/:name", Map.of(HttpMethod.GET, deployments::show, HttpMethod.DELETE, deployments::remove), "PUT");
+        routes(router, "/deployments/:name/set", Map.of(HttpMethod.POST, updates::set));
+        routes(router, "/deployments/:name/rollback", Map.of(HttpMethod.POST, updates::rollBack));
+        routes(router, "/deployments/:name/swap", Map.of(HttpMethod.POST, updates::swap));
+        routes(router, "/deployments/:name/resume", Map.of(HttpMethod.POST, updates::resume));
+        routes(router, "/deployments/:name/staged", Map.of(HttpMethod.DELETE, updates::discardStaged));
+        routes(router, "/deployments/:name/history", Map.of(HttpMethod.GET, updates::history));
+        routes(router, "/deployments/:name/diff", Map.of(HttpMethod.GET, updates::diff));
+        routes(router, "/packages/:digest/name", Map.of(HttpMethod.GET, updates::packageName));
         routes(router, "/deployments/:name/scale", Map.of(HttpMethod.POST, deployments::scale));
         routes(router, "/deployments/:name/instances/:role/:index/restart", Map.of(HttpMethod.POST, deployments::restart));
         routes(router, "/deployments/:name/logs", Map.of(HttpMethod.GET, deployments::log));

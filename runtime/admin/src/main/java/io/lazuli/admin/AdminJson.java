@@ -94,10 +94,15 @@ final class AdminJson {
     }
 
     static JsonObject instances(List<InstanceInfo> instances) {
-        return new JsonObject().put("instances", array(instances, info -> new JsonObject()
+        return new JsonObject().put("instances", array(instances, info -> version(info)
                 .put("deployment", info.key().deployment()).put("role", info.key().role()).put("index", info.key().index())
                 .put("node", info.node().orElse(null)).put("pid", info.pid().orElse(null)).put("state", info.phase().word())
                 .put("restartCount", info.restartCount()).put("sinceMillis", info.sinceMillis()).put("lastError", info.lastError())));
+    }
+
+    /** An instance that only stops has none. */
+    private static JsonObject version(InstanceInfo info) {
+        return info.version() == 0 ? new JsonObject() : new JsonObject().put("version", info.version());
     }
 
     static JsonObject log(LogText log) {

@@ -96,7 +96,9 @@ final class DeploymentRoutes {
 
     CompletionStage<Answer> instances(RoutingContext request) {
         Optional<String> deployment = Optional.ofNullable(Parameters.text(request, "deployment", null)).map(Parameters::deployment);
-        return fabric.instances(deployment).thenApply(instances -> Answer.ok(AdminJson.instances(instances)));
+        boolean staged = Parameters.bool(request, "staged", false);
+        return fabric.instances(deployment)
+                .thenApply(instances -> Answer.ok(AdminJson.instances(instances.stream().filter(info -> info.staged() == staged).toList())));
     }
 
     CompletionStage<Answer> log(RoutingContext request) {

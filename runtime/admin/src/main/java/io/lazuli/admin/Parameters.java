@@ -115,7 +115,7 @@ final class Parameters {
         return settings;
     }
 
-    /** {@code route=role=host/prefix}, repeated. */
+    /** {@code route=role=host/prefix}, repeated; {@code route=role=} for none. */
     static Map<String, List<Route>> routes(RoutingContext request) {
         Map<String, List<Route>> routes = new LinkedHashMap<>();
         for (String text : bounded(request.queryParam("route"))) {
@@ -124,7 +124,10 @@ final class Parameters {
                 throw AdminErrors.invalid("'route=" + text + "' should be route=role=host/prefix");
             }
             try {
-                routes.computeIfAbsent(role(text.substring(0, equals)), role -> new ArrayList<>()).add(Route.parse(text.substring(equals + 1)));
+                List<Route> own = routes.computeIfAbsent(role(text.substring(0, equals)), role -> new ArrayList<>());
+                if (equals + 1 < text.length()) {
+                    own.add(Route.parse(text.substring(equals + 1)));
+                }
             } catch (IllegalArgumentException e) {
                 throw AdminErrors.invalid(e.getMessage());
             }
@@ -132,7 +135,7 @@ final class Parameters {
         return routes;
     }
 
-    private static List<String> bounded(List<String> values) {
+    static List<String> bounded(List<String> values) {
         if (values.size() > MAX_OVERRIDES) {
             throw AdminErrors.invalid("at most " + MAX_OVERRIDES + " counts and settings can be given");
         }

@@ -3,6 +3,7 @@ package io.lazuli.admin;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.gateway.feed.CloudRequestLog;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.InstanceKey;
@@ -12,6 +13,7 @@ import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,6 +59,14 @@ final class FakeCloud implements CloudView, FabricService, QueueOperations, Node
     @Override
     public CompletionStage<List<NodeStatus>> nodes() {
         return status().thenApply(CloudStatus::nodes);
+    }
+
+    /** Notes each call, and accepts it as version 2. */
+    @Override
+    public UpdateService updates() {
+        return (UpdateService) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {UpdateService.class},
+                (proxy, method, arguments) -> answer(
+                        method.getName() + " " + List.of(arguments), new UpdateService.Accepted(UpdateService.Effect.UPDATING, 2)));
     }
 
     @Override

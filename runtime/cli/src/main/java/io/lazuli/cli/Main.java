@@ -5,8 +5,10 @@ import io.lazuli.cli.blob.BlobCommand;
 import io.lazuli.cli.command.AccountCommand;
 import io.lazuli.cli.command.BuildCommand;
 import io.lazuli.cli.command.DeployCommand;
+import io.lazuli.cli.command.DiffCommand;
 import io.lazuli.cli.command.DownCommand;
 import io.lazuli.cli.command.GlobalOptions;
+import io.lazuli.cli.command.HistoryCommand;
 import io.lazuli.cli.command.LogsCommand;
 import io.lazuli.cli.command.NodeCommand;
 import io.lazuli.cli.command.PsCommand;
@@ -14,8 +16,12 @@ import io.lazuli.cli.command.QueueCommand;
 import io.lazuli.cli.command.RehearseCommand;
 import io.lazuli.cli.command.RemoveCommand;
 import io.lazuli.cli.command.RestartCommand;
+import io.lazuli.cli.command.ResumeCommand;
+import io.lazuli.cli.command.RollbackCommand;
 import io.lazuli.cli.command.ScaleCommand;
+import io.lazuli.cli.command.SetCommand;
 import io.lazuli.cli.command.StatusCommand;
+import io.lazuli.cli.command.SwapCommand;
 import io.lazuli.cli.command.UpCommand;
 import io.lazuli.cli.demo.DemoCommand;
 import io.lazuli.cli.terminal.CliException;
@@ -46,6 +52,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         version = "lazuli 0.1",
         subcommands = {
             UpCommand.class, DownCommand.class, StatusCommand.class, DeployCommand.class, PsCommand.class, ScaleCommand.class,
+            SetCommand.class, DiffCommand.class, SwapCommand.class, ResumeCommand.class, RollbackCommand.class, HistoryCommand.class,
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
             DemoCommand.class, NodeCommand.class, BuildCommand.class, RehearseCommand.class
         })

@@ -119,7 +119,7 @@ class CommandLineTest {
                 .answers("GET /deployments/my-roles", 200, "{\"roles\":[{\"name\":\"counter\",\"instances\":2,\"ready\":2}]}")
                 .answers("GET /instances?deployment=my-roles", 200, TWO_INSTANCES);
         assertEquals(0, lazuli("deploy", jar.toString(), "--count", "counter=2", "--set", "counter.key=a b"));
-        assertEquals("PUT /deployments/my-roles?count=counter%3D2&set=counter.key%3Da%20b jar", admin.requests().getFirst());
+        assertEquals("PUT /deployments/my-roles?count=counter%3D2&set=counter.key%3Da%20b jar", admin.requests().get(1));
     }
 
     @Test

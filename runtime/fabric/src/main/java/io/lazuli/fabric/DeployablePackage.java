@@ -1,11 +1,14 @@
 package io.lazuli.fabric;
 
+import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.deployment.DeploymentReply.Refused;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Scaling;
+import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
@@ -13,6 +16,7 @@ import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.RolePackage;
+import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,32 +34,43 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A role package that has passed every check which needs no cluster. @param digest lower-case hex SHA-256 */
-record DeployablePackage(String digest, List<RoleSpec> roles) {
+record DeployablePackage(String digest, List<RoleSpec> roles, Overrides overrides) {
 
     /** Of one part of a host name (RFC 1035). */
     private static final int MAX_LABEL_CHARS = 63;
 
     /** Blocks (files). @throws FabricException with what is wrong with the package, the counts or the settings */
-    static DeployablePackage read(
-            String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> overrides,
-            Map<String, List<Route>> routes, FabricSettings settings) {
+    static DeployablePackage read(String name, Path jar, Overrides overrides, FabricSettings settings) {
         try {
-            PackageManifest manifest = RolePackage.read(jar).deployedWith(counts, overrides);
-            List<RoleSpec> roles = manifest.roles().stream()
-                    .map(role -> new RoleSpec(
-                            role.name(), role.kind(), role.roleClass(), role.isolation(), role.memoryMib(), role.stopTimeoutMillis(),
-                            role.settings(), role.instances(),
-                            role.options().withRoutes(routes.getOrDefault(role.name(), role.options().routes()))))
-                    .toList();
+            PackageManifest manifest = RolePackage.read(jar);
+            return of(name, digest(jar), manifest, overrides, settings);
+        } catch (InvalidPackageException | IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /** @throws FabricException with what is wrong with the overrides */
+    static DeployablePackage of(String name, String digest, PackageManifest manifest, Overrides overrides, FabricSettings settings) {
+        try {
+            manifest.checkRoles(overrides.memoryMib().keySet());
+            List<RoleSpec> roles = RoleValues.roles(manifest.deployedWith(overrides.counts(), overrides.settings()), overrides);
             check(name, roles, settings);
-            DeployablePackage checked = new DeployablePackage(digest(jar), roles);
-            checkRoutes(checked.webRoles(name), routes.keySet());
+            DeployablePackage checked = new DeployablePackage(digest, roles, overrides);
+            checkRoutes(checked.webRoles(name), overrides.routes().keySet());
             return checked;
         } catch (InvalidPackageException e) {
-            throw new FabricException(code(e.code()), e.getMessage(), e);
-        } catch (IOException e) {
-            throw new FabricException(FabricErrorCode.UNAVAILABLE, "the package could not be read: " + e.getMessage(), e);
+            throw unreadable(e);
         }
+    }
+
+    static FabricException unreadable(Throwable failure) {
+        return Failures.cause(failure) instanceof InvalidPackageException invalid
+                ? new FabricException(code(invalid.code()), invalid.getMessage(), invalid)
+                : new FabricException(FabricErrorCode.UNAVAILABLE, "the package could not be read: " + FabricAsking.rootMessage(failure), failure);
+    }
+
+    VersionSpec spec() {
+        return new VersionSpec(digest, roles, overrides);
     }
 
     List<WebRoleInfo> webRoles(String deployment) {
@@ -65,10 +80,13 @@ record DeployablePackage(String digest, List<RoleSpec> roles) {
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (roles.stream().anyMatch(role -> role.kind() == RoleKind.JOB || role.options().maxUnavailable() > 0)) {
+            return FormatLevel.UPDATES;
+        }
         return roles.stream().allMatch(role -> role.options().equals(RoleOptions.NONE)) ? FormatLevel.FIRST : FormatLevel.WEB_ROLES;
     }
 
-    private static void checkRoutes(List<WebRoleInfo> webRoles, Set<String> routedRoles) {
+    static void checkRoutes(List<WebRoleInfo> webRoles, Set<String> routedRoles) {
         for (String routed : routedRoles) {
             if (webRoles.stream().noneMatch(role -> role.role().equals(routed))) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the package has no web role '" + routed + "' to route to");

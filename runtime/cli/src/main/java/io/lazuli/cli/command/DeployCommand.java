@@ -2,90 +2,91 @@ package io.lazuli.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "deploy", description = {
-    "Deploys a package and waits for its instances.",
+    "Deploys a package, or updates a deployment with it, and waits for its instances.",
     "That is a jar or zip with META-INF/lazuli/service.conf, or an executable jar that listens on the port in PORT."})
-public final class DeployCommand extends CloudCommand {
+public final class DeployCommand extends UpdateCommand {
 
-    private static final int DEFAULT_TIMEOUT_SECONDS = 90;
+    private static final int NOT_FOUND = 404;
 
     @Parameters(paramLabel = "FILE|SAMPLE", description = "A package, or the name of a sample that comes with Lazuli: guestbook, word-count.")
     private String source;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Name of the deployment (default: the file's name).")
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the deployment (default: that in service.conf, or the file's).")
     private String name;
 
-    @Option(names = "--count", paramLabel = "ROLE=N", description = "Number of instances of a role (default: what the package says); may be repeated.")
-    private List<String> counts = List.of();
+    @Option(names = "--staged", description = "Start the web roles beside those that run, at staging-NAME, until 'lazuli swap'.")
+    private boolean staged;
 
-    @Option(names = "--set", paramLabel = "ROLE.KEY=VALUE", description = "Value for a setting of a role; may be repeated.")
-    private List<String> settings = List.of();
+    @Mixin
+    private OverrideOptions overrides;
 
-    @Option(names = "--route", paramLabel = "[ROLE=]HOST/PREFIX", description = "A host name, a path prefix or both for a web role "
-            + "(default role: web), instead of the routes in the package; may be repeated.")
-    private List<String> routes = List.of();
-
-    @Option(names = "--no-wait", negatable = false, description = "Return when the package is stored, before its instances are ready.")
-    private boolean noWait;
-
-    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "" + DEFAULT_TIMEOUT_SECONDS,
-            description = "How long to wait for the instances (default: ${DEFAULT-VALUE}).")
-    private int timeoutSeconds;
-
-    @Option(names = "--json", description = "Print JSON.")
-    private boolean json;
+    @Mixin
+    private PolicyOptions policy;
 
     @Override
     public Integer call() {
         Path file = packageFile(source);
+        Query query = overrides.query();
+        AdminClient admin = admin();
+        Optional<String> digest = PackageSender.send(admin, console(), file);
+        if (digest.isEmpty()) {
+            return deployToEarlierRelease(admin, file, query);
+        }
+        String given = name != null ? name
+                : UpdateWatch.patiently(() -> admin.get("/packages/" + digest.get() + "/name")).path("name").asText();
+        boolean named = name != null || !given.isEmpty();
+        String deployment = named ? given : defaultName(file);
+        boolean guessed = !named && !deployment.equals(ownName(file));
+        if (guessed) {
+            refuseToReplace(admin, deployment, file);
+        }
+        policy.addTo(query.add("package", digest.get()).add("update", !guessed).add("staged", staged));
+        JsonNode accepted = UpdateWatch.patiently(() -> admin.put(deploymentPath(deployment) + query));
+        // A first version with a migration comes as an update.
+        boolean created = accepted.path("effect").asText().equals("created")
+                && UpdateWatch.patiently(() -> admin.get(deploymentPath(deployment) + "/history")).path("current").asInt() > 0;
+        return created ? awaitCreated(admin, deployment) : follow(admin, deployment, accepted);
+    }
+
+    private int deployToEarlierRelease(AdminClient admin, Path file, Query query) {
+        if (staged || overrides.setsMemory()) {
+            throw new CliException("the cloud's version of Lazuli knows neither --staged nor --memory; upgrade it first");
+        }
         String deployment = name != null ? name : defaultName(file);
         console().progress("storing " + file.getFileName());
-        AdminClient admin = admin();
-        JsonNode deployed = admin.putFile(deploymentPath(deployment) + query(), file, "application/java-archive");
-        boolean ready = noWait || InstanceWatch.awaitReady(admin, console(), deployment, timeoutSeconds * 1000L);
-        console().clearProgress();
-        JsonNode instances = admin.get("/instances?deployment=" + AdminClient.encode(deployment));
-        if (json) {
-            printJson(admin.get(deploymentPath(deployment)));
-        } else {
-            console().print("Deployed " + deployment + ".");
-            console().print(PsCommand.table(instances, System.currentTimeMillis()).toString());
-            for (JsonNode role : deployed.path("roles")) {
-                role.path("urls").forEach(url -> console().print(role.path("name").asText() + ": " + url.asText()));
-            }
-        }
-        if (!ready) {
-            throw InstanceWatch.notReady(deployment, timeoutSeconds);
-        }
-        return 0;
+        admin.putFile(deploymentPath(deployment) + query, file, "application/java-archive");
+        return awaitCreated(admin, deployment);
     }
 
-    private String query() {
-        List<String> parameters = new ArrayList<>();
-        Counts.parse(counts).forEach((role, count) -> parameters.add("count=" + AdminClient.encode(role + "=" + count)));
-        for (String setting : settings) {
-            if (!setting.matches("[^.=]+\\.[^=]+=.*")) {
-                throw new CliException("'" + setting + "' is not a setting: write ROLE.KEY=VALUE");
+    private static void refuseToReplace(AdminClient admin, String deployment, Path file) {
+        try {
+            JsonNode existing = admin.get(deploymentPath(deployment));
+            throw new CliException(file.getFileName() + " would replace the deployment '" + deployment + "' (package "
+                    + UpdateWatch.shortDigest(existing.path("packageDigest")) + ", roles "
+                    + String.join(", ", existing.path("roles").findValuesAsText("name"))
+                    + "); add '--name " + deployment + "' to update it, or choose another --name");
+        } catch (AdminException e) {
+            if (e.status() != NOT_FOUND) {
+                throw e;
             }
-            parameters.add("set=" + AdminClient.encode(setting));
         }
-        routes.forEach(route -> parameters.add("route=" + AdminClient.encode(route.contains("=") ? route : "web=" + route)));
-        return parameters.isEmpty() ? "" : "?" + String.join("&", parameters);
     }
 
-    private static Path packageFile(String source) {
+    static Path packageFile(String source) {
         Path file = Path.of(source);
         if (Files.isRegularFile(file)) {
             return file;
@@ -106,8 +107,12 @@ public final class DeployCommand extends CloudCommand {
         }
     }
 
+    private static String ownName(Path file) {
+        return file.getFileName().toString().replaceFirst("(?i)\\.(jar|zip|war)$", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Without what looks like a version. */
     private static String defaultName(Path file) {
-        return file.getFileName().toString().replaceFirst("(?i)\\.(jar|zip|war)$", "").replaceFirst("-[0-9][0-9A-Za-z.-]*$", "")
-                .toLowerCase(Locale.ROOT);
+        return ownName(file).replaceFirst("-[0-9][0-9a-z.-]*$", "");
     }
 }

@@ -4,6 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.Table;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -16,6 +20,9 @@ public final class PsCommand extends CloudCommand {
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only this deployment.")
     private String name;
 
+    @Option(names = "--staged", description = "Those of staged versions instead.")
+    private boolean staged;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -25,11 +32,11 @@ public final class PsCommand extends CloudCommand {
         if (name != null) {
             admin.get(deploymentPath(name));
         }
-        JsonNode answer = admin.get("/instances" + (name == null ? "" : "?deployment=" + AdminClient.encode(name)));
+        JsonNode answer = admin.get("/instances" + new Query().add("deployment", name).add("staged", staged ? true : null));
         if (json) {
             printJson(answer);
         } else if (answer.path("instances").isEmpty()) {
-            console().print(name == null
+            console().print(staged ? "Nothing is staged." : name == null
                     ? "There are no instances. 'lazuli deploy word-count' deploys a sample."
                     : name + " has no instances. 'lazuli scale " + name + " ROLE=N' starts some.");
         } else {
@@ -39,13 +46,19 @@ public final class PsCommand extends CloudCommand {
     }
 
     static Table table(JsonNode answer, long nowMillis) {
+        // Versions are shown only while a deployment runs two.
+        Map<String, Set<Integer>> versions = new HashMap<>();
+        answer.findParents("version").forEach(instance -> versions
+                .computeIfAbsent(instance.path("deployment").asText(), deployment -> new HashSet<>()).add(instance.path("version").asInt()));
         Table table = new Table("INSTANCE", "STATE", "NODE", "PID", "RESTARTS", "SINCE", "LAST ERROR");
         for (JsonNode instance : answer.path("instances")) {
             long pid = instance.path("pid").asLong();
             long sinceMillis = instance.path("sinceMillis").asLong();
             String node = instance.path("node").asText("-");
+            boolean mixed = instance.has("version") && versions.get(instance.path("deployment").asText()).size() > 1;
             table.row(
-                    instance.path("deployment").asText() + "/" + instanceName(instance), instance.path("state").asText(),
+                    instance.path("deployment").asText() + "/" + instanceName(instance),
+                    instance.path("state").asText() + (mixed ? "(v" + instance.path("version").asInt() + ")" : ""),
                     node, pid == 0 ? "-" : pid, instance.path("restartCount").asText(),
                     sinceMillis == 0 ? "-" : age(nowMillis - sinceMillis), lastError(instance, !node.equals("-")));
         }

@@ -25,5 +25,8 @@ public enum FabricErrorCode {
     /** Another role has the host name and path prefix. */
     ROUTE_TAKEN,
     /** No other node could run the instances of the one that is to be drained. */
-    NODE_NEEDED
+    NODE_NEEDED,
+    /** The deployment is in no state for this change: another update runs, or a version is staged or not Ready. */
+    UPDATE_CONFLICT,
+    VERSION_NOT_FOUND
 }

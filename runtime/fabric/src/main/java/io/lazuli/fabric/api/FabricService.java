@@ -40,6 +40,8 @@ public interface FabricService {
         return deploy(name, jar, counts, settings, Map.of());
     }
 
+    UpdateService updates();
+
     /** A drained node hands its instances over to others and gets none, also after a restart, until this is taken back. */
     CompletionStage<Void> setDrained(NodeId node, boolean drained);
 
@@ -95,10 +97,23 @@ public interface FabricService {
      * @param pid the process its code runs in, empty while not reported
      * @param sinceMillis when it entered the state, epoch milliseconds; 0 while not reported
      * @param lastError one line, empty if there was none; without a node, why it has none
+     * @param version of the deployment that it runs; 0 if it only stops
+     * @param staged whether that is the staged version
      */
     record InstanceInfo(
             InstanceKey key, Optional<String> node, Optional<Long> pid, InstancePhase phase, int restartCount, long sinceMillis,
-            String lastError) {}
+            String lastError, int version, boolean staged) {
+
+        public InstanceInfo(
+                InstanceKey key, Optional<String> node, Optional<Long> pid, InstancePhase phase, int restartCount, long sinceMillis,
+                String lastError) {
+            this(key, node, pid, phase, restartCount, sinceMillis, lastError, 0, false);
+        }
+
+        public InstanceInfo ofVersion(int number, boolean isStaged) {
+            return new InstanceInfo(key, node, pid, phase, restartCount, sinceMillis, lastError, number, isStaged);
+        }
+    }
 
     /** An instance's life as people see it: that of the host, and what only the fabric knows. */
     enum InstancePhase {

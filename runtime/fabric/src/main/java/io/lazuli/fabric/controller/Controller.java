@@ -64,6 +64,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         }
     }
 
+    /** Says that an update is about to give a deployment these routes: answered Acknowledged or Refused. */
+    public record ClaimRoutes(String name, List<WebRoleInfo> webRoles, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
+
     /** Answered Acknowledged when it is durable, or Refused. */
     public record SetDrained(NodeId node, boolean drained, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
 
@@ -102,6 +105,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     record DeploymentRead(String name, Optional<DeploymentState> state) implements Command {}
 
+    record UpdateAnswered(String name, Optional<DeploymentState> state) implements Command {}
+
     record ReadAgain(String name) implements Command {}
 
     private record RemovalConfirmed(String name, Optional<DeploymentState> state) implements Command {}
@@ -116,7 +121,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private record AssignmentAnswered(NodeId node, ActorRef<NodeAgentProtocol.Command> agent, Optional<NodeReport> report)
             implements Command {}
 
-    private enum Tick implements Command { RAISE_EPOCH, SETTLE, SETTLE_TIMEOUT, PLAN, RESYNC }
+    private enum Tick implements Command { RAISE_EPOCH, SETTLE, SETTLE_TIMEOUT, PLAN, UPDATES, RESYNC }
 
     private enum Stage { LOADING, SETTLING, RUNNING }
 
@@ -127,6 +132,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private final ActorRef<NodeReport> reports;
     private final ActorRef<Directory.Command> directory;
     private final Names names;
+    private final UpdateDriver updates;
     private final Fleet fleet = new Fleet();
     private final Assignments assignments = new Assignments();
     private final Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents = new HashMap<>();
@@ -157,6 +163,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         this.settings = settings;
         this.clock = clock;
         this.reader = new DeploymentReader(context, timers, settings, deployments);
+        this.updates = new UpdateDriver(fleet, reader, clock);
         this.reports = context.messageAdapter(NodeReport.class, Reported::new);
         this.directory = context.spawn(Directory.create(clock), "directory");
         context.watch(directory);
@@ -173,6 +180,11 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
             case Register register -> onRegister(register);
+            case ClaimRoutes claim -> claim.replyTo().tell(stage == Stage.LOADING ? starting() : names.claimRoutes(claim));
+            case UpdateAnswered answered -> {
+                updates.onAnswered(answered.name());
+                answered.state().ifPresent(this::takeNote);
+            }
             case CancelRegistration cancel -> names.cancel(cancel);
             case DesiredChanged changed -> onDesiredChanged(changed);
             case ListDeployments list -> list.replyTo().tell(
@@ -201,6 +213,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
                     case SETTLE -> onSettleTick();
                     case SETTLE_TIMEOUT -> onSettleTimeout();
                     case PLAN -> plan();
+                    case UPDATES -> driveUpdates();
                     case RESYNC -> onResync();
                 }
             }
@@ -408,6 +421,13 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             }
         });
         fleet.deploymentsBeingRemoved().forEach(this::confirmRemovalIfStopped);
+        driveUpdates();
+    }
+
+    private void driveUpdates() {
+        if (!superseded && updates.drive()) {
+            timers.startSingleTimer(Tick.UPDATES, UpdateDriver.TICK);
+        }
     }
 
     private void onAssignmentAnswered(AssignmentAnswered answered) {

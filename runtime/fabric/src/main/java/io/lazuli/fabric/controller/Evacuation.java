@@ -2,6 +2,7 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.Reconciler.Plan;
+import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
@@ -47,7 +48,9 @@ final class Evacuation {
         kept.values().removeAll(emptying);
         Plan moved = Reconciler.plan(desired, kept, nodes);
 
-        Set<InstanceKey> stopping = new HashSet<>();
+        Set<CopyId> web = desired.stream().filter(spec -> spec.kind() == RoleKind.WEB).map(InstanceSpec::copy)
+                .collect(Collectors.toSet());
+        Set<CopyId> stopping = new HashSet<>();
         for (InstanceSpec spec : desired) {
             NodeId node = current.get(spec.key());
             if (node == null || !emptying.contains(node)) {
@@ -56,18 +59,19 @@ final class Evacuation {
             NodeReport report = reports.get(node);
             if (moved.unplaced().containsKey(spec.key()) && !report.leaving()) {
                 kept.put(spec.key(), node);
-            } else if (spec.kind() != RoleKind.WEB && report.instances().stream().anyMatch(one -> one.key().equals(spec.key()))) {
+            } else if (spec.kind() != RoleKind.WEB && report.instances().stream()
+                    .anyMatch(one -> one.key().equals(spec.key()) && !web.contains(one.copy()))) {
                 kept.put(spec.key(), node);
-                stopping.add(spec.key());
+                stopping.add(spec.copy());
             }
         }
         Plan plan = emptying.isEmpty() ? moved : Reconciler.plan(desired, kept, nodes);
 
-        Map<InstanceKey, InstanceSpec> awaited = awaitedWebInstances(desired, plan.placement(), reports);
+        Map<CopyId, InstanceSpec> awaited = awaitedWebInstances(desired, plan.placement(), reports);
         SortedMap<NodeId, List<InstanceSpec>> assignments = new TreeMap<>();
         for (ComputeNode node : nodes) {
             Stream<InstanceSpec> placed = plan.assignments().get(node.node()).stream()
-                    .filter(spec -> !stopping.contains(spec.key()));
+                    .filter(spec -> !stopping.contains(spec.copy()));
             Stream<InstanceSpec> oldCopies =
                     node.presence() == Presence.LEAVING ? Stream.empty() : readyAmong(awaited, reports.get(node.node()));
             assignments.put(
@@ -77,21 +81,20 @@ final class Evacuation {
     }
 
     /** Those that have a node and are not Ready there. */
-    private static Map<InstanceKey, InstanceSpec> awaitedWebInstances(
+    private static Map<CopyId, InstanceSpec> awaitedWebInstances(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, Map<NodeId, NodeReport> reports) {
-        Map<InstanceKey, InstanceSpec> awaited = new HashMap<>();
+        Map<CopyId, InstanceSpec> awaited = new HashMap<>();
         desired.stream().filter(spec -> spec.kind() == RoleKind.WEB && placement.containsKey(spec.key()))
-                .forEach(spec -> awaited.put(spec.key(), spec));
-        reports.forEach((node, report) -> readyAmong(awaited, report).map(InstanceSpec::key)
-                .filter(key -> placement.get(key).equals(node)).toList().forEach(awaited::remove));
+                .forEach(spec -> awaited.put(spec.copy(), spec));
+        reports.forEach((node, report) -> readyAmong(awaited, report).map(InstanceSpec::copy)
+                .filter(copy -> placement.get(copy.key()).equals(node)).toList().forEach(awaited::remove));
         return awaited;
     }
 
     /** @param report null if the node has sent none */
-    private static Stream<InstanceSpec> readyAmong(Map<InstanceKey, InstanceSpec> specs, NodeReport report) {
+    private static Stream<InstanceSpec> readyAmong(Map<CopyId, InstanceSpec> specs, NodeReport report) {
         return Stream.ofNullable(report).flatMap(sent -> sent.instances().stream())
                 .filter(status -> status.state() == InstanceState.READY)
-                .flatMap(status -> Stream.ofNullable(specs.get(status.key()))
-                        .filter(spec -> spec.generation() == status.generation()));
+                .flatMap(status -> Stream.ofNullable(specs.get(status.copy())));
     }
 }

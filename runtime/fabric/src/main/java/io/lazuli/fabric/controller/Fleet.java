@@ -2,21 +2,19 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
-import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.Reconciler.Plan;
 import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
-import io.lazuli.fabric.deployment.EndedNode;
-import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.DesiredCopy;
+import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
 import io.lazuli.host.NodeReport;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.NodeId;
 import java.util.ArrayList;
@@ -30,9 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -45,7 +41,7 @@ final class Fleet {
     private final Map<String, DeploymentState> deployments = new TreeMap<>();
     private final Map<NodeId, ComputeNode> nodes = new TreeMap<>();
     private final Map<NodeId, NodeReport> reports = new TreeMap<>();
-    private final Map<NodeId, Map<InstanceKey, InstanceStatus>> statuses = new TreeMap<>();
+    private final Map<NodeId, Map<InstanceKey, List<InstanceStatus>>> statuses = new TreeMap<>();
     /** What should have run when this controller had read every deployment. */
     private Set<InstanceKey> inherited = Set.of();
     /** Of the inherited, those that were found nowhere: silent nodes may run them. Empty when none is silent any more. */
@@ -74,12 +70,16 @@ final class Fleet {
         return deployments.getOrDefault(name, DeploymentState.absent(name));
     }
 
+    List<DeploymentState> deploymentsBeingUpdated() {
+        return deployments.values().stream().filter(state -> state.update().isPresent()).toList();
+    }
+
     List<DeploymentState> deploymentsBeingRemoved() {
         return deployments.values().stream().filter(state -> state.phase() == Phase.REMOVING).toList();
     }
 
     boolean usesPackage(String digest) {
-        return deployments.values().stream().anyMatch(state -> state.phase() != Phase.ABSENT && state.packageDigest().equals(digest));
+        return deployments.values().stream().anyMatch(state -> state.packagesNeeded().contains(digest));
     }
 
     /** Replaces what is known of the nodes' presence; a node that is gone takes its report with it. */
@@ -102,8 +102,7 @@ final class Fleet {
         if (!nodes.containsKey(report.node()) || report.equals(reports.put(report.node(), report))) {
             return false;
         }
-        statuses.put(report.node(), report.instances().stream()
-                .collect(Collectors.toMap(InstanceStatus::key, Function.identity(), (first, second) -> second)));
+        statuses.put(report.node(), report.instances().stream().collect(Collectors.groupingBy(InstanceStatus::key)));
         if (silent.remove(report.node())) {
             adoptFrom(report);
         }
@@ -170,8 +169,8 @@ final class Fleet {
 
     /** What shall run: an instance that is barred for having ended nodes runs nowhere. */
     private Stream<InstanceSpec> desired() {
-        return deployments.values().stream().flatMap(state -> state.desiredInstances().stream()
-                .filter(spec -> state.barredFor(spec.key()).isEmpty()));
+        return deployments.values().stream().flatMap(state -> state.desiredCopies().stream())
+                .filter(copy -> !copy.isBarred()).map(DesiredCopy::spec);
     }
 
     /** Makes the plan for all that is known now. */
@@ -191,7 +190,10 @@ final class Fleet {
                 .map(node -> new ComputeNode(node.node(), node.faultDomain(), presence(node),
                         Optional.ofNullable(reports.get(node.node())).map(NodeReport::maxInstances).orElse(0)))
                 .toList();
-        Plan next = Evacuation.plan(desired, plan.placement(), now, reports);
+        // What is wanted again while it still stops stays on its node, whose agent keeps its id unique.
+        Map<InstanceKey, NodeId> current = Healing.adopt(reports.values());
+        current.putAll(plan.placement());
+        Plan next = Evacuation.plan(desired, current, now, reports);
         heldBack.putAll(next.unplaced());
         plan = new Plan(next.assignments(), next.placement(), heldBack);
         return plan;
@@ -220,19 +222,30 @@ final class Fleet {
     List<WebRoleInfo> webRoles() {
         return deployments.values().stream().filter(state -> state.phase() == Phase.ACTIVE)
                 .sorted(Comparator.comparingLong(DeploymentState::createdAtMillis))
-                .flatMap(state -> state.roles().stream().filter(role -> role.kind() == RoleKind.WEB)
-                        .map(role -> new WebRoleInfo(state.name(), role.name(), role.options().routes(), problem(state, role))))
-                .toList();
+                .flatMap(this::webRoles).toList();
+    }
+
+    private Stream<WebRoleInfo> webRoles(DeploymentState state) {
+        List<DesiredCopy> copies = state.desiredCopies();
+        return WebRoles.served(state).stream().map(role -> new WebRoleInfo(
+                role.deployment(), role.role(), role.routes(), problem(role, copies), role.staged(), role.roleGenerations()));
+    }
+
+    /** With the routes that they have now or will have. */
+    List<WebRoleInfo> claimedRoles() {
+        return deployments.values().stream().filter(state -> state.phase() == Phase.ACTIVE)
+                .flatMap(state -> WebRoles.claimed(state).stream()).toList();
     }
 
     /** Why no instance of the role has a node; empty if one has. */
-    private String problem(DeploymentState state, RoleSpec role) {
-        List<InstanceKey> keys = IntStream.range(0, role.instances()).mapToObj(index -> new InstanceKey(state.name(), role.name(), index)).toList();
+    private String problem(WebRoleInfo role, List<DesiredCopy> copies) {
+        List<InstanceKey> keys = copies.stream().filter(copy -> (copy.use() == DesiredCopy.Use.STAGED) == role.staged())
+                .map(copy -> copy.spec().key()).filter(key -> key.role().equals(role.role())).toList();
         if (keys.isEmpty()) {
-            return "it is scaled to 0 instances; 'lazuli scale " + state.name() + " " + role.name() + "=1' starts one";
+            return "it is scaled to 0 instances; 'lazuli scale " + role.deployment() + " " + role.role() + "=1' starts one";
         }
         return keys.stream().anyMatch(plan.placement()::containsKey) ? ""
-                : plan.unplaced().getOrDefault(keys.getFirst(), "no instance has a node; 'lazuli ps " + state.name() + "' shows why");
+                : plan.unplaced().getOrDefault(keys.getFirst(), "no instance has a node; 'lazuli ps " + role.deployment() + "' shows why");
     }
 
     /** The newest one. */
@@ -247,19 +260,30 @@ final class Fleet {
     }
 
     boolean wants(InstanceKey key) {
-        return deployment(key.deployment()).desiredInstances().stream().anyMatch(spec -> spec.key().equals(key));
+        return deployment(key.deployment()).desiredCopies().stream().anyMatch(copy -> copy.spec().key().equals(key));
     }
 
     /** What the roles on a node see of the deployments they belong to, in the order of keys. */
     List<PeerInfo> peers(NodeId node) {
         Set<String> there = plan.assignments().getOrDefault(node, List.of()).stream()
                 .map(spec -> spec.key().deployment()).collect(Collectors.toSet());
-        return plan.placement().entrySet().stream()
-                .filter(placed -> there.contains(placed.getKey().deployment()))
-                .sorted(Map.Entry.comparingByKey())
-                .map(placed -> new PeerInfo(placed.getKey(), placed.getValue().value(),
-                        status(placed.getKey(), placed.getValue()).map(InstanceStatus::state).orElse(InstanceState.STARTING)))
+        return there.stream().flatMap(name -> deployment(name).desiredInstances().stream())
+                .filter(spec -> plan.placement().containsKey(spec.key()))
+                .sorted(Comparator.comparing(InstanceSpec::key))
+                .map(spec -> new PeerInfo(spec.key(), plan.placement().get(spec.key()).value(),
+                        sighting(spec).status().map(InstanceStatus::state).orElse(InstanceState.STARTING)))
                 .toList();
+    }
+
+    /** What is known of a copy on the node where it is placed. */
+    Sighting sighting(InstanceSpec spec) {
+        NodeId node = plan.placement().get(spec.key());
+        if (node == null) {
+            return Sighting.nowhere(plan.unplaced().getOrDefault(spec.key(), "waiting for a node"));
+        }
+        Optional<InstanceStatus> status = statuses.getOrDefault(node, Map.of()).getOrDefault(spec.key(), List.of()).stream()
+                .filter(reported -> reported.generation() == spec.generation()).findFirst();
+        return new Sighting(Optional.of(node), nodes.containsKey(node) && nodes.get(node).presence() != Presence.UNREACHABLE, status, "");
     }
 
     List<DeploymentInfo> deploymentInfos() {
@@ -269,63 +293,9 @@ final class Fleet {
                 .map(state -> DeploymentInfos.of(state, instances.getOrDefault(state.name(), List.of()))).toList();
     }
 
-    /** Desired instances and those that still stop, in the order of keys. The old copy of one that moves follows the new one. */
     List<InstanceInfo> instanceInfos(Optional<String> deployment) {
-        Map<InstanceKey, InstanceInfo> infos = new TreeMap<>();
-        for (NodeReport report : reports.values()) {
-            for (InstanceStatus status : report.instances()) {
-                if (status.state() != InstanceState.STOPPED) {
-                    infos.put(status.key(), info(status, report.node(), InstancePhase.STOPPING));
-                }
-            }
-        }
-        deployments.values().stream().flatMap(state -> state.desiredInstances().stream())
-                .forEach(spec -> infos.put(spec.key(), info(spec)));
-        return Stream.concat(infos.values().stream(), oldCopies())
-                .filter(info -> deployment.isEmpty() || deployment.get().equals(info.key().deployment()))
-                .sorted(Comparator.comparing(InstanceInfo::key))
-                .toList();
-    }
-
-    /** Of web instances that have another node by now. */
-    private Stream<InstanceInfo> oldCopies() {
-        return reports.values().stream().flatMap(report -> report.instances().stream()
-                .filter(status -> status.port() != 0 && !plan.placement().getOrDefault(status.key(), report.node()).equals(report.node()))
-                .map(status -> info(status, report.node(), InstancePhase.STOPPING)));
-    }
-
-    private InstanceInfo info(InstanceSpec spec) {
-        List<EndedNode> endedNodes = deployment(spec.key().deployment()).barredFor(spec.key());
-        if (!endedNodes.isEmpty()) {
-            return new InstanceInfo(spec.key(), Optional.empty(), Optional.empty(), InstancePhase.FAILED, 0,
-                    endedNodes.getLast().atMillis(), EndedNode.reason(endedNodes));
-        }
-        NodeId node = plan.placement().get(spec.key());
-        if (node == null) {
-            return new InstanceInfo(spec.key(), Optional.empty(), Optional.empty(), InstancePhase.PENDING, 0, 0,
-                    plan.unplaced().getOrDefault(spec.key(), "waiting for a node"));
-        }
-        boolean silent = !nodes.containsKey(node) || nodes.get(node).presence() == Presence.UNREACHABLE;
-        Optional<InstanceStatus> found = status(spec.key(), node);
-        if (found.isEmpty()) {
-            return new InstanceInfo(spec.key(), Optional.of(node.value()), Optional.empty(),
-                    silent ? InstancePhase.UNREACHABLE : InstancePhase.STARTING, 0, 0, "");
-        }
-        InstanceStatus status = found.get();
-        boolean old = status.generation() < spec.generation();
-        InstancePhase phase = silent ? InstancePhase.UNREACHABLE
-                : old && status.state() != InstanceState.STOPPED ? InstancePhase.STOPPING
-                : old ? InstancePhase.STARTING
-                : InstancePhase.valueOf(status.state().name());
-        return info(status, node, phase);
-    }
-
-    private static InstanceInfo info(InstanceStatus status, NodeId node, InstancePhase phase) {
-        return new InstanceInfo(status.key(), Optional.of(node.value()), Optional.of(status.pid()), phase, status.restartCount(),
-                status.sinceMillis(), status.lastError());
-    }
-
-    private Optional<InstanceStatus> status(InstanceKey key, NodeId node) {
-        return Optional.ofNullable(statuses.getOrDefault(node, Map.of()).get(key));
+        List<DesiredCopy> copies = deployments.values().stream().flatMap(state -> state.desiredCopies().stream()).toList();
+        return InstanceInfos.of(copies, this::sighting, reports.values()).stream()
+                .filter(info -> deployment.isEmpty() || deployment.get().equals(info.key().deployment())).toList();
     }
 }

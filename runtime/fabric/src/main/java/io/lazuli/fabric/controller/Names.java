@@ -86,7 +86,7 @@ final class Names {
         Optional<Refused> refusal = remembered.refusal(
                 register.name(), register.packageDigest(), fleet.deployment(register.name()).phase(), settings.maxDeployments(),
                 settings.registrationLock().toMillis(), clock.epochMillis())
-                .or(() -> routeClaims.claim(register.name(), register.webRoles(), fleet.webRoles(), clock.nanos()));
+                .or(() -> routeClaims.claim(register.name(), register.webRoles(), fleet.claimedRoles(), clock.nanos()));
         if (refusal.isPresent()) {
             register.replyTo().tell(isEnding(register.name()) && fleet.deployment(register.name()).phase() == Phase.ABSENT
                     ? new Refused(FabricErrorCode.UNAVAILABLE, "the name is being freed; try again") : refusal.get());
@@ -97,6 +97,11 @@ final class Names {
                 DirectoryState.class, directory, settings.askTimeout(),
                 replyTo -> new Directory.Register(register.name(), register.packageDigest(), replyTo),
                 (state, failure) -> state == null ? new RegisteringFailed(register) : new NameRegistered(state, register, oldDigest));
+    }
+
+    ControllerReply claimRoutes(Controller.ClaimRoutes claim) {
+        return routeClaims.claim(claim.name(), claim.webRoles(), fleet.claimedRoles(), clock.nanos())
+                .map(ControllerReply.class::cast).orElseGet(ControllerReply.Acknowledged::new);
     }
 
     /** From now on the fleet knows the routes of a deployment that exists. */

@@ -16,7 +16,7 @@ public final class Reconciler {
 
     /**
      * @param assignments what each known node shall run from now on, in the order of keys; a node that is leaving: nothing
-     * @param placement where each instance is; an instance is on one node at most
+     * @param placement where each instance is; an instance is on one node at most, with all its copies
      * @param unplaced desired instances without a node, and why
      */
     public record Plan(
@@ -28,15 +28,15 @@ public final class Reconciler {
     }
 
     public static Plan plan(Collection<InstanceSpec> desired, Map<InstanceKey, NodeId> current, Collection<ComputeNode> nodes) {
-        SortedMap<InstanceKey, InstanceSpec> byKey = new TreeMap<>();
-        desired.forEach(spec -> byKey.put(spec.key(), spec));
+        SortedMap<InstanceKey, List<InstanceSpec>> byKey = new TreeMap<>();
+        desired.forEach(spec -> byKey.computeIfAbsent(spec.key(), key -> new ArrayList<>()).add(spec));
         Placement.Result result = Placement.place(new TreeSet<>(byKey.keySet()), Healing.keep(current, nodes), nodes);
         SortedMap<NodeId, List<InstanceSpec>> assignments = new TreeMap<>();
         nodes.forEach(node -> assignments.put(node.node(), new ArrayList<>()));
-        byKey.forEach((key, spec) -> {
+        byKey.forEach((key, copies) -> {
             NodeId node = result.placed().get(key);
             if (node != null) {
-                assignments.get(node).add(spec);
+                assignments.get(node).addAll(copies);
             }
         });
         return new Plan(assignments, result.placed(), result.unplaced());

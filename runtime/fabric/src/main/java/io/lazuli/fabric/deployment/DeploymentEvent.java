@@ -1,16 +1,24 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.DurableRecord;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdateStage;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What has happened to a deployment; kept in the journal for as long as the cloud lives. */
 public sealed interface DeploymentEvent extends DurableRecord {
 
     /** @param requestId names the request, so that its repetition is recognized */
-    record Deployed(String requestId, String packageDigest, List<RoleSpec> roles, long atMillis) implements DeploymentEvent {
+    record Deployed(String requestId, String packageDigest, List<RoleSpec> roles, long atMillis, Overrides overrides)
+            implements DeploymentEvent {
         public Deployed {
             roles = List.copyOf(roles);
+        }
+
+        public Deployed(String requestId, String packageDigest, List<RoleSpec> roles, long atMillis) {
+            this(requestId, packageDigest, roles, atMillis, Overrides.UNKNOWN);
         }
     }
 
@@ -23,8 +31,36 @@ public sealed interface DeploymentEvent extends DurableRecord {
 
     record InstanceRestarted(String role, int index, long atMillis) implements DeploymentEvent {}
 
-    /** The instance's code has called exit in the process of a node. @param atMillis by that node's clock */
-    record InstanceEndedNode(String role, int index, String node, long atMillis) implements DeploymentEvent {}
+    /**
+     * The instance's code has called exit in the process of a node.
+     *
+     * @param atMillis by that node's clock
+     * @param generation 0 for that of the current version
+     */
+    record InstanceEndedNode(String role, int index, String node, long atMillis, long generation) implements DeploymentEvent {
+        public InstanceEndedNode(String role, int index, String node, long atMillis) {
+            this(role, index, node, atMillis, 0);
+        }
+    }
+
+    /** From the format level {@code UPDATES} on. */
+    sealed interface UpdateEvent extends DeploymentEvent {}
+
+    /** Drops the staged version. Creates the deployment if its first version has a migration. */
+    record UpdateStarted(String requestId, Update update, Overrides currentOverrides, long atMillis) implements UpdateEvent {}
+
+    record UpdateMoved(UpdateStage stage, int step) implements UpdateEvent {}
+
+    /**
+     * @param error empty if a person has cancelled it, with the request {@code requestId}
+     * @param step where reverting begins; empty if there is nothing to undo, so that the update has ended
+     */
+    record UpdateReversed(String error, String requestId, Optional<Integer> step) implements UpdateEvent {}
+
+    /** Its last step is done, or its first one undone. */
+    record UpdateEnded() implements UpdateEvent {}
+
+    record StagedDiscarded() implements UpdateEvent {}
 
     record RemovalRequested(long atMillis) implements DeploymentEvent {}
 

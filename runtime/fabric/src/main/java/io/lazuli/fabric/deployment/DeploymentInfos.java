@@ -4,7 +4,9 @@ import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
+import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.host.WebRoleInfo;
 import java.util.Collection;
 import java.util.List;
 
@@ -13,13 +15,12 @@ public final class DeploymentInfos {
 
     /** @param instances of this deployment or of more */
     public static DeploymentInfo of(DeploymentState state, Collection<InstanceInfo> instances) {
-        List<RoleInfo> roles = state.roles().stream().map(role -> {
+        List<RoleInfo> roles = state.productionRoles().stream().map(role -> {
             long ready = instances.stream()
                     .filter(info -> info.key().deployment().equals(state.name()) && info.key().role().equals(role.name()))
-                    .filter(info -> info.phase() == InstancePhase.READY)
-                    .count();
-            return new RoleInfo(
-                    role.name(), role.kind(), state.phase() == Phase.ACTIVE ? role.instances() : 0, (int) ready, role.options().routes());
+                    .filter(info -> info.phase() == InstancePhase.READY && !info.staged())
+                    .map(InstanceInfo::key).distinct().count();
+            return new RoleInfo(role.name(), role.kind(), role.instances(), (int) ready, role.options().routes());
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles);
@@ -27,6 +28,14 @@ public final class DeploymentInfos {
 
     public static DeploymentInfo withNothingReady(DeploymentState state) {
         return of(state, List.of());
+    }
+
+    public static UpdateService.History history(DeploymentState state) {
+        Versions versions = state.versions();
+        return new UpdateService.History(
+                versions.number(), versions.staged().map(Version::number).orElse(0),
+                WebRoles.served(state).stream().filter(WebRoleInfo::staged).toList(),
+                state.update().map(update -> new Rollout(state.name(), state.current(), update).progress()), versions.history());
     }
 
     private DeploymentInfos() {}

@@ -1,5 +1,8 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.List;
 import java.util.Map;
@@ -8,11 +11,43 @@ import java.util.Map;
 public sealed interface DeploymentRequest extends WireMessage {
 
     /** @param requestId unique to the user's request, the same when it is sent again */
-    record Deploy(String requestId, String packageDigest, List<RoleSpec> roles) implements DeploymentRequest {
+    record Deploy(String requestId, String packageDigest, List<RoleSpec> roles, Overrides overrides) implements DeploymentRequest {
         public Deploy {
             roles = List.copyOf(roles);
+            // A node of an earlier version sends none.
+            overrides = overrides == null ? Overrides.UNKNOWN : overrides;
+        }
+
+        public Deploy(String requestId, String packageDigest, List<RoleSpec> roles) {
+            this(requestId, packageDigest, roles, Overrides.UNKNOWN);
         }
     }
+
+    /** From the format level {@code UPDATES} on. */
+    sealed interface UpdateRequest extends DeploymentRequest {}
+
+    /**
+     * @param revision of the state from which the target was made
+     * @param currentOverrides complete, also where the state's own are not
+     */
+    record StartUpdate(
+            String requestId, long revision, HistoryEntry.Cause cause, VersionSpec target, Overrides currentOverrides,
+            UpdatePolicy policy) implements UpdateRequest {}
+
+    /** @param staged the version that was seen to be Ready */
+    record Swap(String requestId, int staged, UpdatePolicy policy) implements UpdateRequest {}
+
+    /** The controller's word that the migration or the step of the state with this revision is done. */
+    record AdvanceUpdate(long revision) implements UpdateRequest {}
+
+    /** The controller's word that the version is bad. */
+    record AbortUpdate(int version, String error) implements UpdateRequest {}
+
+    record CancelUpdate(String requestId, int version) implements UpdateRequest {}
+
+    record ResumeUpdate(int version) implements UpdateRequest {}
+
+    record DiscardStaged() implements UpdateRequest {}
 
     /** Sets the named roles' instance counts. */
     record Scale(Map<String, Integer> counts) implements DeploymentRequest {

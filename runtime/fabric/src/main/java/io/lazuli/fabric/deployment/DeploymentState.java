@@ -1,6 +1,9 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.deployment.DeploymentEvent.Deployed;
 import io.lazuli.fabric.deployment.DeploymentEvent.InstanceEndedNode;
 import io.lazuli.fabric.deployment.DeploymentEvent.InstanceRestarted;
@@ -11,12 +14,15 @@ import io.lazuli.fabric.deployment.DeploymentReply.Refused;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.kernel.wire.WireMessage;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What one deployment shall be, and every decision about it: a pure function of its events.
@@ -24,45 +30,40 @@ import java.util.TreeMap;
  * <pre>
  *            Deployed            RemovalRequested            Removed
  *   ABSENT ──────────▶ ACTIVE ───────────────────▶ REMOVING ─────────▶ ABSENT
- *                       │  ▲ Scaled, InstanceRestarted, InstanceEndedNode
+ *                       │  ▲ Scaled, InstanceRestarted, InstanceEndedNode, updates ({@link Updating})
  *                       └──┘
  * </pre>
  *
  * The revision counts events and never falls, not even when the name is used again; so it orders the states that
  * reach the controller by different ways, and serves as an instance's generation. Bounded by the package's roles and
  * {@link Scaling}'s limits: one generation is kept for each instance that was ever restarted, and at most
- * {@link #MAX_ENDED_NODES} nodes for each.
+ * {@link DesiredCopy#MAX_ENDED_NODES} nodes for each.
  *
  * <p>An instance whose code has ended so many nodes by calling exit is barred: it runs nowhere until a person restarts it.
  *
  * @param revision number of events so far
  * @param requestId of the request that deployed it
- * @param deployedRevision the generation of instances that were never restarted
- * @param restarts generation by {@code role/index} of those that were
- * @param endedNodes by {@code role/index}, which nodes the instance's newest generation has ended, in that order
+ * @param deployedRevision with the package, the roles, {@code restarts} and {@code endedNodes} the {@link #current} version
  */
 public record DeploymentState(
         Phase phase, long revision, String name, String requestId, String packageDigest, long createdAtMillis,
-        long deployedRevision, List<RoleSpec> roles, Map<String, Long> restarts, Map<String, List<EndedNode>> endedNodes)
-        implements WireMessage {
-
-    /** One may be an accident; the second bars the instance, before it ends a third. */
-    static final int MAX_ENDED_NODES = 2;
+        long deployedRevision, List<RoleSpec> roles, Map<String, Long> restarts, Map<String, List<EndedNode>> endedNodes,
+        Versions versions) implements WireMessage {
 
     public enum Phase { ABSENT, ACTIVE, REMOVING }
 
     /** What to do with a request: persist the event if there is one, then answer with the state or the refusal. */
     public record Decision(Optional<DeploymentEvent> event, Optional<Refused> refusal) {
 
-        private static Decision nothing() {
+        static Decision nothing() {
             return new Decision(Optional.empty(), Optional.empty());
         }
 
-        private static Decision persist(DeploymentEvent event) {
+        static Decision persist(DeploymentEvent event) {
             return new Decision(Optional.of(event), Optional.empty());
         }
 
-        private static Decision refuse(FabricErrorCode code, String message) {
+        static Decision refuse(FabricErrorCode code, String message) {
             return new Decision(Optional.empty(), Optional.of(new Refused(code, message)));
         }
     }
@@ -71,6 +72,10 @@ public record DeploymentState(
         roles = List.copyOf(roles);
         restarts = Map.copyOf(restarts);
         endedNodes = Map.copyOf(endedNodes);
+        // Earlier releases send and store none.
+        if (versions == null) {
+            versions = phase == Phase.ABSENT ? Versions.NONE : Versions.first(requestId, packageDigest, Overrides.UNKNOWN, createdAtMillis);
+        }
     }
 
     public static DeploymentState absent(String name) {
@@ -78,7 +83,7 @@ public record DeploymentState(
     }
 
     private static DeploymentState absent(String name, long revision) {
-        return new DeploymentState(Phase.ABSENT, revision, name, "", "", 0, 0, List.of(), Map.of(), Map.of());
+        return new DeploymentState(Phase.ABSENT, revision, name, "", "", 0, 0, List.of(), Map.of(), Map.of(), Versions.NONE);
     }
 
     public Decision decide(DeploymentRequest request, int maxInstancesPerRole, long nowMillis) {
@@ -94,13 +99,16 @@ public record DeploymentState(
             };
             case DeploymentRequest.ConfirmRemoved confirmed -> phase == Phase.REMOVING && confirmed.revision() == revision
                     ? Decision.persist(new Removed(nowMillis)) : Decision.nothing();
+            case DeploymentRequest.UpdateRequest update -> phase == Phase.ACTIVE ? new Updating(this).decide(update, nowMillis) : notFound();
             case DeploymentRequest.Get get -> Decision.nothing();
         };
     }
 
     private Decision deploy(DeploymentRequest.Deploy deploy, long nowMillis) {
         return switch (phase) {
-            case ABSENT -> Decision.persist(new Deployed(deploy.requestId(), deploy.packageDigest(), deploy.roles(), nowMillis));
+            case ABSENT -> deploy.roles().stream().anyMatch(role -> role.options().beforeUpdate() > 0)
+                    ? new Updating(this).create(deploy, nowMillis)
+                    : Decision.persist(new Deployed(deploy.requestId(), deploy.packageDigest(), deploy.roles(), nowMillis, deploy.overrides()));
             case ACTIVE -> requestId.equals(deploy.requestId()) ? Decision.nothing()
                     : Decision.refuse(FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, textOfExisting(name));
             case REMOVING -> Decision.refuse(FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, textOfRemoving(name));
@@ -120,17 +128,14 @@ public record DeploymentState(
         if (phase != Phase.ACTIVE) {
             return notFound();
         }
-        Optional<Refused> refusal = Scaling.check(name, roles, scale.counts(), maxInstancesPerRole);
+        Optional<Refused> refusal = Scaling.check(name, allRoles(), scale.counts(), maxInstancesPerRole);
         if (refusal.isPresent()) {
             return new Decision(Optional.empty(), refusal);
         }
-        Map<String, Integer> changes = new TreeMap<>();
-        for (RoleSpec role : roles) {
-            Integer count = scale.counts().get(role.name());
-            if (count != null && count != role.instances()) {
-                changes.put(role.name(), count);
-            }
-        }
+        // A count that equals the package's is a change, too: from now on it outlives updates.
+        Map<String, Integer> changes = new TreeMap<>(scale.counts());
+        changes.entrySet().removeIf(count ->
+                allVersions().allMatch(version -> version.scaled(Map.of(count.getKey(), count.getValue())).equals(version)));
         return changes.isEmpty() ? Decision.nothing() : Decision.persist(new Scaled(changes, nowMillis));
     }
 
@@ -138,7 +143,7 @@ public record DeploymentState(
         if (phase != Phase.ACTIVE) {
             return notFound();
         }
-        Optional<RoleSpec> role = roles.stream().filter(r -> r.name().equals(restart.role())).findFirst();
+        Optional<RoleSpec> role = productionRoles().stream().filter(r -> r.name().equals(restart.role())).findFirst();
         if (role.isEmpty()) {
             return Decision.refuse(
                     FabricErrorCode.ROLE_NOT_FOUND, "deployment '" + name + "' has no role '" + restart.role() + "'");
@@ -152,10 +157,12 @@ public record DeploymentState(
 
     /** What the instance did before it was restarted or removed does not matter any more. */
     private Decision note(DeploymentRequest.NoteNodeEnded ended) {
-        List<EndedNode> known = endedNodes(ended.role(), ended.index());
-        boolean current = phase == Phase.ACTIVE && generation(ended.role(), ended.index()) == ended.generation();
-        return current && known.size() < MAX_ENDED_NODES && !known.contains(new EndedNode(ended.node(), ended.atMillis()))
-                ? Decision.persist(new InstanceEndedNode(ended.role(), ended.index(), ended.node(), ended.atMillis()))
+        boolean news = phase == Phase.ACTIVE && allVersions()
+                .filter(version -> version.generation(ended.role(), ended.index()) == ended.generation())
+                .map(version -> version.endedNodes(ended.role(), ended.index()))
+                .anyMatch(known -> known.size() < DesiredCopy.MAX_ENDED_NODES && !known.contains(new EndedNode(ended.node(), ended.atMillis())));
+        long generation = ended.generation() == current().generation(ended.role(), ended.index()) ? 0 : ended.generation();
+        return news ? Decision.persist(new InstanceEndedNode(ended.role(), ended.index(), ended.node(), ended.atMillis(), generation))
                 : Decision.nothing();
     }
 
@@ -170,68 +177,109 @@ public record DeploymentState(
         return switch (event) {
             case Deployed e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.packageDigest(), e.atMillis(), next, e.roles(),
-                    Map.of(), Map.of());
-            case Scaled e -> with(phase, next, roles.stream()
-                    .map(role -> role.withInstances(e.counts().getOrDefault(role.name(), role.instances()))).toList(),
-                    restarts, endedNodes);
+                    Map.of(), Map.of(), Versions.first(e.requestId(), e.packageDigest(), e.overrides(), e.atMillis()));
+            case Scaled e -> changeVersions(version -> version.scaled(e.counts()));
             case InstanceRestarted e -> {
-                Map<String, Long> changed = new HashMap<>(restarts);
-                changed.put(id(e.role(), e.index()), next);
-                Map<String, List<EndedNode>> others = new HashMap<>(endedNodes);
-                others.remove(id(e.role(), e.index()));
-                yield with(phase, next, roles, changed, others);
+                long generation = primaryCopy(new InstanceKey(name, e.role(), e.index())).map(copy -> copy.spec().generation()).orElse(0L);
+                yield changeCopy(e.role(), e.index(), generation, version -> version.restarted(e.role(), e.index(), next));
             }
-            case InstanceEndedNode e -> {
-                List<EndedNode> nodes = new ArrayList<>(endedNodes(e.role(), e.index()));
-                nodes.add(new EndedNode(e.node(), e.atMillis()));
-                Map<String, List<EndedNode>> changed = new HashMap<>(endedNodes);
-                changed.put(id(e.role(), e.index()), List.copyOf(nodes));
-                yield with(phase, next, roles, restarts, changed);
-            }
-            case RemovalRequested e -> with(Phase.REMOVING, next, roles, restarts, endedNodes);
+            case InstanceEndedNode e -> changeCopy(e.role(), e.index(), e.generation(),
+                    version -> version.withEndedNode(e.role(), e.index(), new EndedNode(e.node(), e.atMillis())));
+            case DeploymentEvent.UpdateStarted e when phase == Phase.ABSENT -> new DeploymentState(
+                    Phase.ACTIVE, revision, name, e.requestId(), e.update().target().packageDigest(), e.atMillis(), next, List.of(),
+                    Map.of(), Map.of(), Versions.NONE).apply(e);
+            case DeploymentEvent.UpdateEvent e -> new Updating(this).apply(e);
+            case RemovalRequested e -> new DeploymentState(
+                    Phase.REMOVING, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
+                    versions);
             case Removed e -> absent(name, next);
         };
     }
 
-    private DeploymentState with(
-            Phase newPhase, long newRevision, List<RoleSpec> newRoles, Map<String, Long> newRestarts,
-            Map<String, List<EndedNode>> newEndedNodes) {
+    /** In all versions that share the copy. @param generation 0 for that of the current version */
+    private DeploymentState changeCopy(String role, int index, long generation, UnaryOperator<Version> change) {
+        long wanted = generation == 0 ? current().generation(role, index) : generation;
+        return changeVersions(version -> version.generation(role, index) == wanted ? change.apply(version) : version);
+    }
+
+    private DeploymentState changeVersions(UnaryOperator<Version> change) {
+        return next(change.apply(current()), versions.with(
+                versions.update().map(update -> update.withTarget(change.apply(update.target()))), versions.staged().map(change)));
+    }
+
+    /** The state after one more event. */
+    DeploymentState next(Version current, Versions others) {
         return new DeploymentState(
-                newPhase, newRevision, name, requestId, packageDigest, createdAtMillis, deployedRevision, newRoles,
-                newRestarts, newEndedNodes);
+                phase, revision + 1, name, requestId, current.packageDigest(), createdAtMillis, deployedRevision, current.roles(),
+                current.generations(), current.endedNodes(), others.withCurrent(current));
     }
 
-    private static String id(String role, int index) {
-        return role + "/" + index;
+    /** During an update, the version before it. */
+    public Version current() {
+        return new Version(versions.number(), packageDigest, roles, versions.overrides(), deployedRevision, restarts, endedNodes);
     }
 
-    private long generation(String role, int index) {
-        return restarts.getOrDefault(id(role, index), deployedRevision);
+    /** The update under way; none unless active. */
+    public Optional<Update> update() {
+        return versions.update().filter(update -> phase == Phase.ACTIVE);
     }
 
-    private List<EndedNode> endedNodes(String role, int index) {
-        return endedNodes.getOrDefault(id(role, index), List.of());
+    /** The version that waits for its {@link Version#beforeUpdate} jobs. */
+    public Optional<Version> migrating() {
+        return update().filter(update -> update.stage() == UpdateStage.MIGRATING).map(Update::target);
+    }
+
+    /** The current version, then the target of the update or the staged one. */
+    public Stream<Version> allVersions() {
+        return Stream.concat(Stream.of(current()), versions.update().map(Update::target).or(versions::staged).stream());
+    }
+
+    /** Of what may run, and of what a rollback may return to. */
+    public Set<String> packagesNeeded() {
+        return phase == Phase.ABSENT ? Set.of() : Stream.concat(
+                allVersions().map(Version::packageDigest),
+                versions.history().stream().filter(HistoryEntry::wasLive).map(HistoryEntry::packageDigest)).collect(Collectors.toSet());
+    }
+
+    /** One of each name. */
+    private List<RoleSpec> allRoles() {
+        Map<String, RoleSpec> byName = new LinkedHashMap<>();
+        allVersions().forEach(version -> version.roles().forEach(role -> byName.putIfAbsent(role.name(), role)));
+        return List.copyOf(byName.values());
+    }
+
+    /** The current version's and those that an update has added, each with the number of its instances at this moment. */
+    List<RoleSpec> productionRoles() {
+        Map<String, Long> counts = desiredInstances().stream().collect(Collectors.groupingBy(spec -> spec.key().role(), Collectors.counting()));
+        return allRoles().stream().filter(role -> roles.contains(role) || counts.containsKey(role.name()))
+                .map(role -> role.withInstances(counts.getOrDefault(role.name(), 0L).intValue())).toList();
+    }
+
+    /** All that shall run, barred copies among them; none unless active. */
+    public List<DesiredCopy> desiredCopies() {
+        if (phase != Phase.ACTIVE) {
+            return List.of();
+        }
+        return update().map(update -> new Rollout(name, current(), update).copies()).orElseGet(() -> Stream.concat(
+                current().copies(name).stream(),
+                versions.staged().stream().flatMap(staged -> Rollout.web(staged.copies(name), DesiredCopy.Use.STAGED, false))).toList());
+    }
+
+    /** The primary copies. */
+    public List<InstanceSpec> desiredInstances() {
+        return primaryCopies().map(DesiredCopy::spec).toList();
     }
 
     /** The nodes that the instance has ended if it is barred for it, otherwise none. */
     public List<EndedNode> barredFor(InstanceKey instance) {
-        List<EndedNode> nodes = endedNodes(instance.role(), instance.index());
-        return nodes.size() < MAX_ENDED_NODES ? List.of() : nodes;
+        return primaryCopy(instance).filter(DesiredCopy::isBarred).map(DesiredCopy::endedNodes).orElse(List.of());
     }
 
-    /** The instances that there shall be, barred ones among them, in the order of role and index; none unless active. */
-    public List<InstanceSpec> desiredInstances() {
-        List<InstanceSpec> instances = new ArrayList<>();
-        if (phase == Phase.ACTIVE) {
-            for (RoleSpec role : roles) {
-                for (int index = 0; index < role.instances(); index++) {
-                    instances.add(new InstanceSpec(
-                            new InstanceKey(name, role.name(), index), generation(role.name(), index), packageDigest,
-                            role.kind(), role.roleClass(), role.isolation(), role.settings(), role.stopTimeoutMillis(), role.memoryMib(),
-                            role.options()));
-                }
-            }
-        }
-        return instances;
+    private Optional<DesiredCopy> primaryCopy(InstanceKey instance) {
+        return primaryCopies().filter(copy -> copy.spec().key().equals(instance)).findFirst();
+    }
+
+    private Stream<DesiredCopy> primaryCopies() {
+        return desiredCopies().stream().filter(copy -> copy.use() == DesiredCopy.Use.PRIMARY);
     }
 }

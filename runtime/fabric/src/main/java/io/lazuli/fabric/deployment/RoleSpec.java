@@ -3,6 +3,7 @@ package io.lazuli.fabric.deployment;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -26,6 +27,15 @@ public record RoleSpec(
             String name, RoleKind kind, String roleClass, Isolation isolation, int memoryMib, long stopTimeoutMillis,
             Map<String, String> settings, int instances) {
         this(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, instances, RoleOptions.NONE);
+    }
+
+    /** Whether an instance of the one would do as an instance of the other. */
+    boolean runsLike(RoleSpec other) {
+        return withoutCountAndRoutes().equals(other.withoutCountAndRoutes());
+    }
+
+    private RoleSpec withoutCountAndRoutes() {
+        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, 0, options.withRoutes(List.of()));
     }
 
     public RoleSpec withInstances(int count) {

@@ -2,6 +2,7 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.deployment.DeploymentReply.Refused;
+import io.lazuli.host.RoleKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,10 @@ public final class Scaling {
         for (Map.Entry<String, Integer> count : new TreeMap<>(counts).entrySet()) {
             if (roles.stream().noneMatch(role -> role.name().equals(count.getKey()))) {
                 return Optional.of(unknownRole(deployment, roles, counts));
+            }
+            if (count.getValue() != 0 && roles.stream().anyMatch(role -> role.name().equals(count.getKey()) && role.kind() == RoleKind.JOB)) {
+                return Optional.of(new Refused(FabricErrorCode.INVALID_COUNT, "role '" + count.getKey()
+                        + "' is a job and has no number of instances; 'lazuli run " + deployment + "/" + count.getKey() + "' starts it"));
             }
             if (count.getValue() < 0 || count.getValue() > maxInstancesPerRole) {
                 return Optional.of(new Refused(FabricErrorCode.INVALID_COUNT, "role '" + count.getKey()

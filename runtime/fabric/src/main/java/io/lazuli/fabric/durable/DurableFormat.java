@@ -12,6 +12,7 @@ import io.lazuli.fabric.controller.DirectoryEvent.EpochRaised;
 import io.lazuli.fabric.controller.DirectoryEvent.NameForgotten;
 import io.lazuli.fabric.controller.DirectoryEvent.NameRegistered;
 import io.lazuli.fabric.controller.DirectoryState;
+import io.lazuli.fabric.deployment.DeploymentEvent;
 import io.lazuli.fabric.deployment.DeploymentEvent.Deployed;
 import io.lazuli.fabric.deployment.DeploymentEvent.InstanceEndedNode;
 import io.lazuli.fabric.deployment.DeploymentEvent.InstanceRestarted;
@@ -22,6 +23,7 @@ import io.lazuli.fabric.deployment.DeploymentSnapshot;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.EndedNode;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.Version;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -53,6 +55,7 @@ final class DurableFormat {
             case InstanceEndedNode e -> "instance-ended-node/1";
             case RemovalRequested e -> "removal-requested/1";
             case Removed e -> "removed/1";
+            case DeploymentEvent.UpdateEvent e -> UpdateFormat.manifest(e);
             case DeploymentSnapshot s -> "deployment/1";
             case EpochRaised e -> "epoch-raised/1";
             case NameRegistered e -> "name-registered/1";
@@ -71,6 +74,7 @@ final class DurableFormat {
             case Deployed e -> {
                 json.put("requestId", e.requestId()).put("packageDigest", e.packageDigest()).put("atMillis", e.atMillis());
                 json.set("roles", roles(e.roles()));
+                UpdateFormat.writeOverrides(json, e.overrides());
             }
             case Scaled e -> {
                 json.put("atMillis", e.atMillis());
@@ -78,8 +82,13 @@ final class DurableFormat {
                 new TreeMap<>(e.counts()).forEach(counts::put);
             }
             case InstanceRestarted e -> json.put("role", e.role()).put("index", e.index()).put("atMillis", e.atMillis());
-            case InstanceEndedNode e ->
-                    json.put("role", e.role()).put("index", e.index()).put("node", e.node()).put("atMillis", e.atMillis());
+            case InstanceEndedNode e -> {
+                json.put("role", e.role()).put("index", e.index()).put("node", e.node()).put("atMillis", e.atMillis());
+                if (e.generation() != 0) {
+                    json.put("generation", e.generation());
+                }
+            }
+            case DeploymentEvent.UpdateEvent e -> UpdateFormat.write(json, e);
             case RemovalRequested e -> json.put("atMillis", e.atMillis());
             case Removed e -> json.put("atMillis", e.atMillis());
             case DeploymentSnapshot s -> deployment(json, s.state());
@@ -99,12 +108,14 @@ final class DurableFormat {
     static DurableRecord fromJson(String manifest, ObjectNode json) {
         return switch (manifest) {
             case "deployed/1" -> new Deployed(
-                    text(json, "requestId"), text(json, "packageDigest"), roles(field(json, "roles")), number(json, "atMillis"));
+                    text(json, "requestId"), text(json, "packageDigest"), roles(field(json, "roles")), number(json, "atMillis"),
+                    UpdateFormat.overrides(json));
             case "scaled/1" -> new Scaled(counts(field(json, "counts")), number(json, "atMillis"));
             case "instance-restarted/1" ->
                     new InstanceRestarted(text(json, "role"), (int) number(json, "index"), number(json, "atMillis"));
             case "instance-ended-node/1" -> new InstanceEndedNode(
-                    text(json, "role"), (int) number(json, "index"), text(json, "node"), number(json, "atMillis"));
+                    text(json, "role"), (int) number(json, "index"), text(json, "node"), number(json, "atMillis"),
+                    json.path("generation").asLong());
             case "removal-requested/1" -> new RemovalRequested(number(json, "atMillis"));
             case "removed/1" -> new Removed(number(json, "atMillis"));
             case "deployment/1" -> new DeploymentSnapshot(deployment(json));
@@ -117,6 +128,9 @@ final class DurableFormat {
             default -> {
                 if (manifest.startsWith(AccountFormat.PREFIX)) {
                     yield AccountFormat.read(manifest, json);
+                }
+                if (manifest.startsWith(UpdateFormat.PREFIX)) {
+                    yield UpdateFormat.read(manifest, json);
                 }
                 throw unknown(manifest);
             }
@@ -131,9 +145,15 @@ final class DurableFormat {
         json.put("phase", s.phase().name()).put("revision", s.revision()).put("name", s.name()).put("requestId", s.requestId())
                 .put("packageDigest", s.packageDigest()).put("createdAtMillis", s.createdAtMillis())
                 .put("deployedRevision", s.deployedRevision());
+        instances(json, s.current());
+        UpdateFormat.writeVersions(json, s.versions());
+    }
+
+    /** The roles of a version, and what has happened to their instances. */
+    static void instances(ObjectNode json, Version s) {
         json.set("roles", roles(s.roles()));
         ObjectNode restarts = json.putObject("restarts");
-        new TreeMap<>(s.restarts()).forEach(restarts::put);
+        new TreeMap<>(s.generations()).forEach(restarts::put);
         if (!s.endedNodes().isEmpty()) {
             ObjectNode endedNodes = json.putObject("endedNodes");
             new TreeMap<>(s.endedNodes()).forEach((instance, nodes) -> {
@@ -143,17 +163,22 @@ final class DurableFormat {
         }
     }
 
-    private static DeploymentState deployment(ObjectNode json) {
+    static Map<String, Long> generations(JsonNode json) {
         Map<String, Long> restarts = new TreeMap<>();
         field(json, "restarts").properties().forEach(restart -> restarts.put(restart.getKey(), restart.getValue().asLong()));
+        return restarts;
+    }
+
+    private static DeploymentState deployment(ObjectNode json) {
         return new DeploymentState(
                 DeploymentState.Phase.valueOf(text(json, "phase")), number(json, "revision"), text(json, "name"), text(json, "requestId"),
                 text(json, "packageDigest"), number(json, "createdAtMillis"), number(json, "deployedRevision"),
-                roles(field(json, "roles")), restarts, endedNodes(json.path("endedNodes")));
+                roles(field(json, "roles")), generations(json), endedNodes(json.path("endedNodes")),
+                json.has("versions") ? UpdateFormat.versions(json.get("versions")) : null);
     }
 
     /** Optional: there are none in most deployments, and in none that an older version has written. */
-    private static Map<String, List<EndedNode>> endedNodes(JsonNode object) {
+    static Map<String, List<EndedNode>> endedNodes(JsonNode object) {
         Map<String, List<EndedNode>> endedNodes = new TreeMap<>();
         object.properties().forEach(instance -> {
             List<EndedNode> nodes = new ArrayList<>();
@@ -196,7 +221,7 @@ final class DurableFormat {
         return array;
     }
 
-    private static List<RoleSpec> roles(JsonNode array) {
+    static List<RoleSpec> roles(JsonNode array) {
         List<RoleSpec> roles = new ArrayList<>();
         for (JsonNode role : array) {
             Map<String, String> settings = new TreeMap<>();

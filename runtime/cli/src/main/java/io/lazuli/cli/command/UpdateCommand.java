@@ -1,0 +1,71 @@
+package io.lazuli.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.terminal.Console;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** A command that changes the version of a deployment, and follows the update. The update does not depend on it. */
+abstract class UpdateCommand extends CloudCommand {
+
+    private static final int DEFAULT_TIMEOUT_SECONDS = 90;
+
+    @Option(names = "--no-wait", description = "Return when the change is stored, before its instances are ready.")
+    private boolean noWait;
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait (default: until the end of an update, "
+            + DEFAULT_TIMEOUT_SECONDS + " for a first deploy). An update goes on afterwards.")
+    private Integer timeoutSeconds;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    /** @param action below the deployment's path, with its query */
+    final int update(String name, String action) {
+        AdminClient admin = admin();
+        // Fails at once if there is no cloud.
+        admin.get(deploymentPath(name) + "/history");
+        return follow(admin, name, UpdateWatch.patiently(() -> admin.post(deploymentPath(name) + action, Map.of())));
+    }
+
+    /** @param accepted the cloud's answer to the change */
+    final int follow(AdminClient admin, String name, JsonNode accepted) {
+        Console told = json ? console().besideResults() : console();
+        int version = accepted.path("version").asInt();
+        String effect = accepted.path("effect").asText();
+        if (effect.equals("unchanged")) {
+            told.print("Nothing changes: " + name + " runs this already, as version " + version + ".");
+        } else if (noWait) {
+            told.print("Accepted. 'lazuli history " + name + "' shows how far version " + version + " is.");
+        } else {
+            new UpdateWatch(admin, told, name, version).follow(effect.equals("cancelling"), Optional.ofNullable(timeoutSeconds));
+        }
+        if (json) {
+            printJson(UpdateWatch.patiently(() -> admin.get(deploymentPath(name))));
+        }
+        return 0;
+    }
+
+    /** Shows a deployment that has just been created. */
+    final int awaitCreated(AdminClient admin, String name) {
+        int seconds = Objects.requireNonNullElse(timeoutSeconds, DEFAULT_TIMEOUT_SECONDS);
+        boolean ready = noWait || InstanceWatch.awaitReady(admin, console(), name, seconds * 1000L);
+        console().clearProgress();
+        JsonNode deployed = admin.get(deploymentPath(name));
+        if (json) {
+            printJson(deployed);
+        } else {
+            JsonNode instances = admin.get("/instances?deployment=" + AdminClient.encode(name));
+            console().print("Deployed " + name + ".");
+            console().print(PsCommand.table(instances, System.currentTimeMillis()).toString());
+            UpdateWatch.printUrls(console(), deployed.path("roles"));
+        }
+        if (!ready) {
+            throw InstanceWatch.notReady(name, seconds);
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,242 @@
+package io.lazuli.fabric;
+
+import static io.lazuli.fabric.FabricActors.answering;
+
+import io.lazuli.fabric.api.FabricAsking;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.FabricService.InstancePhase;
+import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.fabric.api.UpdateService.Accepted;
+import io.lazuli.fabric.api.UpdateService.Change;
+import io.lazuli.fabric.api.UpdateService.Difference;
+import io.lazuli.fabric.api.UpdateService.IfExists;
+import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.controller.Controller;
+import io.lazuli.fabric.controller.ControllerReply;
+import io.lazuli.fabric.deployment.DeploymentInfos;
+import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.fabric.deployment.DesiredCopy;
+import io.lazuli.fabric.deployment.Update;
+import io.lazuli.fabric.deployment.Version;
+import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.fabric.deployment.WebRoles;
+import io.lazuli.host.PackageSource;
+import io.lazuli.host.WebRoleInfo;
+import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.kernel.FormatLevel;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Makes the next version of a deployment from a package and overrides, and hands it to the deployment's entity. Keeps no
+ * state: until the entity has stored the update nothing has changed, and afterwards the controller carries it out.
+ */
+final class ClusterUpdateService implements UpdateService {
+
+    private final FabricActors actors;
+    private final FabricSettings settings;
+    private final PackageSource packages;
+
+    ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages) {
+        this.actors = actors;
+        this.settings = settings;
+        this.packages = packages;
+    }
+
+    @Override
+    public CompletionStage<Accepted> deploy(String name, String packageDigest, IfExists ifExists, Change change) {
+        if (ifExists == IfExists.STAGE) {
+            return once(name, change, state -> start(state, Cause.STAGE, packageDigest, current -> current, change));
+        }
+        return answering(name, () -> actors.askDeployment(actors.deadlineNanos(), name, new DeploymentRequest.Get())
+                .thenCompose(found -> {
+                    if (found.requestId().equals(change.requestId())) {
+                        return CompletableFuture.completedStage(new Accepted(Effect.CREATED, 1));
+                    }
+                    return found.phase() == Phase.ACTIVE && ifExists == IfExists.UPDATE
+                            ? once(name, change, state -> start(state, Cause.DEPLOY, packageDigest, current -> current, change))
+                            : create(name, packageDigest, change);
+                }));
+    }
+
+    private CompletionStage<Accepted> create(String name, String digest, Change change) {
+        return prepare(name, digest, Overrides.NONE, change)
+                .thenCompose(checked -> actors.create(name, checked, change.requestId(), () -> keep(digest)))
+                .thenApply(state -> new Accepted(Effect.CREATED, 1));
+    }
+
+    @Override
+    public CompletionStage<String> nameOf(String packageDigest) {
+        return FabricAsking.answering(() -> manifest(packageDigest).thenApply(PackageManifest::name));
+    }
+
+    @Override
+    public CompletionStage<Accepted> set(String name, Change change) {
+        return once(name, change, state -> start(state, Cause.SET, state.packageDigest(), current -> current, change));
+    }
+
+    @Override
+    public CompletionStage<Accepted> rollBack(String name, int version, Change change) {
+        return once(name, change, state -> {
+            if (state.update().isPresent() && (version == 0 || version == state.versions().number())) {
+                return cancel(state, change);
+            }
+            HistoryEntry earlier = state.versions().history().reversed().stream().filter(HistoryEntry::wasLive)
+                    .filter(entry -> version == 0 ? entry.version() != state.versions().number() : entry.version() == version)
+                    .findFirst().orElseThrow(() -> new FabricException(FabricErrorCode.VERSION_NOT_FOUND, "'" + name + "' has no "
+                            + (version == 0 ? "earlier version" : "version " + version) + " that was live; 'lazuli history "
+                            + name + "' lists the versions"));
+            return start(state, Cause.ROLLBACK, earlier.packageDigest(), current -> earlier.overrides().complete()
+                    ? earlier.overrides().and(Overrides.ofCounts(current.counts())) : current, change);
+        });
+    }
+
+    @Override
+    public CompletionStage<Accepted> swap(String name, Change change) {
+        return once(name, change, state -> {
+            Optional<Update> update = state.update();
+            if (update.filter(one -> one.cause() == Cause.SWAP && one.stage() != UpdateStage.REVERTING).isPresent()) {
+                return requireStagedReady(state).thenCompose(ready -> cancel(state, change));
+            }
+            int staged = state.versions().staged().map(Version::number).orElse(0);
+            if (staged == 0 && update.isEmpty()) {
+                throw new FabricException(FabricErrorCode.VERSION_NOT_FOUND,
+                        "'" + name + "' has no staged version; 'lazuli deploy FILE --name " + name + " --staged' makes one");
+            }
+            DeploymentRequest swap = new DeploymentRequest.Swap(change.requestId(), staged, change.policy());
+            return requireStagedReady(state).thenCompose(ready -> ask(name, swap, change));
+        });
+    }
+
+    /** One Ready instance of each role is enough: a dead node must not stand in the way back. */
+    private CompletionStage<Void> requireStagedReady(DeploymentState state) {
+        return actors.askController(actors.deadlineNanos(), ControllerReply.Instances.class,
+                replyTo -> new Controller.ListInstances(Optional.of(state.name()), replyTo)).thenAccept(listed -> {
+                    TreeSet<String> lacking = state.desiredCopies().stream().filter(copy -> copy.use() == DesiredCopy.Use.STAGED)
+                            .map(copy -> copy.spec().key().role()).collect(Collectors.toCollection(TreeSet::new));
+                    listed.instances().stream().filter(info -> info.staged() && info.phase() == InstancePhase.READY)
+                            .forEach(info -> lacking.remove(info.key().role()));
+                    if (!lacking.isEmpty()) {
+                        throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "the staged role '" + lacking.first()
+                                + "' has no Ready instance; 'lazuli ps " + state.name() + " --staged' shows why");
+                    }
+                });
+    }
+
+    private CompletionStage<Accepted> cancel(DeploymentState state, Change change) {
+        int version = state.update().orElseThrow().target().number();
+        return actors.change(state.name(), new DeploymentRequest.CancelUpdate(change.requestId(), version))
+                .thenApply(changed -> new Accepted(Effect.CANCELLING, version));
+    }
+
+    @Override
+    public CompletionStage<Accepted> resume(String name) {
+        return withState(name, state -> {
+            int version = state.update().orElseThrow(() -> new FabricException(
+                    FabricErrorCode.UPDATE_CONFLICT, "'" + name + "' has no update to resume")).target().number();
+            return actors.change(name, new DeploymentRequest.ResumeUpdate(version))
+                    .thenApply(changed -> new Accepted(Effect.UPDATING, version));
+        });
+    }
+
+    @Override
+    public CompletionStage<Void> discardStaged(String name) {
+        return withState(name, state -> actors.change(name, new DeploymentRequest.DiscardStaged()).thenApply(changed -> null));
+    }
+
+    @Override
+    public CompletionStage<History> history(String name) {
+        return answering(name, () -> actors.existing(actors.deadlineNanos(), name).thenApply(DeploymentInfos::history));
+    }
+
+    @Override
+    public CompletionStage<List<Difference>> diff(String name, String packageDigest, Change change) {
+        return withState(name, state -> currentOverrides(state)
+                .thenCompose(current -> prepare(name, packageDigest, current, change))
+                .thenApply(checked -> RoleValues.differences(state.current().spec(), checked.spec())));
+    }
+
+    /** @param basis from the current overrides to those that the change starts with */
+    private CompletionStage<Accepted> start(
+            DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change) {
+        String name = state.name();
+        return currentOverrides(state).thenCompose(current -> prepare(name, digest, basis.apply(current), change)
+                .thenCompose(checked -> claimRoutes(state, checked, cause == Cause.STAGE).thenApply(claimed -> checked.spec()))
+                .thenCompose(target -> ask(name, new DeploymentRequest.StartUpdate(
+                        change.requestId(), state.revision(), cause, target, current, change.policy()), change)));
+    }
+
+    private CompletionStage<?> claimRoutes(DeploymentState state, DeployablePackage checked, boolean staging) {
+        List<WebRoleInfo> own = checked.webRoles(state.name());
+        if (staging && own.isEmpty()) {
+            throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the package has no web role, so nothing can be staged");
+        }
+        List<WebRoleInfo> wanted = staging ? WebRoles.beside(own, own) : own;
+        DeployablePackage.checkRoutes(wanted, Set.of());
+        return actors.askController(actors.deadlineNanos(), ControllerReply.Acknowledged.class,
+                replyTo -> new Controller.ClaimRoutes(state.name(), wanted, replyTo));
+    }
+
+    private CompletionStage<Accepted> ask(String name, DeploymentRequest request, Change change) {
+        return actors.change(name, request).thenApply(state -> effectOf(change, state)
+                .or(() -> state.update().map(update -> new Accepted(Effect.UPDATING, update.target().number())))
+                .orElseGet(() -> new Accepted(Effect.UNCHANGED, state.versions().number())));
+    }
+
+    private static Optional<Accepted> effectOf(Change change, DeploymentState state) {
+        return state.versions().entryOf(change.requestId()).map(entry -> new Accepted(
+                entry.requestIds().getFirst().equals(change.requestId()) ? Effect.UPDATING : Effect.CANCELLING, entry.version()));
+    }
+
+    private CompletionStage<Overrides> currentOverrides(DeploymentState state) {
+        VersionSpec current = state.current().spec();
+        return current.overrides().complete() ? CompletableFuture.completedStage(current.overrides())
+                : manifest(current.packageDigest()).thenApply(manifest -> RoleValues.inferred(current, manifest));
+    }
+
+    private CompletionStage<DeployablePackage> prepare(String name, String digest, Overrides earlier, Change change) {
+        return manifest(digest).thenApply(manifest ->
+                DeployablePackage.of(name, digest, manifest, RoleValues.carriedOver(earlier, manifest, change), settings));
+    }
+
+    private CompletionStage<PackageManifest> manifest(String digest) {
+        return keep(digest).thenCompose(kept -> explained(packages.manifest(digest)));
+    }
+
+    private CompletionStage<Void> keep(String digest) {
+        return explained(packages.keep(digest)).thenAccept(stored -> {
+            if (!stored) {
+                throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "no package " + digest + " is stored; send it first");
+            }
+        });
+    }
+
+    private static <T> CompletionStage<T> explained(CompletionStage<T> reading) {
+        return reading.exceptionallyCompose(failure -> CompletableFuture.failedStage(DeployablePackage.unreadable(failure)));
+    }
+
+    /** A request that is repeated gets its first answer. */
+    private CompletionStage<Accepted> once(String name, Change change, Function<DeploymentState, CompletionStage<Accepted>> work) {
+        return withState(name, state ->
+                effectOf(change, state).map(CompletableFuture::completedStage).orElseGet(() -> work.apply(state)));
+    }
+
+    private <T> CompletionStage<T> withState(String name, Function<DeploymentState, CompletionStage<T>> work) {
+        return answering(name, () -> actors.reached(FormatLevel.UPDATES, "updates")
+                .thenCompose(level -> actors.existing(actors.deadlineNanos(), name)).thenCompose(work));
+    }
+}

@@ -1,0 +1,139 @@
+package io.lazuli.fabric;
+
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdateService.Change;
+import io.lazuli.fabric.api.UpdateService.Difference;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.Route;
+import io.lazuli.host.packages.PackageManifest;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The values of roles by the keys of {@link Overrides}: which were set by hand, which outlive an update, which differ. Pure. */
+final class RoleValues {
+
+    /** Keys and values of a version's overrides together. The history holds them for each version, in one cluster message. */
+    static final int MAX_OVERRIDES_BYTES = 64 << 10;
+
+    private RoleValues() {}
+
+    /** The manifest's roles with the memory and the routes of the overrides. */
+    static List<RoleSpec> roles(PackageManifest manifest, Overrides overrides) {
+        Map<String, Integer> memoryMib = overrides.memoryMib();
+        Map<String, List<Route>> routes = overrides.routes();
+        return manifest.roles().stream().map(role -> {
+            RoleOptions options = role.options().withRoutes(routes.getOrDefault(role.name(), role.options().routes()));
+            return new RoleSpec(
+                    role.name(), role.kind(), role.roleClass(), role.isolation(),
+                    memoryMib.getOrDefault(role.name(), role.memoryMib()), role.stopTimeoutMillis(), role.settings(),
+                    role.instances(), memoryMib.containsKey(role.name()) ? options.withOwnHeap() : options);
+        }).toList();
+    }
+
+    /** For a deployment of an earlier release: what differs from its package was set by hand. Its memory cannot have been. */
+    static Overrides inferred(VersionSpec stored, PackageManifest manifest) {
+        Map<String, String> packaged = settable(roles(manifest, Overrides.NONE)).values();
+        Map<String, String> differing = new HashMap<>(settable(stored.roles()).values());
+        differing.entrySet().removeAll(packaged.entrySet());
+        return new Overrides(differing, true).filter((role, key) -> !key.equals(Overrides.MEMORY)).and(stored.overrides());
+    }
+
+    /**
+     * The overrides of the next version. Those that fit no role of its package are dropped.
+     *
+     * @throws FabricException if the change drops one that does not exist, or they become too many
+     */
+    static Overrides carriedOver(Overrides earlier, PackageManifest manifest, Change change) {
+        for (String key : new TreeSet<>(change.unset())) {
+            if (!earlier.values().containsKey(key)) {
+                throw new FabricException(FabricErrorCode.INVALID_PACKAGE,
+                        "'" + key + "' was not set by hand; these were: " + new TreeSet<>(earlier.values().keySet()));
+            }
+        }
+        Overrides next = earlier
+                .filter((role, property) -> !change.reset() && !change.unset().contains(Overrides.key(role, property)))
+                .filter((role, property) -> manifest.role(role).filter(found -> applies(property, found.kind())).isPresent())
+                .and(change.overrides());
+        long bytes = next.values().entrySet().stream()
+                .mapToLong(value -> (value.getKey() + value.getValue()).getBytes(StandardCharsets.UTF_8).length).sum();
+        if (bytes > MAX_OVERRIDES_BYTES) {
+            throw new FabricException(FabricErrorCode.INVALID_PACKAGE,
+                    "the values set by hand have " + bytes + " bytes together, more than " + MAX_OVERRIDES_BYTES);
+        }
+        return next;
+    }
+
+    private static boolean applies(String property, RoleKind kind) {
+        return switch (property) {
+            case Overrides.ROUTES -> kind == RoleKind.WEB;
+            case Overrides.INSTANCES -> kind != RoleKind.JOB;
+            default -> true;
+        };
+    }
+
+    static List<Difference> differences(VersionSpec from, VersionSpec to) {
+        Map<String, String> before = described(from);
+        Map<String, String> after = described(to);
+        return Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().sorted()
+                .map(key -> new Difference(key, Optional.ofNullable(before.get(key)), Optional.ofNullable(after.get(key)),
+                        to.overrides().values().containsKey(key)))
+                .filter(difference -> difference.overridden() || !difference.before().equals(difference.after()))
+                .toList();
+    }
+
+    private static Overrides settable(List<RoleSpec> roles) {
+        return Overrides.of(
+                byRole(roles, RoleSpec::instances), byRole(roles, RoleSpec::settings),
+                byRole(roles, role -> role.options().routes()), byRole(roles, RoleSpec::memoryMib));
+    }
+
+    private static <T> Map<String, T> byRole(List<RoleSpec> roles, Function<RoleSpec, T> value) {
+        return roles.stream().collect(Collectors.toMap(RoleSpec::name, value));
+    }
+
+    private static Map<String, String> described(VersionSpec version) {
+        Map<String, String> values = new HashMap<>(settable(version.roles()).values());
+        values.put("package", version.packageDigest());
+        for (RoleSpec role : version.roles()) {
+            values.remove(Overrides.key(role.name(), Overrides.ROUTES), "");
+            described(role).forEach((property, value) -> values.put(Overrides.key(role.name(), property), value));
+        }
+        return values;
+    }
+
+    /** Without what its package does not say. */
+    private static Map<String, String> described(RoleSpec role) {
+        RoleOptions options = role.options();
+        Map<String, String> values = new HashMap<>();
+        values.put("kind", role.kind().name().toLowerCase(Locale.ROOT));
+        values.put("isolation", role.isolation().name().toLowerCase(Locale.ROOT));
+        values.put("class", role.roleClass());
+        values.put("command", String.join(" ", options.command()));
+        values.put("health", options.healthPath());
+        values.put(Overrides.MEMORY, role.memoryMib() + " MiB");
+        values.put("stop-timeout", role.stopTimeoutMillis() + " ms");
+        values.put("start-timeout", unlessZero(options.startTimeoutMillis(), " ms"));
+        values.put("heartbeat", unlessZero(options.heartbeatTimeoutMillis(), " ms"));
+        values.put("max-unavailable", unlessZero(options.maxUnavailable(), ""));
+        values.put("before-update", unlessZero(options.beforeUpdate(), ""));
+        values.values().removeIf(String::isEmpty);
+        return values;
+    }
+
+    private static String unlessZero(long number, String unit) {
+        return number == 0 ? "" : number + unit;
+    }
+}

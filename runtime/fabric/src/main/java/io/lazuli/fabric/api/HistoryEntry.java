@@ -1,0 +1,43 @@
+package io.lazuli.fabric.api;
+
+import java.util.List;
+
+/**
+ * One version of a deployment: enough to make it again from its package.
+ *
+ * @param requestIds of the request that made it, and of one that cancelled it
+ * @param atMillis when it was asked for, epoch milliseconds
+ * @param error why it failed; empty otherwise
+ */
+public record HistoryEntry(
+        int version, Cause cause, String packageDigest, Overrides overrides, List<String> requestIds, long atMillis,
+        Outcome outcome, String error) {
+
+    /** The command that made a version. */
+    public enum Cause { DEPLOY, SET, ROLLBACK, STAGE, SWAP }
+
+    /** A version that has failed or was cancelled may still be on its way back. */
+    public enum Outcome { RUNNING, SUCCEEDED, FAILED, CANCELLED }
+
+    public HistoryEntry {
+        requestIds = List.copyOf(requestIds);
+    }
+
+    /** Whether all of production has run it, so that a rollback may return to it. */
+    public boolean wasLive() {
+        return outcome == Outcome.SUCCEEDED && cause != Cause.STAGE;
+    }
+
+    public HistoryEntry withOverrides(Overrides others) {
+        return new HistoryEntry(version, cause, packageDigest, others, requestIds, atMillis, outcome, error);
+    }
+
+    public HistoryEntry ended(Outcome how, String why) {
+        return new HistoryEntry(version, cause, packageDigest, overrides, requestIds, atMillis, how, why);
+    }
+
+    public HistoryEntry cancelledBy(String requestId) {
+        return new HistoryEntry(version, cause, packageDigest, overrides, List.of(requestIds.getFirst(), requestId), atMillis,
+                Outcome.CANCELLED, "");
+    }
+}

@@ -1,0 +1,85 @@
+package io.lazuli.fabric.api;
+
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.WebRoleInfo;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Changes the versions of deployments. A change is durable when its stage completes, and then goes on by itself;
+ * {@link #history} tells how far it is. A deployment has one update at a time. Failures are as in {@link FabricService}.
+ */
+public interface UpdateService {
+
+    /**
+     * Creates or updates a deployment.
+     *
+     * @param packageDigest of a stored package
+     */
+    CompletionStage<Accepted> deploy(String name, String packageDigest, IfExists ifExists, Change change);
+
+    /** The name that a stored package gives its deployment; empty if it gives none. */
+    CompletionStage<String> nameOf(String packageDigest);
+
+    /** Updates a deployment with the package that it has. */
+    CompletionStage<Accepted> set(String name, Change change);
+
+    /**
+     * Cancels the update under way. Without one, returns to the package and overrides of an earlier version; counts stay.
+     *
+     * @param version 0 for the one that was live before the current one
+     */
+    CompletionStage<Accepted> rollBack(String name, int version, Change change);
+
+    /** Exchanges the staged and the current version, or cancels a swap under way. Refused unless the staged one is Ready. */
+    CompletionStage<Accepted> swap(String name, Change change);
+
+    /** Lets a paused update go on. */
+    CompletionStage<Accepted> resume(String name);
+
+    /** Stops the instances of the staged version, if there is one. */
+    CompletionStage<Void> discardStaged(String name);
+
+    CompletionStage<History> history(String name);
+
+    /** What {@link #deploy} would change, and which overrides it would keep, in the order of keys. */
+    CompletionStage<List<Difference>> diff(String name, String packageDigest, Change change);
+
+    /** What a deploy does if the name has a deployment. */
+    enum IfExists { REFUSE, UPDATE, STAGE }
+
+    /**
+     * @param requestId a request with an id that the history knows changes nothing again
+     * @param unset keys of overrides that are dropped
+     * @param reset whether all earlier overrides are dropped
+     */
+    record Change(String requestId, Overrides overrides, Set<String> unset, boolean reset, UpdatePolicy policy) {}
+
+    /** @param version the one that the request has made, continued or cancelled */
+    record Accepted(Effect effect, int version) {}
+
+    /** What a request has done. */
+    enum Effect { CREATED, UPDATING, CANCELLING, UNCHANGED }
+
+    /**
+     * @param current 0 until the migration of a first deploy has succeeded
+     * @param staged 0 if there is none
+     * @param versions oldest first
+     */
+    record History(
+            int current, int staged, List<WebRoleInfo> stagedRoles, Optional<Progress> update, List<HistoryEntry> versions) {}
+
+    /** @param step index into {@code steps}; their number while the finished version is watched */
+    record Progress(int version, UpdateStage stage, int step, List<Step> steps) {}
+
+    /** Instances that are replaced together. */
+    record Step(int updateDomain, List<InstanceKey> instances) {}
+
+    /**
+     * @param key {@code package}, or as in {@link Overrides}
+     * @param overridden whether the value afterwards was set by hand
+     */
+    record Difference(String key, Optional<String> before, Optional<String> after, boolean overridden) {}
+}

@@ -1,0 +1,81 @@
+package io.lazuli.fabric.controller;
+
+import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.api.FabricService.InstancePhase;
+import io.lazuli.fabric.deployment.DesiredCopy;
+import io.lazuli.fabric.deployment.EndedNode;
+import io.lazuli.host.CopyId;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.InstanceStatus;
+import io.lazuli.host.NodeReport;
+import io.lazuli.kernel.NodeId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Puts together what people see of instances. */
+final class InstanceInfos {
+
+    private record Reported(NodeId node, InstanceStatus status) {}
+
+    private InstanceInfos() {}
+
+    /** Desired copies and those that still stop, in the order of keys. Of one key the desired ones come first. */
+    static List<InstanceInfo> of(
+            List<DesiredCopy> copies, Function<InstanceSpec, Sighting> sightings, Collection<NodeReport> reports) {
+        Map<CopyId, Sighting> seen = new HashMap<>();
+        copies.forEach(copy -> seen.put(copy.spec().copy(), sightings.apply(copy.spec())));
+        Map<InstanceKey, List<Reported>> surplus = reports.stream()
+                .flatMap(report -> report.instances().stream().map(status -> new Reported(report.node(), status)))
+                .filter(one -> one.status().state() != InstanceState.STOPPED)
+                .filter(one -> !seen.containsKey(one.status().copy())
+                        || !seen.get(one.status().copy()).node().equals(Optional.of(one.node())))
+                .collect(Collectors.groupingBy(one -> one.status().key()));
+        List<InstanceInfo> infos = new ArrayList<>();
+        for (DesiredCopy copy : copies) {
+            List<Reported> others = surplus.getOrDefault(copy.spec().key(), List.of());
+            infos.add(info(copy, seen.get(copy.spec().copy()), others)
+                    .ofVersion(copy.version(), copy.use() == DesiredCopy.Use.STAGED));
+        }
+        Set<InstanceKey> desired = infos.stream().map(InstanceInfo::key).collect(Collectors.toSet());
+        surplus.values().stream().flatMap(List::stream)
+                .filter(one -> one.status().port() != 0 || !desired.contains(one.status().key()))
+                .forEach(one -> infos.add(info(one.status(), one.node(), InstancePhase.STOPPING)));
+        infos.sort(Comparator.comparing(InstanceInfo::key));
+        return infos;
+    }
+
+    /** A copy that waits for its predecessor to stop is shown as that one, unless that has a line of its own. */
+    private static InstanceInfo info(DesiredCopy copy, Sighting sighting, List<Reported> others) {
+        InstanceKey key = copy.spec().key();
+        if (copy.isBarred()) {
+            return new InstanceInfo(key, Optional.empty(), Optional.empty(), InstancePhase.FAILED, 0,
+                    copy.endedNodes().getLast().atMillis(), EndedNode.reason(copy.endedNodes()));
+        }
+        if (sighting.node().isEmpty()) {
+            return new InstanceInfo(key, Optional.empty(), Optional.empty(), InstancePhase.PENDING, 0, 0, sighting.whyUnplaced());
+        }
+        NodeId node = sighting.node().get();
+        Optional<InstanceStatus> shown = sighting.status().or(() -> others.stream()
+                .filter(other -> other.node().equals(node) && other.status().port() == 0).map(Reported::status).findFirst());
+        InstancePhase phase = !sighting.reachable() ? InstancePhase.UNREACHABLE
+                : sighting.status().map(status -> InstancePhase.valueOf(status.state().name()))
+                        .orElse(shown.isPresent() ? InstancePhase.STOPPING : InstancePhase.STARTING);
+        return shown.map(status -> info(status, node, phase))
+                .orElseGet(() -> new InstanceInfo(key, Optional.of(node.value()), Optional.empty(), phase, 0, 0, ""));
+    }
+
+    private static InstanceInfo info(InstanceStatus status, NodeId node, InstancePhase phase) {
+        return new InstanceInfo(status.key(), Optional.of(node.value()), Optional.of(status.pid()), phase, status.restartCount(),
+                status.sinceMillis(), status.lastError());
+    }
+}

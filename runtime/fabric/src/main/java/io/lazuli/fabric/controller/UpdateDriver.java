@@ -1,0 +1,50 @@
+package io.lazuli.fabric.controller;
+
+import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.kernel.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Tells deployments what their {@link UpdateJudge}s decide, one request at a time for each. A part of the controller's actor. */
+final class UpdateDriver {
+
+    static final Duration TICK = Duration.ofMillis(100);
+
+    private final Fleet fleet;
+    private final DeploymentReader reader;
+    private final Clock clock;
+    private final Map<String, UpdateJudge> judges = new HashMap<>();
+    private final Set<String> asked = new HashSet<>();
+
+    UpdateDriver(Fleet fleet, DeploymentReader reader, Clock clock) {
+        this.fleet = fleet;
+        this.reader = reader;
+        this.clock = clock;
+    }
+
+    /** @return whether it wants to be called again after {@link #TICK} */
+    boolean drive() {
+        List<DeploymentState> updating = fleet.deploymentsBeingUpdated();
+        judges.keySet().retainAll(updating.stream().map(DeploymentState::name).collect(Collectors.toSet()));
+        for (DeploymentState state : updating) {
+            Optional<DeploymentRequest> request = judges.computeIfAbsent(state.name(), name -> new UpdateJudge())
+                    .judge(state, fleet::sighting, TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
+            if (request.isPresent() && asked.add(state.name())) {
+                reader.ask(state.name(), request.get(), Controller.UpdateAnswered::new);
+            }
+        }
+        return !updating.isEmpty();
+    }
+
+    void onAnswered(String name) {
+        asked.remove(name);
+    }
+}

@@ -1,0 +1,40 @@
+package io.lazuli.fabric.deployment;
+
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleKind;
+import java.util.List;
+
+/**
+ * A copy of an instance that shall run. All copies of an instance are on the same node.
+ *
+ * @param version of the deployment
+ * @param watched whether the update under way depends on its health
+ * @param endedNodes that its code has ended by calling exit
+ */
+public record DesiredCopy(InstanceSpec spec, int version, Use use, boolean watched, List<EndedNode> endedNodes) {
+
+    /** One may be an accident; the second bars the instance, before it ends a third. */
+    static final int MAX_ENDED_NODES = 2;
+
+    /** What a copy is there for. */
+    public enum Use {
+        /** The instance as it shall be. */
+        PRIMARY,
+        /** A web instance that stays until the primary copy is healthy. */
+        OUTGOING,
+        STAGED
+    }
+
+    /** Whether it runs nowhere until a person restarts or updates it. */
+    public boolean isBarred() {
+        return endedNodes.size() >= MAX_ENDED_NODES;
+    }
+
+    boolean isWeb() {
+        return spec.kind() == RoleKind.WEB;
+    }
+
+    DesiredCopy as(Use other, boolean isWatched) {
+        return new DesiredCopy(spec, version, other, isWatched, endedNodes);
+    }
+}

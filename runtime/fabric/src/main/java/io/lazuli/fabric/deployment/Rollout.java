@@ -1,0 +1,146 @@
+package io.lazuli.fabric.deployment;
+
+import io.lazuli.fabric.api.UpdatePolicy;
+import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.deployment.DesiredCopy.Use;
+import io.lazuli.host.InstanceKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Which copies run at each step of an update. A step is a batch of one update domain: all its web instances, and
+ * {@code max-unavailable} instances of each other role. An instance's step depends on its index alone, so scaling does not
+ * disturb an update. Roles that are new start in the first step; instances without a successor stop at the end.
+ */
+final class Rollout {
+
+    private static final int STEPS_PER_DOMAIN = 10_000;
+    /** After all others. It replaces nothing: the new version is watched while it has all the work. */
+    static final int LAST_STEP = UpdatePolicy.UPDATE_DOMAINS * STEPS_PER_DOMAIN;
+
+    private final Update update;
+    private final List<DesiredCopy> oldCopies;
+    private final List<DesiredCopy> newCopies;
+    /** The old copies that take part in the steps. */
+    private final SortedMap<InstanceKey, DesiredCopy> rolling = new TreeMap<>();
+    private final NavigableMap<Integer, List<DesiredCopy>> newCopiesByStep = new TreeMap<>();
+
+    Rollout(String deployment, Version current, Update update) {
+        this.update = update;
+        this.oldCopies = current.copies(deployment);
+        this.newCopies = update.target().copies(deployment);
+        oldCopies.stream().filter(this::rolls).forEach(copy -> rolling.put(copy.spec().key(), copy));
+        for (DesiredCopy copy : newCopies) {
+            DesiredCopy old = rolling.get(copy.spec().key());
+            if (rolls(copy) && (old == null || old.spec().generation() != copy.spec().generation())) {
+                int step = current.role(copy.spec().key().role()).isEmpty() ? 0 : stepOf(copy);
+                newCopiesByStep.computeIfAbsent(step, first -> new ArrayList<>()).add(copy);
+            }
+        }
+    }
+
+    private boolean rolls(DesiredCopy copy) {
+        return switch (update.cause()) {
+            case DEPLOY, SET, ROLLBACK -> true;
+            case SWAP -> !copy.isWeb();
+            case STAGE -> false;
+        };
+    }
+
+    private static int stepOf(DesiredCopy copy) {
+        int index = copy.spec().key().index();
+        int batch = copy.isWeb() ? 0 : index / UpdatePolicy.UPDATE_DOMAINS / Math.max(1, copy.spec().options().maxUnavailable());
+        return index % UpdatePolicy.UPDATE_DOMAINS * STEPS_PER_DOMAIN + batch;
+    }
+
+    List<DesiredCopy> copies() {
+        if (update.stage() == UpdateStage.MIGRATING) {
+            return oldCopies;
+        }
+        Stream<DesiredCopy> beside = switch (update.cause()) {
+            case DEPLOY, SET, ROLLBACK -> Stream.empty();
+            case STAGE -> Stream.concat(oldCopies.stream(), web(newCopies, Use.STAGED, true));
+            case SWAP -> update.stage() == UpdateStage.REVERTING
+                    ? Stream.concat(web(oldCopies, Use.PRIMARY, false), web(newCopies, Use.STAGED, false))
+                    : Stream.concat(web(newCopies, Use.PRIMARY, true), web(oldCopies, Use.STAGED, false));
+        };
+        return Stream.concat(rollingCopies(), beside).toList();
+    }
+
+    static Stream<DesiredCopy> web(List<DesiredCopy> copies, Use use, boolean watched) {
+        return copies.stream().filter(DesiredCopy::isWeb).map(copy -> copy.as(use, watched));
+    }
+
+    private Stream<DesiredCopy> rollingCopies() {
+        boolean reverting = update.stage() == UpdateStage.REVERTING;
+        SortedMap<InstanceKey, DesiredCopy> primary = new TreeMap<>(rolling);
+        List<DesiredCopy> outgoing = new ArrayList<>();
+        newCopiesByStep.headMap(update.step(), !reverting).values().stream().flatMap(List::stream)
+                .forEach(copy -> primary.put(copy.spec().key(), copy.as(Use.PRIMARY, !reverting)));
+        for (DesiredCopy copy : newCopiesByStep.getOrDefault(update.step(), List.of())) {
+            DesiredCopy old = rolling.get(copy.spec().key());
+            if (old != null && reverting) {
+                primary.put(old.spec().key(), old.as(Use.PRIMARY, true));
+            }
+            if (old != null && update.stage() != UpdateStage.PAUSED) {
+                outgoing.add(reverting ? copy : old);
+            }
+        }
+        return Stream.concat(primary.values().stream(), web(outgoing, Use.OUTGOING, false));
+    }
+
+    /** The update at its first step. */
+    Update begun() {
+        return update.at(UpdateStage.ROLLING, stepAfter(-1));
+    }
+
+    /** The update when its step is done, or when it is resumed; empty if that ends it. */
+    Optional<Update> advanced() {
+        int next = stepAfter(update.step());
+        return switch (update.stage()) {
+            case MIGRATING -> Optional.of(begun());
+            case PAUSED -> Optional.of(update.at(UpdateStage.ROLLING, next));
+            case REVERTING -> revertingAt(newCopiesByStep.lowerKey(update.step()));
+            case ROLLING -> update.step() == LAST_STEP ? Optional.empty() : Optional.of(
+                    pausesBefore(next) ? update.at(UpdateStage.PAUSED, update.step()) : update.at(UpdateStage.ROLLING, next));
+        };
+    }
+
+    private boolean pausesBefore(int next) {
+        int wanted = update.policy().pauseAfterDomains();
+        return wanted > 0 && domain(next) != domain(update.step())
+                && newCopiesByStep.headMap(next).keySet().stream().map(Rollout::domain).distinct().count() >= wanted;
+    }
+
+    /** The update on its way back; empty if there is nothing to undo. */
+    Optional<Update> reversed() {
+        return update.stage() == UpdateStage.MIGRATING ? Optional.empty() : revertingAt(newCopiesByStep.floorKey(update.step()));
+    }
+
+    /** @param step null if there is none */
+    private Optional<Update> revertingAt(Integer step) {
+        return Optional.ofNullable(step).map(at -> update.at(UpdateStage.REVERTING, at));
+    }
+
+    private int stepAfter(int step) {
+        return Objects.requireNonNullElse(newCopiesByStep.higherKey(step), LAST_STEP);
+    }
+
+    private static int domain(int step) {
+        return step / STEPS_PER_DOMAIN;
+    }
+
+    UpdateService.Progress progress() {
+        List<UpdateService.Step> steps = newCopiesByStep.entrySet().stream().map(step -> new UpdateService.Step(
+                domain(step.getKey()), step.getValue().stream().map(copy -> copy.spec().key()).toList())).toList();
+        return new UpdateService.Progress(
+                update.target().number(), update.stage(), newCopiesByStep.headMap(update.step()).size(), steps);
+    }
+}

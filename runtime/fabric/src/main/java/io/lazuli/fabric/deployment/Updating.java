@@ -1,0 +1,182 @@
+package io.lazuli.fabric.deployment;
+
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.fabric.api.HistoryEntry.Outcome;
+import io.lazuli.fabric.api.UpdatePolicy;
+import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.deployment.DeploymentEvent.StagedDiscarded;
+import io.lazuli.fabric.deployment.DeploymentEvent.UpdateEnded;
+import io.lazuli.fabric.deployment.DeploymentEvent.UpdateMoved;
+import io.lazuli.fabric.deployment.DeploymentEvent.UpdateReversed;
+import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
+import io.lazuli.fabric.deployment.DeploymentState.Decision;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The decisions and events of a deployment that concern updates. Pure.
+ *
+ * <pre>
+ *  started ─▶ MIGRATING ─▶ ROLLING, step by step ─▶ ended: the target is current, or staged
+ *                 │          │  ⇅ PAUSED
+ *                 └──────────┴─ failed or cancelled ─▶ REVERTING, step by step ─▶ ended: as before
+ * </pre>
+ */
+final class Updating {
+
+    private final DeploymentState state;
+    private final Versions versions;
+    private final String name;
+
+    Updating(DeploymentState state) {
+        this.state = state;
+        this.versions = state.versions();
+        this.name = state.name();
+    }
+
+    Decision decide(DeploymentRequest.UpdateRequest request, long nowMillis) {
+        return switch (request) {
+            case DeploymentRequest.StartUpdate start -> once(start.requestId(), () -> start(start, nowMillis));
+            case DeploymentRequest.Swap swap -> once(swap.requestId(), () -> swap(swap, nowMillis));
+            case DeploymentRequest.AdvanceUpdate advance -> versions.update()
+                    .filter(update -> advance.revision() == state.revision() && update.stage() != UpdateStage.PAUSED)
+                    .map(this::advance).orElseGet(Decision::nothing);
+            case DeploymentRequest.ResumeUpdate resume -> updateTo(resume.version())
+                    .filter(update -> update.stage() == UpdateStage.PAUSED).map(this::advance).orElseGet(Decision::nothing);
+            case DeploymentRequest.AbortUpdate abort ->
+                    updateTo(abort.version()).map(update -> reverse(update, abort.error(), "")).orElseGet(Decision::nothing);
+            case DeploymentRequest.CancelUpdate cancel -> once(cancel.requestId(), () -> updateTo(cancel.version())
+                    .map(update -> reverse(update, "", cancel.requestId())).orElseGet(this::changedMeanwhile));
+            case DeploymentRequest.DiscardStaged discard -> versions.update().map(this::busy)
+                    .orElseGet(() -> versions.staged().isEmpty() ? Decision.nothing() : Decision.persist(new StagedDiscarded()));
+        };
+    }
+
+    private Decision once(String requestId, Supplier<Decision> decision) {
+        return versions.entryOf(requestId).isPresent() ? Decision.nothing() : decision.get();
+    }
+
+    private Optional<Update> updateTo(int version) {
+        return versions.update().filter(update -> update.target().number() == version);
+    }
+
+    /** A first deploy whose package has a migration: an update from a version without roles. */
+    Decision create(DeploymentRequest.Deploy deploy, long nowMillis) {
+        VersionSpec first = new VersionSpec(deploy.packageDigest(), deploy.roles(), deploy.overrides());
+        return start(new DeploymentRequest.StartUpdate(
+                deploy.requestId(), state.revision(), Cause.DEPLOY, first, deploy.overrides(), UpdatePolicy.DEFAULT), nowMillis);
+    }
+
+    private Decision start(DeploymentRequest.StartUpdate start, long nowMillis) {
+        if (versions.update().isPresent()) {
+            Update running = versions.update().get();
+            // Whoever repeats a command that was interrupted follows its update.
+            boolean same = running.cause() == start.cause() && running.target().spec().equals(start.target());
+            return same && running.stage() != UpdateStage.REVERTING ? Decision.nothing() : busy(running);
+        }
+        if (start.revision() != state.revision()) {
+            return changedMeanwhile();
+        }
+        Version current = state.current().withOverrides(start.currentOverrides());
+        boolean staging = start.cause() == Cause.STAGE;
+        if (!staging && current.spec().equals(start.target())) {
+            return Decision.nothing();
+        }
+        Optional<Version> underTest = versions.staged().filter(staged -> staged.number() > current.number());
+        if (!staging && underTest.isPresent()) {
+            return conflict("version " + underTest.get().number() + " of '" + name + "' is staged and would lack this change; "
+                    + "run 'lazuli swap " + name + "' or 'lazuli swap " + name + " --discard' first");
+        }
+        Version target = current.successor(versions.nextNumber(), start.target(), staging, state.revision() + 1);
+        Update update = new Update(start.cause(), target, start.policy(), UpdateStage.MIGRATING, 0);
+        return Decision.persist(new UpdateStarted(
+                start.requestId(), needsMigration(update) ? update : rollout(update).begun(), current.overrides(), nowMillis));
+    }
+
+    private boolean needsMigration(Update update) {
+        boolean newCode = versions.number() == 0 || !update.target().packageDigest().equals(state.packageDigest());
+        return newCode && update.cause() != Cause.ROLLBACK && !update.target().beforeUpdate().isEmpty();
+    }
+
+    private Decision swap(DeploymentRequest.Swap swap, long nowMillis) {
+        if (versions.update().isPresent()) {
+            return busy(versions.update().get());
+        }
+        return versions.staged().filter(staged -> staged.number() == swap.staged())
+                .map(staged -> staged.withNumber(versions.nextNumber()))
+                .map(target -> rollout(new Update(Cause.SWAP, target, swap.policy(), UpdateStage.ROLLING, 0)).begun())
+                .map(update -> Decision.persist(new UpdateStarted(swap.requestId(), update, versions.overrides(), nowMillis)))
+                .orElseGet(this::changedMeanwhile);
+    }
+
+    private Decision advance(Update update) {
+        return Decision.persist(rollout(update).advanced()
+                .<DeploymentEvent>map(next -> new UpdateMoved(next.stage(), next.step())).orElseGet(UpdateEnded::new));
+    }
+
+    private Decision reverse(Update update, String error, String requestId) {
+        return update.stage() == UpdateStage.REVERTING ? Decision.nothing()
+                : Decision.persist(new UpdateReversed(error, requestId, rollout(update).reversed().map(Update::step)));
+    }
+
+    private Rollout rollout(Update update) {
+        return new Rollout(name, state.current(), update);
+    }
+
+    private Decision busy(Update update) {
+        String cancel = "cancel it with 'lazuli rollback " + name + "'";
+        return conflict("the update of '" + name + "' to version " + update.target().number() + switch (update.stage()) {
+            case MIGRATING, ROLLING -> " is under way; wait for it, or " + cancel;
+            case PAUSED -> " is paused; go on with 'lazuli resume " + name + "', or " + cancel;
+            case REVERTING -> " is being undone; try again in a moment";
+        });
+    }
+
+    private Decision changedMeanwhile() {
+        return conflict("'" + name + "' has changed in this moment; look at 'lazuli history " + name + "' and try again");
+    }
+
+    private static Decision conflict(String message) {
+        return Decision.refuse(FabricErrorCode.UPDATE_CONFLICT, message);
+    }
+
+    DeploymentState apply(DeploymentEvent.UpdateEvent event) {
+        return switch (event) {
+            case UpdateStarted e -> state.next(
+                    state.current().withOverrides(e.currentOverrides()), versions.started(e.update(), e.requestId(), e.atMillis()));
+            case UpdateMoved e -> moved(versions, e.stage(), e.step());
+            case UpdateReversed e -> {
+                Versions noted = versions.withLastEntry(entry ->
+                        e.requestId().isEmpty() ? entry.ended(Outcome.FAILED, e.error()) : entry.cancelledBy(e.requestId()));
+                yield e.step().map(step -> moved(noted, UpdateStage.REVERTING, step)).orElseGet(() -> undone(noted));
+            }
+            case UpdateEnded e -> update().stage() == UpdateStage.REVERTING ? undone(versions) : succeeded();
+            case StagedDiscarded e -> state.next(state.current(), versions.with(Optional.empty(), Optional.empty()));
+        };
+    }
+
+    private DeploymentState moved(Versions known, UpdateStage stage, int step) {
+        Update update = stage == UpdateStage.PAUSED ? update().withoutPause() : update();
+        return state.next(state.current(), known.with(Optional.of(update.at(stage, step)), Optional.empty()));
+    }
+
+    private DeploymentState undone(Versions known) {
+        Optional<Version> staged = update().cause() == Cause.SWAP ? Optional.of(update().target()) : Optional.empty();
+        return state.next(state.current(), known.with(Optional.empty(), staged));
+    }
+
+    private DeploymentState succeeded() {
+        Versions noted = versions.withLastEntry(entry -> entry.ended(Outcome.SUCCEEDED, ""));
+        Version target = update().target();
+        return switch (update().cause()) {
+            case DEPLOY, SET, ROLLBACK -> state.next(target, noted.with(Optional.empty(), Optional.empty()));
+            case STAGE -> state.next(state.current(), noted.with(Optional.empty(), Optional.of(target)));
+            case SWAP -> state.next(target, noted.with(Optional.empty(), Optional.of(state.current())));
+        };
+    }
+
+    private Update update() {
+        return versions.update().orElseThrow();
+    }
+}

@@ -1,0 +1,75 @@
+package io.lazuli.fabric.deployment;
+
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.fabric.api.HistoryEntry.Outcome;
+import io.lazuli.fabric.api.Overrides;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * What a deployment knows of its versions, beside the roles of the current one.
+ *
+ * @param number of the current version; 0 if there is none yet
+ * @param overrides of the current version
+ * @param staged empty during an update; a swap has it as its target
+ * @param history oldest first; the last entry is that of the update, if there is one
+ */
+public record Versions(
+        int number, Overrides overrides, Optional<Update> update, Optional<Version> staged, List<HistoryEntry> history) {
+
+    static final int MAX_HISTORY = 10;
+    /** However many updates fail: the current version and the one before it. */
+    private static final int MIN_LIVE_ENTRIES = 2;
+
+    static final Versions NONE = new Versions(0, Overrides.NONE, Optional.empty(), Optional.empty(), List.of());
+
+    public Versions {
+        history = List.copyOf(history);
+    }
+
+    /** Of a deployment that was never updated. */
+    static Versions first(String requestId, String packageDigest, Overrides overrides, long atMillis) {
+        return new Versions(1, overrides, Optional.empty(), Optional.empty(), List.of(
+                new HistoryEntry(1, Cause.DEPLOY, packageDigest, overrides, List.of(requestId), atMillis, Outcome.SUCCEEDED, "")));
+    }
+
+    /** The version that a request has made or cancelled. */
+    public Optional<HistoryEntry> entryOf(String requestId) {
+        return history.stream().filter(entry -> entry.requestIds().contains(requestId)).findFirst();
+    }
+
+    int nextNumber() {
+        return history.isEmpty() ? 1 : history.getLast().version() + 1;
+    }
+
+    /** Also into its entry, so that a rollback finds the overrides that the version had at its end. */
+    Versions withCurrent(Version current) {
+        return new Versions(current.number(), current.overrides(), update, staged, history.stream()
+                .map(entry -> entry.version() == current.number() ? entry.withOverrides(current.overrides()) : entry).toList());
+    }
+
+    Versions with(Optional<Update> otherUpdate, Optional<Version> otherStaged) {
+        return new Versions(number, overrides, otherUpdate, otherStaged, history);
+    }
+
+    Versions started(Update next, String requestId, long atMillis) {
+        Version target = next.target();
+        List<HistoryEntry> entries = new ArrayList<>(history);
+        if (entries.size() >= MAX_HISTORY) {
+            boolean spareLive = entries.stream().filter(HistoryEntry::wasLive).count() <= MIN_LIVE_ENTRIES;
+            entries.remove(entries.stream().filter(entry -> !(spareLive && entry.wasLive())).findFirst().orElseThrow());
+        }
+        entries.add(new HistoryEntry(target.number(), next.cause(), target.packageDigest(), target.overrides(),
+                List.of(requestId), atMillis, Outcome.RUNNING, ""));
+        return new Versions(number, overrides, Optional.of(next), Optional.empty(), entries);
+    }
+
+    Versions withLastEntry(UnaryOperator<HistoryEntry> change) {
+        List<HistoryEntry> entries = new ArrayList<>(history);
+        entries.add(change.apply(entries.removeLast()));
+        return new Versions(number, overrides, update, staged, entries);
+    }
+}
