@@ -78,7 +78,9 @@ public final class AdminApi {
     }
 
     private Router router(Vertx vertx, ManagedCloud managed) {
-        DeploymentRoutes deployments = new DeploymentRoutes(vertx, settings, managed.fabric(), managed.gateways());
+        PackageUploads uploads = new PackageUploads(vertx, settings);
+        PackageRoutes packages = new PackageRoutes(managed.packages(), uploads);
+        DeploymentRoutes deployments = new DeploymentRoutes(uploads, managed.fabric(), managed.gateways());
         UpdateRoutes updates = new UpdateRoutes(managed.fabric().updates(), managed.gateways(), request -> {
             throw AdminErrors.invalid("'package' must be the digest of a stored package");
         });
@@ -119,6 +121,8 @@ public final class AdminApi {
         routes(router, "/deployments/:name/logs", Map.of(HttpMethod.GET, deployments::log));
         routes(router, "/deployments/:name/requests", Map.of(HttpMethod.GET, gateways::requests));
         routes(router, "/instances", Map.of(HttpMethod.GET, deployments::instances));
+        router.put(BASE + "/packages/:digest").handler(context -> serve(context, packages::put, 2 * settings.uploadTimeoutMillis()));
+        routes(router, "/packages/:digest", Map.of(HttpMethod.GET, packages::find), "PUT");
         routes(router, "/queues", Map.of(HttpMethod.GET, queues::list));
         routes(router, "/queues/:queue", Map.of(HttpMethod.PUT, queues::create, HttpMethod.DELETE, queues::delete));
         routes(router, "/queues/:queue/messages", Map.of(HttpMethod.POST, queues::put));

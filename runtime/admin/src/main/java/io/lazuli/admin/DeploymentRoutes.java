@@ -3,39 +3,24 @@ package io.lazuli.admin;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.Route;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/**
- * What the API does with deployments and instances. Keeps the number of uploads under way and nothing else; an upload's
- * file lives from its first byte to the answer, and what a crash leaves in the upload directory is for the system to clear.
- */
+/** What the API does with deployments and instances. Keeps nothing. */
 final class DeploymentRoutes {
 
     private static final int DEFAULT_LOG_BYTES = 64 << 10;
     private static final int MAX_LOG_BYTES = 1 << 20;
-    private static final Set<String> JAR_TYPES =
-            Set.of("", "application/java-archive", "application/x-java-archive", "application/octet-stream", "application/zip");
 
-    private final Vertx vertx;
-    private final AdminSettings settings;
+    private final PackageUploads uploads;
     private final FabricService fabric;
     private final GatewayView gateways;
-    private int uploads;
 
-    DeploymentRoutes(Vertx vertx, AdminSettings settings, FabricService fabric, GatewayView gateways) {
-        this.vertx = vertx;
-        this.settings = settings;
+    DeploymentRoutes(PackageUploads uploads, FabricService fabric, GatewayView gateways) {
+        this.uploads = uploads;
         this.fabric = fabric;
         this.gateways = gateways;
     }
@@ -53,32 +38,8 @@ final class DeploymentRoutes {
         Map<String, Integer> counts = Parameters.counts(context);
         Map<String, Map<String, String>> overrides = Parameters.settings(context);
         Map<String, List<Route>> routes = Parameters.routes(context);
-        HttpServerRequest request = context.request();
-        checkHeaders(request);
-        if (uploads >= settings.maxUploads()) {
-            throw AdminErrors.busy(uploads + " packages are being uploaded to this node");
-        }
-        uploads++;
-        if ("100-continue".equalsIgnoreCase(request.getHeader(HttpHeaders.EXPECT))) {
-            request.response().writeContinue();
-        }
-        Future<Answer> answer = PackageUpload
-                .receive(vertx, request, settings.uploadDirectory().toString(), settings.maxPackageBytes(), settings.uploadTimeoutMillis())
-                .compose(file -> Future.fromCompletionStage(fabric.deploy(name, Path.of(file), counts, overrides, routes), vertx.getOrCreateContext())
-                        .eventually(() -> vertx.fileSystem().delete(file)))
-                .map(deployment -> Answer.created(AdminJson.deployment(deployment, gateways)));
-        return answer.onComplete(result -> uploads--).toCompletionStage();
-    }
-
-    private void checkHeaders(HttpServerRequest request) {
-        String type = Optional.ofNullable(request.getHeader(HttpHeaders.CONTENT_TYPE)).orElse("");
-        if (!JAR_TYPES.contains(type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT))) {
-            throw new AdminException(415, "UnsupportedMediaType", "the body should be a role package, application/java-archive");
-        }
-        String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
-        if (length != null && Long.parseLong(length) > settings.maxPackageBytes()) {
-            throw PackageUpload.tooLarge(settings.maxPackageBytes());
-        }
+        return uploads.receive(context.request(), file -> fabric.deploy(name, file, counts, overrides, routes))
+                .thenApply(deployment -> Answer.created(AdminJson.deployment(deployment, gateways)));
     }
 
     CompletionStage<Answer> remove(RoutingContext request) {

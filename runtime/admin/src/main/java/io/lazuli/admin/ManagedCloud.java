@@ -1,8 +1,9 @@
 package io.lazuli.admin;
 
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.host.packages.PackageSource;
 
 /** All that the management API looks at and looks after. */
 public record ManagedCloud(
         CloudView view, FabricService fabric, QueueOperations queues, AccountOperations accounts, PartitionView partitions, ChunkView chunks,
-        BlobSettingsOperations blobSettings, NodeOperations nodes, GatewayView gateways) {}
+        BlobSettingsOperations blobSettings, NodeOperations nodes, GatewayView gateways, PackageSource packages) {}

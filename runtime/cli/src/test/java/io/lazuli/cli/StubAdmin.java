@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A management API, and blob service, that answers what a test told it to and remembers what it was asked. */
-final class StubAdmin implements AutoCloseable {
+public final class StubAdmin implements AutoCloseable {
 
     private record Answer(int status, String body) {}
 
@@ -21,7 +21,7 @@ final class StubAdmin implements AutoCloseable {
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
 
-    StubAdmin() {
+    public StubAdmin() {
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
         } catch (IOException e) {
@@ -32,17 +32,17 @@ final class StubAdmin implements AutoCloseable {
     }
 
     /** @param request {@code METHOD /path?query} below {@code /api/v1}, without signature */
-    StubAdmin answers(String request, int status, String body) {
+    public StubAdmin answers(String request, int status, String body) {
         answers.put(request, new Answer(status, body));
         return this;
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
     /** {@code METHOD /path?query body}, in their order. */
-    List<String> requests() {
+    public List<String> requests() {
         return requests;
     }
 

@@ -18,16 +18,10 @@ import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.files.FileDigest;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,7 +37,7 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
     static DeployablePackage read(String name, Path jar, Overrides overrides, FabricSettings settings) {
         try {
             PackageManifest manifest = RolePackage.read(jar);
-            return of(name, digest(jar), manifest, overrides, settings);
+            return of(name, FileDigest.of(jar), manifest, overrides, settings);
         } catch (InvalidPackageException | IOException e) {
             throw unreadable(e);
         }
@@ -130,17 +124,5 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     private static int bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
-    }
-
-    private static String digest(Path jar) throws IOException {
-        try {
-            MessageDigest sha = MessageDigest.getInstance("SHA-256");
-            try (InputStream in = new DigestInputStream(Files.newInputStream(jar), sha)) {
-                in.transferTo(OutputStream.nullOutputStream());
-            }
-            return HexFormat.of().formatHex(sha.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

@@ -5,7 +5,7 @@ import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.MemberWatch;
 import io.lazuli.fabric.deployment.Deployment;
-import io.lazuli.host.PackageSource;
+import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
 import java.time.Duration;
 import java.util.concurrent.Executor;

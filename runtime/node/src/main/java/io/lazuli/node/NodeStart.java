@@ -1,6 +1,7 @@
 package io.lazuli.node;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.admin.ManagedCloud;
 import io.lazuli.fabric.Fabric;
 import io.lazuli.fabric.account.AccountKeyCache;
@@ -10,14 +11,15 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.NodeAgentProtocol;
-import io.lazuli.host.PackageSource;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.exit.NodeExits;
+import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.CloudClock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeWarnings;
@@ -25,6 +27,7 @@ import io.lazuli.kernel.TimeMemory;
 import io.lazuli.node.membership.Downing;
 import io.lazuli.node.membership.Entering;
 import io.lazuli.node.membership.OtherClusters;
+import io.lazuli.node.packages.StoredPackages;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.storage.chunk.local.DiskChunks;
@@ -44,6 +47,7 @@ import io.lazuli.storage.store.raft.transport.Starts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -60,8 +64,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -83,8 +85,6 @@ import org.slf4j.LoggerFactory;
 final class NodeStart {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
-    /** Packages that move to or from the store at one time; further ones wait. */
-    private static final int PACKAGE_TRANSFERS = 2;
     private static final String NO_DATA = "no-data";
     private static final String ALONE = "alone";
     private static final Duration ALONE_AFTER = Duration.ofSeconds(30);
@@ -169,9 +169,8 @@ final class NodeStart {
         started.push(web);
         Partitions.Services services = Partitions.start(
                 system, stores.rowStore(), stores.leaderBoard(), chunks.store(), web.copySources(), PartitionSettings.of(config), clock);
-        ExecutorService transfers = Executors.newFixedThreadPool(PACKAGE_TRANSFERS, Thread.ofPlatform().daemon().name("package-transfer-", 1).factory());
-        started.push(transfers::shutdownNow);
-        PackageSource packages = new StoredPackages(stores.rowStore(), directory.host().resolve("packages"), transfers);
+        StoredPackages packages = new StoredPackages(stores.rowStore(), services.blobs(), directory.host(), FormatLevel::current);
+        started.push(packages);
         FabricSettings fabricSettings = FabricSettings.of(config);
         FabricService fabric = Fabric.start(system, fabricSettings, packages, clock, blocking);
         Accounts cloudAccounts = Accounts.start(
@@ -194,11 +193,11 @@ final class NodeStart {
             ClusterView view = new ClusterView(
                     system, settings, roster, stores, storeSettings.maxGroups(), services.queues(), home, fabric, all::areKnown,
                     gateway::isDrained, waiting.orElse("this node is not a member of the cluster yet"));
-            FrontEnds frontEnds = FrontEnds.start(web, config, settings, clock, services, all, new ManagedCloud(
+            FrontEnds frontEnds = FrontEnds.start(web, withUploadsIn(packages.scratch()), settings, clock, services, all, new ManagedCloud(
                     view, fabric, new AccountQueues(services.queues(), home), all,
                     new TablePartitions(services.tables(), all, stores.leaderBoard()),
                     new StoredChunks(chunks.upkeep()), new AccountBlobSettings(services.blobs(), all),
-                    new NodeRetirements(view, stores), gateway));
+                    new NodeRetirements(view, stores), gateway, packages));
             shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
         }
         storeNode.ifPresent(replicas -> shutdown.addTask(
@@ -211,6 +210,12 @@ final class NodeStart {
         enter(system, storeNode);
         LOG.info("node {} has started; it joins by way of {}", directory.id(), joining.seeds());
         return node;
+    }
+
+    /** The system's directory for temporary files may be in memory, and keeps what a crash leaves there. */
+    private Config withUploadsIn(Path scratch) {
+        String key = "lazuli.admin.upload-directory";
+        return config.getString(key).isEmpty() ? config.withValue(key, ConfigValueFactory.fromAnyRef(scratch.toString())) : config;
     }
 
     private void followMembership(ActorSystem<NodeGuardian.Spawn<?>> system, Stores stores, Optional<StoreNode> storeNode) {

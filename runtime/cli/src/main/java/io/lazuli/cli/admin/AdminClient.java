@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * Speaks the management API of a cloud through whichever node answers first: a node that is down or not ready is passed
@@ -34,8 +35,8 @@ public final class AdminClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     /** Longer than a cloud that is getting over the death of a node lets its clients wait. */
     private static final Duration QUICK_TIMEOUT = Duration.ofSeconds(15);
-    /** Submitting a package stores it on a majority of the nodes. */
-    private static final Duration UPLOAD_TIMEOUT = Duration.ofSeconds(120);
+    /** For the largest package on a slow line. {@link FileBody} ends an upload that stands still. */
+    private static final Duration UPLOAD_TIMEOUT = Duration.ofHours(2);
     private static final int SERVICE_UNAVAILABLE = 503;
     private static final String TIMED_OUT = "OperationTimedOut";
 
@@ -115,8 +116,13 @@ public final class AdminClient {
     }
 
     public JsonNode putFile(String path, Path file, String contentType) {
+        return putFile(path, file, contentType, sentBytes -> { });
+    }
+
+    /** @param progress is told the bytes sent so far, from 0 again if another node is tried; on any thread */
+    public JsonNode putFile(String path, Path file, String contentType, LongConsumer progress) {
         try {
-            return call("PUT", path, BodyPublishers.ofFile(file), contentType, UPLOAD_TIMEOUT);
+            return call("PUT", path, new FileBody(file, progress), contentType, UPLOAD_TIMEOUT);
         } catch (FileNotFoundException e) {
             throw new CliException(file + " does not exist or cannot be read");
         }
@@ -139,7 +145,9 @@ public final class AdminClient {
                 request.header("Content-Type", contentType);
             }
             try {
-                return result(http.send(request.build(), BodyHandlers.ofString()));
+                return result(body instanceof FileBody file
+                        ? file.await(http.sendAsync(request.build(), BodyHandlers.ofString()))
+                        : http.send(request.build(), BodyHandlers.ofString()));
             } catch (AdminException e) {
                 if (!mayPass(method, e)) {
                     throw e;

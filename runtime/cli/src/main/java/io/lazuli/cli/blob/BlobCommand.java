@@ -8,6 +8,7 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Progress;
 import io.lazuli.cli.terminal.Table;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -1,6 +1,7 @@
 package io.lazuli.cli.blob;
 
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Progress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -12,9 +12,9 @@ import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeReport;
-import io.lazuli.host.PackageSource;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebRoleInfo;
+import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
@@ -92,14 +92,14 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     private record EpochRaised(DirectoryState state) implements Command {}
 
-    record NameRegistered(DirectoryState state, Register request, Optional<String> oldDigest) implements Command {}
+    record NameRegistered(DirectoryState state, Register request) implements Command {}
 
     record RegisteringFailed(Register request) implements Command {}
 
     /** @param state what the entity answered, empty if it did not */
     record AbsenceChecked(String name, long registration, Optional<DeploymentState> state) implements Command {}
 
-    record NameForgotten(DirectoryState state, String name, String packageDigest) implements Command {}
+    record NameForgotten(DirectoryState state, String name) implements Command {}
 
     record ForgettingFailed(String name) implements Command {}
 
@@ -110,8 +110,6 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     record ReadAgain(String name) implements Command {}
 
     private record RemovalConfirmed(String name, Optional<DeploymentState> state) implements Command {}
-
-    record PackageDeleted(String digest, Optional<Throwable> failure) implements Command {}
 
     /** @param state empty if the directory did not answer */
     private record DrainStored(Optional<DirectoryState> state, ActorRef<ControllerReply> replyTo) implements Command {}
@@ -131,6 +129,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private final DeploymentReader reader;
     private final ActorRef<NodeReport> reports;
     private final ActorRef<Directory.Command> directory;
+    private final ActorRef<PackageCollector.Command> collector;
     private final Names names;
     private final UpdateDriver updates;
     private final Fleet fleet = new Fleet();
@@ -167,7 +166,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         this.reports = context.messageAdapter(NodeReport.class, Reported::new);
         this.directory = context.spawn(Directory.create(clock), "directory");
         context.watch(directory);
-        this.names = new Names(context, settings, clock, fleet, directory, packages, this::checkAbsence);
+        this.names = new Names(context, settings, clock, fleet, directory, this::checkAbsence);
+        this.collector = context.spawn(PackageCollector.create(settings, clock, deployments, packages), "packages");
         context.watch(context.spawn(watcher.apply(context.getSelf()), "members"));
         raiseEpoch();
     }
@@ -204,7 +204,6 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case DeploymentRead read -> onDeploymentRead(read);
             case ReadAgain again -> reader.read(again.name());
             case RemovalConfirmed confirmed -> onRemovalConfirmed(confirmed);
-            case PackageDeleted deleted -> names.onPackageDeleted(deleted);
             case Reported reported -> onReport(reported.report());
             case AssignmentAnswered answered -> onAssignmentAnswered(answered);
             case Tick tick -> {
@@ -461,6 +460,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private void onResync() {
         names.all().forEach(reader::read);
         names.forgetAbandoned();
+        if (!superseded) {
+            collector.tell(new PackageCollector.Collect(names.all(), fleet.packagesNeeded()));
+        }
         askForMissingReports();
         warnOfSilentNodes();
         assignments.sendAllAgain();

@@ -69,10 +69,6 @@ public record DirectoryState(long epoch, long registrations, Map<String, Entry> 
         return Optional.of(new Refused(code, message));
     }
 
-    public boolean usesPackage(String digest) {
-        return entries.values().stream().anyMatch(entry -> entry.packageDigest().equals(digest));
-    }
-
     public DirectoryState apply(DirectoryEvent event) {
         return switch (event) {
             case EpochRaised e -> new DirectoryState(e.epoch(), registrations, entries, drainedNodes);

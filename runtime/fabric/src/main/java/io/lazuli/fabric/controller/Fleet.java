@@ -78,8 +78,8 @@ final class Fleet {
         return deployments.values().stream().filter(state -> state.phase() == Phase.REMOVING).toList();
     }
 
-    boolean usesPackage(String digest) {
-        return deployments.values().stream().anyMatch(state -> state.packagesNeeded().contains(digest));
+    Set<String> packagesNeeded() {
+        return deployments.values().stream().flatMap(state -> state.packagesNeeded().stream()).collect(Collectors.toSet());
     }
 
     /** Replaces what is known of the nodes' presence; a node that is gone takes its report with it. */

@@ -8,7 +8,6 @@ import io.lazuli.fabric.controller.Controller.Command;
 import io.lazuli.fabric.controller.Controller.ForgettingFailed;
 import io.lazuli.fabric.controller.Controller.NameForgotten;
 import io.lazuli.fabric.controller.Controller.NameRegistered;
-import io.lazuli.fabric.controller.Controller.PackageDeleted;
 import io.lazuli.fabric.controller.Controller.Register;
 import io.lazuli.fabric.controller.Controller.RegisteringFailed;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
@@ -16,23 +15,20 @@ import io.lazuli.fabric.controller.ControllerReply.Registered;
 import io.lazuli.fabric.controller.DirectoryState.Entry;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
-import io.lazuli.host.PackageSource;
 import io.lazuli.kernel.Clock;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /**
- * The controller's dealings with its {@link Directory}: which names there are, and with the last of them what becomes of
- * a package. Part of the controller, used by its thread alone. Holds the newest state that the directory has answered
- * with, and what is under way: at most one check and one forgetting for each name and one deletion for each package. A name
+ * The controller's dealings with its {@link Directory}: which names there are.
+ * Part of the controller, used by its thread alone. Holds the newest state that the directory has answered
+ * with, and what is under way: at most one check and one forgetting for each name. A name
  * that is about to be free is not refused as another's: whoever wants it is told to try again.
  */
 final class Names {
@@ -42,12 +38,10 @@ final class Names {
     private final Clock clock;
     private final Fleet fleet;
     private final ActorRef<Directory.Command> directory;
-    private final PackageSource packages;
     private final ObjLongConsumer<String> checkAbsence;
     private final RouteClaims routeClaims;
     private final Set<String> checkingAbsence = new HashSet<>();
     private final Set<String> forgetting = new HashSet<>();
-    private final Set<String> packagesBeingDeleted = new HashSet<>();
     /** The registrations of names that nobody deploys any more and that are only to be forgotten yet. */
     private final Map<String, Long> ending = new HashMap<>();
     private DirectoryState remembered = DirectoryState.empty();
@@ -55,13 +49,12 @@ final class Names {
     /** @param checkAbsence asks the entity of a name; {@link #onAbsenceChecked} follows with the registration that is passed */
     Names(
             ActorContext<Command> context, FabricSettings settings, Clock clock, Fleet fleet, ActorRef<Directory.Command> directory,
-            PackageSource packages, ObjLongConsumer<String> checkAbsence) {
+            ObjLongConsumer<String> checkAbsence) {
         this.context = context;
         this.settings = settings;
         this.clock = clock;
         this.fleet = fleet;
         this.directory = directory;
-        this.packages = packages;
         this.checkAbsence = checkAbsence;
         this.routeClaims = new RouteClaims(settings.cloudDomain(), settings.registrationLock());
     }
@@ -79,10 +72,6 @@ final class Names {
     }
 
     void register(Register register) {
-        if (packagesBeingDeleted.contains(register.packageDigest())) {
-            register.replyTo().tell(new Refused(FabricErrorCode.UNAVAILABLE, "an old copy of the package is being cleared away; try again"));
-            return;
-        }
         Optional<Refused> refusal = remembered.refusal(
                 register.name(), register.packageDigest(), fleet.deployment(register.name()).phase(), settings.maxDeployments(),
                 settings.registrationLock().toMillis(), clock.epochMillis())
@@ -92,11 +81,10 @@ final class Names {
                     ? new Refused(FabricErrorCode.UNAVAILABLE, "the name is being freed; try again") : refusal.get());
             return;
         }
-        Optional<String> oldDigest = Optional.ofNullable(remembered.entries().get(register.name())).map(Entry::packageDigest);
         context.ask(
                 DirectoryState.class, directory, settings.askTimeout(),
                 replyTo -> new Directory.Register(register.name(), register.packageDigest(), replyTo),
-                (state, failure) -> state == null ? new RegisteringFailed(register) : new NameRegistered(state, register, oldDigest));
+                (state, failure) -> state == null ? new RegisteringFailed(register) : new NameRegistered(state, register));
     }
 
     ControllerReply claimRoutes(Controller.ClaimRoutes claim) {
@@ -116,7 +104,6 @@ final class Names {
         ending.remove(registered.request().name());
         Entry entry = remembered.entries().get(registered.request().name());
         registered.request().replyTo().tell(new Registered(entry.registration()));
-        registered.oldDigest().ifPresent(this::deletePackageIfUnused);
     }
 
     static void onRegisteringFailed(RegisteringFailed failed) {
@@ -159,7 +146,7 @@ final class Names {
             ending.put(name, entry.registration());
             context.ask(
                     DirectoryState.class, directory, settings.askTimeout(), replyTo -> new Directory.Forget(name, entry.registration(), replyTo),
-                    (state, failure) -> state == null ? new ForgettingFailed(name) : new NameForgotten(state, name, entry.packageDigest()));
+                    (state, failure) -> state == null ? new ForgettingFailed(name) : new NameForgotten(state, name));
         }
     }
 
@@ -170,7 +157,6 @@ final class Names {
             fleet.forget(forgotten.name());
             ending.remove(forgotten.name());
         }
-        deletePackageIfUnused(forgotten.packageDigest());
     }
 
     /** It will be tried again by {@link #forgetAbandoned}. */
@@ -190,19 +176,5 @@ final class Names {
     private boolean isEnding(String name) {
         Entry entry = remembered.entries().get(name);
         return entry != null && Long.valueOf(entry.registration()).equals(ending.get(name));
-    }
-
-    private void deletePackageIfUnused(String digest) {
-        if (!remembered.usesPackage(digest) && !fleet.usesPackage(digest) && packagesBeingDeleted.add(digest)) {
-            CompletionStage<Void> deletion = packages.delete(digest).toCompletableFuture().copy()
-                    .orTimeout(settings.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
-            context.pipeToSelf(deletion, (done, failure) -> new PackageDeleted(digest, Optional.ofNullable(failure)));
-        }
-    }
-
-    void onPackageDeleted(PackageDeleted deleted) {
-        packagesBeingDeleted.remove(deleted.digest());
-        deleted.failure().ifPresent(failure ->
-                context.getLog().warn("package {} is used by nobody but could not be deleted", deleted.digest(), failure));
     }
 }

@@ -120,8 +120,6 @@ class FabricServiceTest {
 
         get(fabric.remove("words"));
         awaitGone("words");
-        // Its name is free a moment before its package is deleted.
-        await(() -> assertTrue(!PACKAGES.stored.contains(deployed.packageDigest())));
         get(fabric.deploy("words", jar("words", CONF), Map.of(), Map.of("counter", Map.of("queue", "lines"))));
         awaitReady("words", 2);
         get(fabric.remove("words"));

@@ -236,6 +236,7 @@ class ControllerTest {
         agents.get(2).tell(new FakeAgent.LetStop());
         client.awaitAssert(PATIENCE, () -> {
             assertEquals(Phase.ABSENT, ask("words", new DeploymentRequest.Get()).phase());
+            clock.advanceMillis(Samples.settings().registrationGrace().toMillis());
             assertTrue(packages.stored.isEmpty());
             return null;
         });
@@ -271,6 +272,7 @@ class ControllerTest {
         assertTrue(packages.stored.contains(DIGEST));
         change("other", new DeploymentRequest.Remove());
         client.awaitAssert(PATIENCE, () -> {
+            clock.advanceMillis(Samples.settings().registrationGrace().toMillis());
             assertTrue(packages.stored.isEmpty());
             return null;
         });
@@ -284,6 +286,7 @@ class ControllerTest {
         assertInstanceOf(ControllerReply.Refused.class, register("words", DIGEST));
         clock.advanceMillis(Samples.settings().registrationGrace().toMillis() + 1);
         client.awaitAssert(PATIENCE, () -> {
+            clock.advanceMillis(Samples.settings().registrationGrace().toMillis());
             assertTrue(packages.stored.isEmpty());
             return null;
         });

@@ -3,12 +3,9 @@ package io.lazuli.fabric.controller;
 import static io.lazuli.fabric.api.Samples.DIGEST;
 import static io.lazuli.fabric.api.Samples.OTHER_DIGEST;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
-import io.lazuli.fabric.controller.DirectoryEvent.NameForgotten;
 import io.lazuli.fabric.controller.DirectoryEvent.NameRegistered;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import java.util.Optional;
@@ -49,14 +46,6 @@ class DirectoryStateTest {
         DirectoryState full = one.apply(new NameRegistered("other", DIGEST, 2, 1_000));
         assertEquals(FabricErrorCode.TOO_MANY_DEPLOYMENTS, refusal(full, "third", DIGEST, Phase.ABSENT, 2_000).orElseThrow().code());
         assertEquals(Optional.empty(), refusal(full, "words", DIGEST, Phase.ABSENT, 2_000));
-    }
-
-    @Test
-    void aPackageIsUsedUntilTheLastNameIsForgotten() {
-        DirectoryState two = one.apply(new NameRegistered("other", DIGEST, 2, 1_000));
-        DirectoryState left = two.apply(new NameForgotten("words", 1));
-        assertTrue(left.usesPackage(DIGEST));
-        assertFalse(left.apply(new NameForgotten("other", 2)).usesPackage(DIGEST));
     }
 
     private static Optional<Refused> refusal(DirectoryState state, String name, String digest, Phase phase, long nowMillis) {

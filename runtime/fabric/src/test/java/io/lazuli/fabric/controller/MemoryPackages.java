@@ -1,8 +1,9 @@
 package io.lazuli.fabric.controller;
 
-import io.lazuli.host.PackageSource;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.host.packages.PackageSource;
+import io.lazuli.host.packages.PackageSource.Stored;
 import io.lazuli.host.packages.RolePackage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +24,7 @@ public final class MemoryPackages implements PackageSource {
     public final Set<String> stored = ConcurrentHashMap.newKeySet();
     public volatile boolean broken;
     private final Map<String, PackageManifest> manifests = new ConcurrentHashMap<>();
+    private final Map<String, Integer> timesKept = new ConcurrentHashMap<>();
 
     @Override
     public CompletionStage<String> store(Path jar) {
@@ -32,6 +35,7 @@ public final class MemoryPackages implements PackageSource {
             String digest = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar)));
             manifests.put(digest, RolePackage.read(jar));
             stored.add(digest);
+            keep(digest);
             return CompletableFuture.completedStage(digest);
         } catch (IOException | InvalidPackageException | NoSuchAlgorithmException e) {
             return CompletableFuture.failedStage(e);
@@ -40,6 +44,7 @@ public final class MemoryPackages implements PackageSource {
 
     @Override
     public CompletionStage<Boolean> keep(String digest) {
+        timesKept.merge(digest, 1, Integer::sum);
         return CompletableFuture.completedStage(stored.contains(digest));
     }
 
@@ -55,8 +60,17 @@ public final class MemoryPackages implements PackageSource {
     }
 
     @Override
-    public CompletionStage<Void> delete(String digest) {
-        stored.remove(digest);
+    public CompletionStage<List<Stored>> list() {
+        return CompletableFuture.completedStage(stored.stream().map(this::listed).toList());
+    }
+
+    private Stored listed(String digest) {
+        return new Stored(digest, "kept " + timesKept.getOrDefault(digest, 0));
+    }
+
+    @Override
+    public CompletionStage<Void> delete(Stored unchanged) {
+        stored.removeIf(digest -> listed(digest).equals(unchanged));
         return CompletableFuture.completedStage(null);
     }
 }

@@ -12,7 +12,7 @@ import io.lazuli.host.NodeAgentProtocol.LocalCommand;
 import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
-import io.lazuli.host.PackageSource;
+import io.lazuli.host.PackageFetcher;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
@@ -125,7 +125,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private NodeAgent(
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
-            Path dataDirectory, PackageSource source, StorageAccess storage, RoleNetwork network) {
+            Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network) {
         super(context);
         this.timers = timers;
         this.settings = settings;
@@ -153,7 +153,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
      * @param storage how roles on this node reach the cloud's storage
      */
     public static Behavior<Command> create(
-            HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageSource source, StorageAccess storage,
+            HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source, StorageAccess storage,
             RoleNetwork network) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
                 context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network)));
@@ -190,6 +190,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             peers.set(assign.peers());
             roleHosts.setPeers(assign.peers());
             reconcile();
+            retainPackages();
         }
         assign.replyTo().tell(report());
         return this;

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +28,11 @@ final class PackageArchive implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final ZipFile zip;
+    private final long maxUnpackedBytes;
 
-    private PackageArchive(ZipFile zip) {
+    private PackageArchive(ZipFile zip, long bytes) {
         this.zip = zip;
+        this.maxUnpackedBytes = Math.max(PackageLimits.MAX_UNPACKED_BYTES, PackageLimits.MAX_UNPACKED_RATIO * bytes);
     }
 
     static PackageArchive open(Path file) throws IOException, InvalidPackageException {
@@ -40,8 +41,12 @@ final class PackageArchive implements AutoCloseable {
             throw new InvalidPackageException(Code.TOO_LARGE, "the package has " + bytes + " bytes, more than "
                     + (PackageLimits.MAX_PACKAGE_BYTES >> 20) + " MiB");
         }
+        if (CentralDirectory.sizeBytes(file) > PackageLimits.MAX_DIRECTORY_BYTES) {
+            throw new InvalidPackageException(Code.TOO_LARGE, "the package has too many entries: their list takes more than "
+                    + (PackageLimits.MAX_DIRECTORY_BYTES >> 20) + " MiB");
+        }
         try {
-            return new PackageArchive(new ZipFile(file.toFile()));
+            return new PackageArchive(new ZipFile(file.toFile()), bytes);
         } catch (ZipException e) {
             throw new InvalidPackageException(Code.NOT_A_JAR, "the package is not a jar file: " + e.getMessage());
         }
@@ -55,15 +60,15 @@ final class PackageArchive implements AutoCloseable {
         byte[] buffer = new byte[BUFFER_BYTES];
         long total = 0;
         int libraries = 0;
-        for (ZipEntry entry : Collections.list(zip.entries())) {
+        for (ZipEntry entry : entries(zip)) {
             checkName(entry.getName());
             libraries += LIBRARY.matcher(entry.getName()).matches() ? 1 : 0;
             try (InputStream in = zip.getInputStream(entry)) {
                 for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
                     total += n;
-                    if (total > PackageLimits.MAX_UNPACKED_BYTES) {
+                    if (total > maxUnpackedBytes) {
                         throw new InvalidPackageException(Code.TOO_LARGE, "the package has more than "
-                                + (PackageLimits.MAX_UNPACKED_BYTES >> 20) + " MiB unpacked");
+                                + (maxUnpackedBytes >> 20) + " MiB unpacked");
                     }
                 }
             } catch (ZipException e) {
@@ -110,7 +115,7 @@ final class PackageArchive implements AutoCloseable {
     /** Unpacks the libraries of a package that was checked. @param directory exists and is empty */
     List<Path> unpackLibraries(Path directory) throws IOException, InvalidPackageException {
         List<Path> libraries = new ArrayList<>();
-        List<? extends ZipEntry> entries = Collections.list(zip.entries()).stream()
+        List<? extends ZipEntry> entries = zip.stream()
                 .filter(entry -> LIBRARY.matcher(entry.getName()).matches())
                 .sorted(Comparator.comparing(ZipEntry::getName)).toList();
         for (ZipEntry entry : entries) {
@@ -122,6 +127,11 @@ final class PackageArchive implements AutoCloseable {
             libraries.add(library);
         }
         return libraries;
+    }
+
+    /** One at a time: a fat jar has hundreds of thousands. */
+    static Iterable<ZipEntry> entries(ZipFile zip) {
+        return () -> zip.stream().map(ZipEntry.class::cast).iterator();
     }
 
     static void checkName(String name) throws InvalidPackageException {

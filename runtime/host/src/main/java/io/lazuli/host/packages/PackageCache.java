@@ -1,19 +1,14 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.PackageSource;
+import io.lazuli.host.PackageFetcher;
+import io.lazuli.kernel.files.FileDigest;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -35,18 +29,17 @@ import java.util.stream.Stream;
  */
 public final class PackageCache {
 
-    private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
     private static final String TEMPORARY_SUFFIX = ".tmp";
     private static final String JAR_SUFFIX = ".jar";
     private static final String LIBRARIES_SUFFIX = ".lib";
 
     private final Path directory;
-    private final PackageSource source;
+    private final PackageFetcher source;
     private final Executor blocking;
     private final Map<String, CompletableFuture<RoleJars>> ready = new ConcurrentHashMap<>();
 
     /** @param blocking runs file work, one package at a time per thread */
-    public PackageCache(Path directory, PackageSource source, Executor blocking) {
+    public PackageCache(Path directory, PackageFetcher source, Executor blocking) {
         this.directory = directory;
         this.source = source;
         this.blocking = blocking;
@@ -64,7 +57,7 @@ public final class PackageCache {
 
     /** Completes when the package is whole on this machine; a failed attempt is forgotten, so that the next one tries again. */
     public CompletionStage<RoleJars> open(String digest) {
-        if (!DIGEST.matcher(digest).matches()) {
+        if (!FileDigest.isDigest(digest)) {
             return CompletableFuture.failedFuture(new IllegalArgumentException("not a package digest: '" + digest + "'"));
         }
         CompletableFuture<RoleJars> opening = ready.computeIfAbsent(digest, this::bring);
@@ -89,7 +82,7 @@ public final class PackageCache {
                 String name = file.getFileName().toString();
                 String digest = name.contains(".") ? name.substring(0, name.indexOf('.')) : name;
                 boolean beingBrought = name.endsWith(TEMPORARY_SUFFIX);
-                if (DIGEST.matcher(digest).matches() && !beingBrought) {
+                if (FileDigest.isDigest(digest) && !beingBrought) {
                     here.add(digest);
                 }
             }
@@ -139,7 +132,7 @@ public final class PackageCache {
     /** A damaged file is removed, so that it is fetched anew. */
     private static boolean isWhole(Path jar, String digest) {
         try {
-            if (Files.exists(jar) && digestOf(jar).equals(digest)) {
+            if (Files.exists(jar) && FileDigest.of(jar).equals(digest)) {
                 return true;
             }
             Files.deleteIfExists(jar);
@@ -154,11 +147,11 @@ public final class PackageCache {
         try {
             if (!fetched.equals(jar)) {
                 linkOrCopy(fetched, temporary);
-                if (digestOf(temporary).equals(digest)) {
+                if (FileDigest.of(temporary).equals(digest)) {
                     Files.move(temporary, jar, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
                     return jar;
                 }
-            } else if (digestOf(jar).equals(digest)) {
+            } else if (FileDigest.of(jar).equals(digest)) {
                 return jar;
             }
             Files.deleteIfExists(fetched);
@@ -184,8 +177,10 @@ public final class PackageCache {
                 Path temporary = Files.createDirectory(temporary(digest));
                 try (PackageArchive archive = PackageArchive.open(jar)) {
                     archive.unpackLibraries(temporary);
+                    Files.move(temporary, libraries, StandardCopyOption.ATOMIC_MOVE);
+                } finally {
+                    RolePackage.deleteTree(temporary);
                 }
-                Files.move(temporary, libraries, StandardCopyOption.ATOMIC_MOVE);
             }
             try (Stream<Path> files = Files.list(libraries)) {
                 return files.sorted().toList();
@@ -199,17 +194,5 @@ public final class PackageCache {
 
     private Path temporary(String digest) {
         return directory.resolve(digest + "." + System.nanoTime() + TEMPORARY_SUFFIX);
-    }
-
-    private static String digestOf(Path file) throws IOException {
-        try {
-            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
-            try (InputStream in = new DigestInputStream(Files.newInputStream(file), sha256)) {
-                in.transferTo(OutputStream.nullOutputStream());
-            }
-            return HexFormat.of().formatHex(sha256.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

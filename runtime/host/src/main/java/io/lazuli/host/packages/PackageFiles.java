@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -29,7 +28,7 @@ public final class PackageFiles {
     /** Unpacks a package that {@link RolePackage#read} has accepted; blocks. @param cancelled is asked before each file */
     public static void unpack(Path jar, Path directory, BooleanSupplier cancelled) throws IOException, InvalidPackageException {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
-            for (ZipEntry entry : Collections.list(zip.entries())) {
+            for (ZipEntry entry : PackageArchive.entries(zip)) {
                 if (cancelled.getAsBoolean()) {
                     throw new InterruptedIOException("unpacking was cancelled");
                 }

@@ -41,14 +41,15 @@ public final class RolePackage {
      * @throws IOException if this machine's files could not be read or written
      */
     public static PackageManifest read(Path jar) throws IOException, InvalidPackageException {
-        Path scratch = Files.createTempDirectory("lazuli-package-");
+        return read(jar, Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    /** As {@link #read(Path)}; the libraries are unpacked below {@code temporaryDirectory} meanwhile. */
+    public static PackageManifest read(Path jar, Path temporaryDirectory) throws IOException, InvalidPackageException {
+        Path scratch = Files.createTempDirectory(temporaryDirectory, "lazuli-package-");
         try (PackageArchive archive = PackageArchive.open(jar)) {
             archive.check();
-            boolean executable = ExecutableJar.mainClass(archive).isPresent();
-            List<String> offered = offeredClasses(archive.text(SERVICES_PATH));
-            ServiceConf.DefaultCode defaultCode = new ServiceConf.DefaultCode(
-                    offered.size() == 1 ? Optional.of(offered.getFirst()) : Optional.empty(), executable && offered.isEmpty());
-            PackageManifest manifest = ServiceConf.parse(serviceConf(archive, defaultCode.ownJar()), defaultCode);
+            PackageManifest manifest = describe(archive).manifest();
             for (RoleManifest role : manifest.roles()) {
                 if (role.isolation() == Isolation.PROCESS) {
                     ProgramCommand.check(role, archive);
@@ -59,11 +60,25 @@ public final class RolePackage {
             for (Path library : libraries) {
                 checkIsJar(library);
             }
-            checkClasses(manifest, offered, new RoleJars(jar, libraries));
+            checkClasses(manifest, offeredClasses(archive.text(SERVICES_PATH)), new RoleJars(jar, libraries));
             return manifest;
         } finally {
             deleteTree(scratch);
         }
+    }
+
+    /** Of a package that {@link #read} has accepted. Reads only a few entries. */
+    public static PackageDescription describe(Path jar) throws IOException, InvalidPackageException {
+        try (PackageArchive archive = PackageArchive.open(jar)) {
+            return describe(archive);
+        }
+    }
+
+    private static PackageDescription describe(PackageArchive archive) throws IOException, InvalidPackageException {
+        List<String> offered = offeredClasses(archive.text(SERVICES_PATH));
+        boolean executable = ExecutableJar.mainClass(archive).isPresent() && offered.isEmpty();
+        return new PackageDescription(
+                serviceConf(archive, executable), offered.size() == 1 ? Optional.of(offered.getFirst()) : Optional.empty(), executable);
     }
 
     /** The package's own, or what stands for it in an executable jar. */
@@ -154,7 +169,7 @@ public final class RolePackage {
         }
     }
 
-    static void deleteTree(Path directory) throws IOException {
+    public static void deleteTree(Path directory) throws IOException {
         if (Files.notExists(directory)) {
             return;
         }

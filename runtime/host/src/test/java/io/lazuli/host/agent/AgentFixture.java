@@ -14,7 +14,7 @@ import io.lazuli.host.NodeAgentProtocol.LogPage;
 import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
-import io.lazuli.host.PackageSource;
+import io.lazuli.host.PackageFetcher;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.kernel.NodeId;
@@ -141,12 +141,7 @@ abstract class AgentFixture {
                 .orElse(true);
     }
 
-    private final class OneJar implements PackageSource {
-
-        @Override
-        public CompletionStage<String> store(Path file) {
-            throw new UnsupportedOperationException();
-        }
+    private final class OneJar implements PackageFetcher {
 
         @Override
         public CompletionStage<Path> fetch(String wanted) {
@@ -154,11 +149,6 @@ abstract class AgentFixture {
             return wanted.equals(digest())
                     ? CompletableFuture.completedFuture(jar())
                     : CompletableFuture.failedFuture(new IOException("no package " + wanted));
-        }
-
-        @Override
-        public CompletionStage<Void> delete(String wanted) {
-            throw new UnsupportedOperationException();
         }
     }
 }

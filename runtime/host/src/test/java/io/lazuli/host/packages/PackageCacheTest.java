@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.host.PackageSource;
+import io.lazuli.host.PackageFetcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +138,7 @@ class PackageCacheTest {
         return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     }
 
-    private final class Source implements PackageSource {
+    private final class Source implements PackageFetcher {
 
         @Override
         public CompletionStage<Path> fetch(String wanted) {
@@ -148,16 +148,6 @@ class PackageCacheTest {
             } catch (IOException e) {
                 return CompletableFuture.failedFuture(e);
             }
-        }
-
-        @Override
-        public CompletionStage<String> store(Path file) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletionStage<Void> delete(String wanted) {
-            throw new UnsupportedOperationException();
         }
     }
 }

@@ -156,7 +156,7 @@ class RolePackageTest {
         }
         InvalidPackageException refused = assertThrows(InvalidPackageException.class, () -> RolePackage.read(huge));
         assertEquals(Code.TOO_LARGE, refused.code());
-        assertTrue(refused.getMessage().contains("more than 256 MiB"), refused.getMessage());
+        assertTrue(refused.getMessage().contains("more than 1024 MiB"), refused.getMessage());
     }
 
     @Test

@@ -11,7 +11,7 @@ import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeReport;
-import io.lazuli.host.PackageSource;
+import io.lazuli.host.PackageFetcher;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.packages.RoleManifest;
@@ -85,21 +85,11 @@ final class ProgramNode implements AutoCloseable {
         kit.shutdownTestKit();
     }
 
-    private record OnePackage(Path jar) implements PackageSource {
+    private record OnePackage(Path jar) implements PackageFetcher {
 
         @Override
         public CompletionStage<Path> fetch(String digest) {
             return CompletableFuture.completedFuture(jar);
-        }
-
-        @Override
-        public CompletionStage<String> store(Path file) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public CompletionStage<Void> delete(String digest) {
-            throw new UnsupportedOperationException();
         }
     }
 }

@@ -1,11 +1,9 @@
-package io.lazuli.cli.blob;
+package io.lazuli.cli.terminal;
 
-import io.lazuli.cli.terminal.ByteCount;
-import io.lazuli.cli.terminal.Console;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A bar that tells how much of all transfers of a command has been done. Any thread. */
-final class Progress {
+public final class Progress {
 
     private static final int BAR_CHARS = 24;
 
@@ -15,26 +13,30 @@ final class Progress {
     private final AtomicLong doneBytes = new AtomicLong();
     private final long startNanos = System.nanoTime();
 
-    Progress(Console console, String what, long totalBytes) {
+    public Progress(Console console, String what, long totalBytes) {
         this.console = console;
         this.what = what;
         this.totalBytes = new AtomicLong(totalBytes);
     }
 
     /** More is to be done than was known. */
-    void expect(long bytes) {
+    public void expect(long bytes) {
         totalBytes.addAndGet(bytes);
     }
 
-    long totalBytes() {
+    public long totalBytes() {
         return totalBytes.get();
     }
 
-    void add(long bytes) {
+    public void add(long bytes) {
         long done = doneBytes.addAndGet(bytes);
-        if (!console.isTerminal()) {
-            return;
+        if (console.isTerminal()) {
+            show(done);
         }
+    }
+
+    /** Shows that so many bytes are done, also where the output is no terminal. */
+    public void show(long done) {
         long total = totalBytes();
         int filled = total == 0 ? BAR_CHARS : (int) Math.min(BAR_CHARS, done * BAR_CHARS / total);
         double seconds = Math.max(0.001, (System.nanoTime() - startNanos) / 1e9);

@@ -1,0 +1,16 @@
+package io.lazuli.host.packages;
+
+import java.util.Optional;
+
+/**
+ * The few parts of a package from which its manifest follows.
+ *
+ * @param defaultClass of roles that name no code
+ * @param executable whether such roles run the package itself
+ */
+public record PackageDescription(String serviceConf, Optional<String> defaultClass, boolean executable) {
+
+    public PackageManifest manifest() throws InvalidPackageException {
+        return ServiceConf.parse(serviceConf, new ServiceConf.DefaultCode(defaultClass, executable));
+    }
+}

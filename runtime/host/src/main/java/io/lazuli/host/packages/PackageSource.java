@@ -1,0 +1,35 @@
+package io.lazuli.host.packages;
+
+import io.lazuli.host.PackageFetcher;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** The cloud's role packages, by their digest. Every call ends by itself, also if the storage does not answer. */
+public interface PackageSource extends PackageFetcher {
+
+    /**
+     * A package in the storage, or what an interrupted upload has left of one.
+     *
+     * @param etag changes whenever the package is stored or kept
+     */
+    record Stored(String digest, String etag) {}
+
+    /**
+     * Validates a package and stores it durably, or {@linkplain #keep keeps} it if it is there. Completes with its digest; the
+     * file may be deleted then. Fails with {@link InvalidPackageException} for a bad package, of which nothing is stored.
+     */
+    CompletionStage<String> store(Path jar);
+
+    /** Whether the package is stored. If so, it is safe from collection for the grace time from now. */
+    CompletionStage<Boolean> keep(String digest);
+
+    /** The roles of a stored package. Fails with {@link InvalidPackageException} if this version does not accept them. */
+    CompletionStage<PackageManifest> manifest(String digest);
+
+    /** All that may be deleted if nobody needs it. */
+    CompletionStage<List<Stored>> list();
+
+    /** Does nothing if the package has been stored or kept since it was listed. */
+    CompletionStage<Void> delete(Stored listed);
+}
