@@ -20,6 +20,7 @@ import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeAgentProtocol.Assign;
 import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import java.io.IOException;
@@ -124,6 +125,44 @@ class FabricServiceTest {
         awaitReady("words", 2);
         get(fabric.remove("words"));
         awaitGone("words");
+    }
+
+    @Test
+    void whatWasSetByHandOutlivesUpdatesAndARollbackKeepsTheCounts() throws Exception {
+        FormatLevel.learn(FormatLevel.UPDATES);
+        UpdateService updates = fabric.updates();
+        String first = get(fabric.deploy("hand", jar("hand", CONF + "\n# 1"), Map.of(), Map.of("counter", Map.of("queue", "a")))).packageDigest();
+        get(fabric.scale("hand", Map.of("counter", 2)));
+        String second = get(PACKAGES.store(jar("hand", "name = hand\n" + CONF.replace("instances = 2", "instances = 9, memory = 64M"))));
+        assertEquals("hand", get(updates.nameOf(second)));
+        assertEquals(List.of("counter.instances 2 2", "counter.memory 128 MiB 64 MiB", "counter.settings.queue a a", "package " + first + " " + second),
+                differences("hand", second));
+        assertRefused(FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, updates.deploy("hand", second, UpdateService.IfExists.REFUSE, change("0", Map.of())));
+        assertRefused(FabricErrorCode.VERSION_NOT_FOUND, updates.rollBack("hand", 0, change("0", Map.of())));
+
+        awaitVersion("hand", updates.deploy("hand", second, UpdateService.IfExists.UPDATE, change("1", Map.of())), 2);
+        awaitVersion("hand", updates.set("hand", change("2", Map.of("counter.settings.queue", "b"))), 3);
+        get(fabric.scale("hand", Map.of("counter", 1)));
+        awaitVersion("hand", updates.rollBack("hand", 0, change("3", Map.of())), 4);
+        awaitVersion("hand", updates.rollBack("hand", 0, change("3", Map.of())), 4);
+        assertEquals(List.of("counter.instances 1 1", "counter.settings.queue a a"), differences("hand", second));
+        assertEquals(UpdateService.Effect.UNCHANGED, get(updates.set("hand", change("4", Map.of("counter.settings.queue", "a")))).effect());
+        get(fabric.remove("hand"));
+        awaitGone("hand");
+    }
+
+    private static UpdateService.Change change(String requestId, Map<String, String> values) {
+        return new UpdateService.Change(requestId, new Overrides(values, true), Set.of(), false, new UpdatePolicy(0, 0, 0));
+    }
+
+    private static List<String> differences(String name, String digest) throws Exception {
+        return get(fabric.updates().diff(name, digest, change("diff", Map.of()))).stream()
+                .map(one -> one.key() + " " + one.before().orElse("-") + " " + one.after().orElse("-")).toList();
+    }
+
+    private static void awaitVersion(String name, CompletionStage<UpdateService.Accepted> accepted, int version) throws Exception {
+        assertEquals(version, get(accepted).version());
+        await(() -> assertEquals(version, get(fabric.updates().history(name)).current()));
     }
 
     @Test

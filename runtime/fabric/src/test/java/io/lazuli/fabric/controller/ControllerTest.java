@@ -14,7 +14,10 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.Samples;
+import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.Controller.MembersChanged;
 import io.lazuli.fabric.deployment.Deployment;
@@ -22,6 +25,7 @@ import io.lazuli.fabric.deployment.DeploymentReply;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
@@ -94,6 +98,36 @@ class ControllerTest {
         awaitInstances("words/counter/0 node-1 READY", "words/counter/1 node-2 UNREACHABLE");
         members(member(1));
         awaitInstances("words/counter/0 node-1 READY", "words/counter/1 node-1 READY");
+    }
+
+    @Test
+    void anUpdateEndsThoughTheControllerIsKilledAfterEveryEvent() {
+        members(agent(1), agent(2));
+        agents.values().forEach(agent -> agent.tell(new FakeAgent.LetStop()));
+        deploy("words", 3);
+        VersionSpec next = new VersionSpec(Samples.OTHER_DIGEST, List.of(role("counter", 3), Samples.webRole("web", 1)), Overrides.NONE);
+        DeploymentState state = ask("words",
+                new DeploymentRequest.StartUpdate("next", 1, HistoryEntry.Cause.DEPLOY, next, Overrides.NONE, new UpdatePolicy(0, 0, 0)));
+        kit.stop(controller);
+        int kills = 0;
+        for (; state.update().isPresent(); kills++) {
+            // The controller dies while its request is on the way, so it never hears of the event.
+            TestProbe<Deployment.Command> held = kit.createTestProbe();
+            ActorRef<Deployment.Command> entity = entity("words");
+            deployments.put("words", kit.spawn(Behaviors.<Deployment.Command>receiveMessage(command -> {
+                (((Deployment.Ask) command).request() instanceof DeploymentRequest.Get ? entity : held.ref()).tell(command);
+                return Behaviors.same();
+            })));
+            controller = startController(Samples.settings(), member(1), member(2));
+            members(member(1), member(2));
+            DeploymentRequest request = held.expectMessageClass(Deployment.Ask.class, PATIENCE).request();
+            kit.stop(controller);
+            deployments.put("words", entity);
+            state = ask("words", request);
+            assertEquals(state, ask("words", request), "a repeated request changes nothing");
+        }
+        assertEquals(4, kills);
+        assertEquals(next, state.current().spec());
     }
 
     @Test

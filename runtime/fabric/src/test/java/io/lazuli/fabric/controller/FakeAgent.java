@@ -1,6 +1,7 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.Samples;
+import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
@@ -32,7 +33,7 @@ public final class FakeAgent extends AbstractBehavior<NodeAgentProtocol.Command>
 
     private final int node;
     private final ActorRef<Assign> seen;
-    private final Map<InstanceKey, InstanceStatus> instances = new TreeMap<>();
+    private final Map<CopyId, InstanceStatus> instances = new TreeMap<>();
     private ActorRef<NodeReport> subscriber;
     private long epoch;
     private boolean awake;
@@ -51,7 +52,7 @@ public final class FakeAgent extends AbstractBehavior<NodeAgentProtocol.Command>
         this.seen = seen;
         this.awake = awake;
         this.epoch = epoch;
-        running.forEach(status -> instances.put(status.key(), status));
+        running.forEach(status -> instances.put(status.copy(), status));
     }
 
     @Override
@@ -68,9 +69,9 @@ public final class FakeAgent extends AbstractBehavior<NodeAgentProtocol.Command>
     private Behavior<NodeAgentProtocol.Command> onAssign(Assign assign) {
         if (awake && assign.controllerEpoch() >= epoch) {
             epoch = assign.controllerEpoch();
-            instances.replaceAll((key, status) -> status(key, status.generation(), InstanceState.STOPPING));
+            instances.replaceAll((copy, status) -> status(copy.key(), status.generation(), InstanceState.STOPPING));
             for (InstanceSpec spec : assign.instances()) {
-                instances.put(spec.key(), status(spec.key(), spec.generation(), InstanceState.READY));
+                instances.put(spec.copy(), status(spec.key(), spec.generation(), InstanceState.READY));
             }
             removeStopped();
             assign.replyTo().tell(report());

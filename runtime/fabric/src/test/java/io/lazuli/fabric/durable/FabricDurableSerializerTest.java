@@ -12,12 +12,19 @@ import io.lazuli.fabric.account.AccountBookState;
 import io.lazuli.fabric.account.AccountEvent;
 import io.lazuli.fabric.account.AccountKey;
 import io.lazuli.fabric.api.DurableRecord;
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.Samples;
+import io.lazuli.fabric.api.UpdatePolicy;
+import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.controller.DirectoryEvent;
 import io.lazuli.fabric.controller.DirectoryState;
 import io.lazuli.fabric.deployment.DeploymentEvent;
+import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentSnapshot;
+import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import java.io.IOException;
@@ -25,6 +32,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +65,10 @@ class FabricDurableSerializerTest {
                 Arguments.of("instance-restarted/1", new DeploymentEvent.InstanceRestarted("counter", 2, 1_700_000_000_002L)),
                 Arguments.of("instance-ended-node/1", new DeploymentEvent.InstanceEndedNode("counter", 2, "node-3", 1_700_000_000_011L)),
                 Arguments.of("removal-requested/1", new DeploymentEvent.RemovalRequested(1_700_000_000_003L)),
+                Arguments.of("update-moved/1", new DeploymentEvent.UpdateMoved(UpdateStage.PAUSED, 10_001)),
+                Arguments.of("update-reversed/1", new DeploymentEvent.UpdateReversed("bad", "", Optional.of(0))),
+                Arguments.of("update-ended/1", new DeploymentEvent.UpdateEnded()),
+                Arguments.of("update-discarded/1", new DeploymentEvent.StagedDiscarded()),
                 Arguments.of("removed/1", new DeploymentEvent.Removed(1_700_000_000_004L)),
                 Arguments.of("deployment/1", new DeploymentSnapshot(deployed("words", role("counter", 3))
                         .apply(new DeploymentEvent.InstanceRestarted("counter", 2, 1_700_000_000_002L)))),
@@ -94,6 +106,16 @@ class FabricDurableSerializerTest {
     void rolesMayHaveOptionsAndTheDirectoryDrainedNodes() throws IOException {
         assertStoredAs("deployed-1-web", "deployed/1", new DeploymentEvent.Deployed("request-1", "ab", List.of(Samples.webRole("web", 2)), 5));
         assertStoredAs("directory-1-drained", "directory/1", DirectoryState.empty().apply(new DirectoryEvent.DrainChanged(Samples.node(2), true)));
+    }
+
+    @Test
+    void updatesKeepTheirStoredForms() throws IOException {
+        Overrides overrides = Overrides.ofCounts(Map.of("web", 2));
+        DeploymentState first = deployed("shop", Samples.webRole("web", 2));
+        DeploymentEvent started = first.decide(new DeploymentRequest.StartUpdate("request-2", 1, HistoryEntry.Cause.STAGE,
+                new VersionSpec("cd", first.roles(), overrides), overrides, new UpdatePolicy(1, 2, 3)), 9, 5).event().orElseThrow();
+        assertStoredAs("update-started-1", "update-started/1", started);
+        assertStoredAs("deployment-1-staged", "deployment/1", new DeploymentSnapshot(first.apply(started).apply(new DeploymentEvent.UpdateEnded())));
     }
 
     private void assertStoredAs(String file, String manifest, DurableRecord record) throws IOException {

@@ -42,6 +42,37 @@ class RouteTableTest {
         return new Attempts().acquire(table.role(ROLES.getFirst()), nowNanos);
     }
 
+    private List<Integer> portsAt(String host, String path) {
+        return table.match(host, path).role().ready().stream().map(upstream -> upstream.id().port()).toList();
+    }
+
+    /** Its port is its generation. */
+    private static WebInstance copy(int generation, InstanceState state) {
+        return new WebInstance(INSTANCES.getFirst().key(), "node", generation, state, "", generation);
+    }
+
+    private static WebRoleInfo servedBy(Long... generations) {
+        return new WebRoleInfo("shop", "web", List.of(Route.parse("own.test")), "", false, List.of(generations));
+    }
+
+    @Test
+    void aNewCopyGetsRequestsOnlyWhenTheOldOneStops() {
+        table = table.update(List.of(servedBy(1L, 2L)), List.of(copy(1, InstanceState.READY), copy(2, InstanceState.READY)), 0);
+        assertEquals(List.of(1), portsAt("own.test", "/"));
+        table = table.update(table.roles(), List.of(copy(1, InstanceState.STOPPING), copy(2, InstanceState.READY)), 0);
+        assertEquals(List.of(2), portsAt("own.test", "/"));
+    }
+
+    @Test
+    void aStagedVersionIsReachedOnlyByItsOwnNameAndFromItsOwnInstances() {
+        List<WebInstance> copies = List.of(copy(1, InstanceState.READY), copy(2, InstanceState.READY));
+        table = table.update(List.of(servedBy(2L).asStaged(), servedBy(1L)), copies, 0);
+        assertEquals(List.of(1), portsAt("own.test", "/"));
+        assertEquals(List.of(1), portsAt("node.test", "/.lazuli/roles/shop~1/web/"));
+        assertEquals(List.of(2), portsAt("staging-shop.localhost", "/"));
+        assertEquals(List.of(2), portsAt("node.test", "/.lazuli/roles/shop~2/web/"));
+    }
+
     @Test
     void theLongestPrefixOfWholeSegmentsWins() {
         assertEquals("web", roleAt("shop.localhost", "/apiary"));

@@ -42,6 +42,20 @@ class InstanceLogTest {
     }
 
     @Test
+    void twoCopiesOfAnInstanceShareItsLogOverRotations() {
+        InstanceLogs logs = new InstanceLogs(directory, 500);
+        long offset = 0;
+        try (InstanceLog one = logs.of(KEY); InstanceLog other = logs.of(KEY)) {
+            for (int i = 0; i < 200; i++) {
+                (i % 3 == 0 ? one : other).write("INFO", "line " + i);
+                var page = logs.read(KEY, offset, 1_000);
+                assertTrue(page.text().matches("\\S+ INFO line " + i + "\n"), page.text());
+                offset = page.nextOffset();
+            }
+        }
+    }
+
+    @Test
     void aReaderFollowsALogOverRotationsWithoutGapOrRepetition() {
         InstanceLogs logs = new InstanceLogs(directory, 2_000);
         StringBuilder read = new StringBuilder();

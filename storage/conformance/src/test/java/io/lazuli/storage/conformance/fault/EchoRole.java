@@ -66,10 +66,14 @@ public final class EchoRole implements WebRole {
                   web { kind = web, instances = 2, health = /health, class = "%1$s" }
                   program { kind = web, instances = 2, command = [java, "-XX:TieredStopAtLevel=1", "-cp", ".", "%1$s"] }
                 }""".formatted(EchoRole.class.getName());
+        return writePackage(jar, conf, List.of(EchoRole.class, WebRole.class, Role.class, RoleContext.class));
+    }
+
+    static Path writePackage(Path jar, String conf, List<Class<?>> classes) throws IOException {
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
             out.putNextEntry(new ZipEntry("META-INF/lazuli/service.conf"));
             out.write(conf.getBytes(StandardCharsets.UTF_8));
-            for (Class<?> type : List.of(EchoRole.class, WebRole.class, Role.class, RoleContext.class)) {
+            for (Class<?> type : classes) {
                 String file = type.getName().replace('.', '/') + ".class";
                 out.putNextEntry(new ZipEntry(file));
                 try (InputStream code = type.getResourceAsStream("/" + file)) {

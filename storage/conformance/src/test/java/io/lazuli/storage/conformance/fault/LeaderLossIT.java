@@ -48,7 +48,7 @@ class LeaderLossIT {
     /** Longer than the queue is read. */
     private static final Duration HIDDEN = Duration.ofHours(1);
 
-    private static final String NAME = "orders";
+    static final String NAME = "orders";
     private static final String PATH = "/" + LazuliCloud.ACCOUNT + "/" + NAME;
     private static final String SIGNATURE = "?" + AccountSas
             .until(Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS).toString(), "qt", "sco", "rwdlacup")
@@ -103,7 +103,7 @@ class LeaderLossIT {
         return lives;
     }
 
-    private static Operation putsAt(JsonNode node) {
+    static Operation putsAt(JsonNode node) {
         String url = node.at("/endpoints/queue").asText() + PATH + "/messages" + SIGNATURE;
         return new Operation("queue", "put", number ->
                 Call.post(url, HEADERS, "<QueueMessage><MessageText>" + number + "</MessageText></QueueMessage>"));

@@ -166,7 +166,7 @@ class WebFaultIT {
                 .join();
     }
 
-    private static void await(String what, BooleanSupplier condition) {
+    static void await(String what, BooleanSupplier condition) {
         long beganNanos = System.nanoTime();
         while (!condition.getAsBoolean()) {
             assertTrue(System.nanoTime() - beganNanos < PATIENCE_NANOS, () -> "waited too long until " + what);

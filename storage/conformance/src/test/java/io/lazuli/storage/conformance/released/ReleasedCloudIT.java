@@ -54,6 +54,7 @@ class ReleasedCloudIT {
                 runRolePackage(cloud, queues, jar);
             }
             checkSettings(lineLeft, queues.awaitCounts("totals"));
+            update(cloud);
             cloud.deleteLogs();
         }
     }
@@ -63,6 +64,15 @@ class ReleasedCloudIT {
         assertEquals(0, up.status(),
                 () -> "the cloud did not start; it can have no other ports, for they are its replicas' names:\n" + up.error());
         cloud.awaitWhole(WHOLE_TIMEOUT_MILLIS);
+    }
+
+    /** The former version stored what was set by hand merged with the package's values. */
+    private static void update(LazuliCloud cloud) {
+        cloud.command("deploy", "word-count", "--name", "words", "--min-ready", "0");
+        awaitInstances(cloud);
+        JsonNode updated = cloud.command("history", "words", "--json").json().at("/versions/1");
+        assertEquals("succeeded", updated.path("outcome").asText());
+        assertTrue(updated.path("overridden").toString().contains("counter.settings.visibility-seconds"), updated.toString());
     }
 
     private static void checkAccounts(LazuliCloud cloud) {

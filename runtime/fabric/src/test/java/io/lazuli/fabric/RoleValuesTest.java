@@ -1,0 +1,48 @@
+package io.lazuli.fabric;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.Samples;
+import io.lazuli.fabric.api.UpdatePolicy;
+import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.host.packages.RoleManifest;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class RoleValuesTest {
+
+    private static final PackageManifest PACKAGE = new PackageManifest(List.of(new RoleManifest(
+            "counter", RoleKind.WORKER, "t.T", 2, Isolation.SERVICE, 128, 0, Map.of("queue", "jobs"), Set.of())), "");
+    private static final Map<String, String> BY_HAND = Map.of("counter.instances", "5", "counter.settings.queue", "lines");
+
+    private static Map<String, String> carried(Map<String, String> earlier, boolean reset, String... unset) {
+        UpdateService.Change change = new UpdateService.Change("", Overrides.NONE, Set.of(unset), reset, UpdatePolicy.DEFAULT);
+        return RoleValues.carriedOver(new Overrides(earlier, true), PACKAGE, change).values();
+    }
+
+    @Test
+    void whatAnEarlierReleaseStoredMergedIsToldApartByItsPackage() {
+        VersionSpec stored = Samples.deployed("words", Samples.role("counter", 5)).current().spec();
+        assertEquals(new Overrides(BY_HAND, true), RoleValues.inferred(stored, PACKAGE));
+        VersionSpec untouched = new VersionSpec("", RoleValues.roles(PACKAGE, Overrides.NONE), Overrides.UNKNOWN);
+        assertEquals(Overrides.NONE, RoleValues.inferred(untouched, PACKAGE));
+    }
+
+    @Test
+    void overridesStayUnlessTheyAreDroppedOrFitNoRole() {
+        assertEquals(BY_HAND, carried(BY_HAND, false));
+        assertEquals(Map.of(), carried(BY_HAND, true));
+        assertEquals(Map.of("counter.instances", "5"), carried(BY_HAND, false, "counter.settings.queue"));
+        assertEquals(Map.of(), carried(Map.of("gone.instances", "1", "counter.routes", "/api"), false));
+        assertThrows(FabricException.class, () -> carried(BY_HAND, false, "counter.settings.qeue"));
+    }
+}
