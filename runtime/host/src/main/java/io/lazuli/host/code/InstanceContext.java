@@ -125,7 +125,9 @@ final class InstanceContext implements RoleContext {
 
     @Override
     public URI url(String deployment, String role) {
-        return place.rolesUrl().resolve("../" + InstanceKey.checkedName(deployment) + "/" + InstanceKey.checkedName(role) + "/");
+        // Within its own deployment the URL tells whether the caller is staged.
+        String other = deployment.equals(deployment()) ? "" : "../" + InstanceKey.checkedName(deployment) + "/";
+        return place.rolesUrl().resolve(other + InstanceKey.checkedName(role) + "/");
     }
 
     /** Whether there was a heartbeat since the last call. */
