@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
@@ -68,6 +69,10 @@ abstract class AdminTest {
 
     AdminSettings settings(Optional<String> token, long requestTimeoutMillis) {
         return new AdminSettings(true, token, uploads, MAX_PACKAGE, MAX_BODY, 1, MAX_REQUESTS, requestTimeoutMillis, 30_000, 60_000, 5_000);
+    }
+
+    HttpResponse<String> call(String method, String path) throws Exception {
+        return send(method, path, BodyPublishers.noBody());
     }
 
     HttpResponse<String> send(String method, String path, BodyPublisher body) throws Exception {

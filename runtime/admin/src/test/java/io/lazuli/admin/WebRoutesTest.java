@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
@@ -57,9 +56,5 @@ class WebRoutesTest extends AdminTest {
         HttpResponse<String> refused = call("PUT", "/deployments/shop?route=web=http://example.com");
         assertError(400, "InvalidRequest", refused);
         assertTrue(refused.body().contains("without a scheme"), refused.body());
-    }
-
-    private HttpResponse<String> call(String method, String path) throws Exception {
-        return send(method, path, BodyPublishers.noBody());
     }
 }

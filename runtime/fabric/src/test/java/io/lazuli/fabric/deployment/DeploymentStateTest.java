@@ -68,8 +68,12 @@ class DeploymentStateTest {
     }
 
     @Test
-    void scalingToWhatIsThereChangesNothing() {
-        assertNothing(active, new DeploymentRequest.Scale(Map.of("counter", 3)));
+    void scalingToWhatIsThereOnlyNotesOnceThatTheCountWasSetByHand() {
+        DeploymentRequest scale = new DeploymentRequest.Scale(Map.of("counter", 3));
+        DeploymentState noted = active.apply(active.decide(scale, 3, 0).event().orElseThrow());
+        assertEquals(active.desiredInstances(), noted.desiredInstances());
+        assertEquals(Map.of("counter", 3), noted.current().overrides().counts());
+        assertNothing(noted, scale);
     }
 
     @Test
