@@ -81,9 +81,7 @@ public final class AdminApi {
         PackageUploads uploads = new PackageUploads(vertx, settings);
         PackageRoutes packages = new PackageRoutes(managed.packages(), uploads);
         DeploymentRoutes deployments = new DeploymentRoutes(uploads, managed.fabric(), managed.gateways());
-        UpdateRoutes updates = new UpdateRoutes(managed.fabric().updates(), managed.gateways(), request -> {
-            throw AdminErrors.invalid("'package' must be the digest of a stored package");
-        });
+        UpdateRoutes updates = new UpdateRoutes(managed.fabric().updates(), managed.gateways(), packages);
         GatewayRoutes gateways = new GatewayRoutes(managed.gateways());
         QueueRoutes queues = new QueueRoutes(managed.queues());
         AccountRoutes accounts = new AccountRoutes(managed.accounts(), managed.blobSettings());

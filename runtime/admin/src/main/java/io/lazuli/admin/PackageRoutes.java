@@ -40,6 +40,11 @@ final class PackageRoutes {
                 .thenApply(stored -> Answer.created(json(stored))));
     }
 
+    /** Stores the package in the body of another request, and gives its digest. */
+    CompletionStage<String> store(RoutingContext request) {
+        return uploads.receive(request.request(), file -> explained(packages.store(file), "stored"));
+    }
+
     private static Path verified(Path file, String digest) throws IOException {
         String actual = FileDigest.of(file);
         if (!actual.equals(digest)) {
@@ -61,7 +66,11 @@ final class PackageRoutes {
     }
 
     private static String digest(RoutingContext request) {
-        String digest = request.pathParam("digest").toLowerCase(Locale.ROOT);
+        return digest(request.pathParam("digest"));
+    }
+
+    static String digest(String text) {
+        String digest = text.toLowerCase(Locale.ROOT);
         if (!FileDigest.isDigest(digest)) {
             throw AdminErrors.invalid("a package is named by its SHA-256, 64 hexadecimal digits");
         }

@@ -1,5 +1,7 @@
 package io.lazuli.admin;
 
+import static io.lazuli.admin.PackageRoutes.digest;
+
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.UpdateService.Accepted;
@@ -11,25 +13,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** What the API does with the versions of deployments. Keeps nothing. */
 final class UpdateRoutes {
 
     /** A PUT of a deployment without any of these creates it from the package in its body. */
     private static final List<String> DEPLOY_PARAMETERS = List.of("package", "update", "staged", "memory", "requestId");
-    private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
 
     private final UpdateService updates;
     private final GatewayView gateways;
-    private final Function<RoutingContext, CompletionStage<String>> storeBody;
+    private final PackageRoutes packages;
 
-    /** @param storeBody stores the package in a request's body, and gives its digest */
-    UpdateRoutes(UpdateService updates, GatewayView gateways, Function<RoutingContext, CompletionStage<String>> storeBody) {
+    UpdateRoutes(UpdateService updates, GatewayView gateways, PackageRoutes packages) {
         this.updates = updates;
         this.gateways = gateways;
-        this.storeBody = storeBody;
+        this.packages = packages;
     }
 
     static boolean takesDeploy(RoutingContext request) {
@@ -42,7 +40,7 @@ final class UpdateRoutes {
         IfExists ifExists = Parameters.bool(request, "staged", false) ? IfExists.STAGE
                 : Parameters.bool(request, "update", false) ? IfExists.UPDATE : IfExists.REFUSE;
         CompletionStage<String> stored = request.queryParams().contains("package")
-                ? CompletableFuture.completedStage(digest(Parameters.text(request, "package", ""))) : storeBody.apply(request);
+                ? CompletableFuture.completedStage(digest(Parameters.text(request, "package", ""))) : packages.store(request);
         return stored.thenCompose(digest -> updates.deploy(name, digest, ifExists, change)).thenApply(UpdateRoutes::answer);
     }
 
@@ -113,13 +111,6 @@ final class UpdateRoutes {
 
     private static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static String digest(String text) {
-        if (!DIGEST.matcher(text).matches()) {
-            throw AdminErrors.invalid("a package is named by its SHA-256, 64 hexadecimal digits");
-        }
-        return text;
     }
 
     private static String name(RoutingContext request) {
