@@ -43,6 +43,7 @@ final class StorageStack implements AutoCloseable {
     static final Config CONFIG = ConfigFactory.parseString("""
             pekko.actor.provider = cluster
             pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+            pekko.remote.artery.advanced.maximum-frame-size = 4 MiB
             pekko.cluster { jmx.enabled = off, gossip-interval = 200ms, leader-actions-interval = 200ms }
             pekko.cluster.failure-detector.acceptable-heartbeat-pause = 60s
             pekko.coordinated-shutdown.run-by-actor-system-terminate = off
