@@ -92,6 +92,12 @@ final class ClusterUpdateService implements UpdateService {
     @Override
     public CompletionStage<Accepted> rollBack(String name, int version, Change change) {
         return once(name, change, state -> {
+            // Whoever repeats an interrupted rollback does not want the bad version back.
+            boolean repeated = version == 0 && state.update()
+                    .filter(update -> update.cause() == Cause.ROLLBACK && update.stage() == UpdateStage.ROLLING).isPresent();
+            if (repeated) {
+                return resume(name);
+            }
             if (state.update().isPresent() && (version == 0 || version == state.versions().number())) {
                 return cancel(state, change);
             }
@@ -100,8 +106,10 @@ final class ClusterUpdateService implements UpdateService {
                     .findFirst().orElseThrow(() -> new FabricException(FabricErrorCode.VERSION_NOT_FOUND, "'" + name + "' has no "
                             + (version == 0 ? "earlier version" : "version " + version) + " that was live; 'lazuli history "
                             + name + "' lists the versions"));
-            return start(state, Cause.ROLLBACK, earlier.packageDigest(), current -> earlier.overrides().complete()
-                    ? earlier.overrides().and(Overrides.ofCounts(current.counts())) : current, change);
+            Overrides restored = earlier.overrides()
+                    .filter((role, property) -> !property.equals(Overrides.INSTANCES) || state.current().role(role).isEmpty());
+            return start(state, Cause.ROLLBACK, earlier.packageDigest(),
+                    current -> restored.complete() ? restored.and(Overrides.ofCounts(current.counts())) : current, change);
         });
     }
 
@@ -146,8 +154,7 @@ final class ClusterUpdateService implements UpdateService {
     @Override
     public CompletionStage<Accepted> resume(String name) {
         return withState(name, state -> {
-            int version = state.update().orElseThrow(() -> new FabricException(
-                    FabricErrorCode.UPDATE_CONFLICT, "'" + name + "' has no update to resume")).target().number();
+            int version = state.versions().history().getLast().version();
             return actors.change(name, new DeploymentRequest.ResumeUpdate(version))
                     .thenApply(changed -> new Accepted(Effect.UPDATING, version));
         });

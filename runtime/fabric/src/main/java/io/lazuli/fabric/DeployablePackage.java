@@ -74,7 +74,7 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
-        if (roles.stream().anyMatch(role -> role.kind() == RoleKind.JOB || role.options().maxUnavailable() > 0)) {
+        if (!overrides.memoryMib().isEmpty() || roles.stream().anyMatch(role -> role.kind() == RoleKind.JOB || role.options().maxUnavailable() > 0)) {
             return FormatLevel.UPDATES;
         }
         return roles.stream().allMatch(role -> role.options().equals(RoleOptions.NONE)) ? FormatLevel.FIRST : FormatLevel.WEB_ROLES;

@@ -15,7 +15,7 @@ final class PolicyOptions {
     private Integer minReadySeconds;
 
     @Option(names = "--health-timeout", paramLabel = "SECONDS",
-            description = "How long a new instance may take to become Ready (default: its start-timeout, or 300).")
+            description = "How long a new instance may take to become Ready (default: its start-timeout).")
     private Integer healthTimeoutSeconds;
 
     /** With a request id, so that the request can be repeated. */

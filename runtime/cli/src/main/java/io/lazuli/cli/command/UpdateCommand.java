@@ -38,6 +38,9 @@ abstract class UpdateCommand extends CloudCommand {
         String effect = accepted.path("effect").asText();
         if (effect.equals("unchanged")) {
             told.print("Nothing changes: " + name + " runs this already, as version " + version + ".");
+            if (!isReadyInTime(admin, name)) {
+                throw InstanceWatch.notReady(name, readySeconds());
+            }
         } else if (noWait) {
             told.print("Accepted. 'lazuli history " + name + "' shows how far version " + version + " is.");
         } else {
@@ -51,8 +54,7 @@ abstract class UpdateCommand extends CloudCommand {
 
     /** Shows a deployment that has just been created. */
     final int awaitCreated(AdminClient admin, String name) {
-        int seconds = Objects.requireNonNullElse(timeoutSeconds, DEFAULT_TIMEOUT_SECONDS);
-        boolean ready = noWait || InstanceWatch.awaitReady(admin, console(), name, seconds * 1000L);
+        boolean ready = isReadyInTime(admin, name);
         console().clearProgress();
         JsonNode deployed = admin.get(deploymentPath(name));
         if (json) {
@@ -64,8 +66,16 @@ abstract class UpdateCommand extends CloudCommand {
             UpdateWatch.printUrls(console(), deployed.path("roles"));
         }
         if (!ready) {
-            throw InstanceWatch.notReady(name, seconds);
+            throw InstanceWatch.notReady(name, readySeconds());
         }
         return 0;
+    }
+
+    private boolean isReadyInTime(AdminClient admin, String name) {
+        return noWait || InstanceWatch.awaitReady(admin, console(), name, readySeconds() * 1000L);
+    }
+
+    private int readySeconds() {
+        return Objects.requireNonNullElse(timeoutSeconds, DEFAULT_TIMEOUT_SECONDS);
     }
 }

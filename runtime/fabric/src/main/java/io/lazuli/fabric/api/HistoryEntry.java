@@ -38,6 +38,6 @@ public record HistoryEntry(
 
     public HistoryEntry cancelledBy(String requestId) {
         return new HistoryEntry(version, cause, packageDigest, overrides, List.of(requestIds.getFirst(), requestId), atMillis,
-                Outcome.CANCELLED, "");
+                outcome == Outcome.RUNNING ? Outcome.CANCELLED : outcome, error);
     }
 }

@@ -36,7 +36,7 @@ public interface UpdateService {
     /** Exchanges the staged and the current version, or cancels a swap under way. Refused unless the staged one is Ready. */
     CompletionStage<Accepted> swap(String name, Change change);
 
-    /** Lets a paused update go on. */
+    /** Lets a paused update go on. Names the newest update, even if it has ended. */
     CompletionStage<Accepted> resume(String name);
 
     /** Stops the instances of the staged version, if there is one. */

@@ -162,7 +162,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         this.settings = settings;
         this.clock = clock;
         this.reader = new DeploymentReader(context, timers, settings, deployments);
-        this.updates = new UpdateDriver(fleet, reader, clock);
+        this.updates = new UpdateDriver(fleet, reader, clock, context.getSystem().settings().config());
         this.reports = context.messageAdapter(NodeReport.class, Reported::new);
         this.directory = context.spawn(Directory.create(clock), "directory");
         context.watch(directory);

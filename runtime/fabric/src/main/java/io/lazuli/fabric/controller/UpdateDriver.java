@@ -1,5 +1,6 @@
 package io.lazuli.fabric.controller;
 
+import com.typesafe.config.Config;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.kernel.Clock;
@@ -21,13 +22,15 @@ final class UpdateDriver {
     private final Fleet fleet;
     private final DeploymentReader reader;
     private final Clock clock;
+    private final long startTimeoutMillis;
     private final Map<String, UpdateJudge> judges = new HashMap<>();
     private final Set<String> asked = new HashSet<>();
 
-    UpdateDriver(Fleet fleet, DeploymentReader reader, Clock clock) {
+    UpdateDriver(Fleet fleet, DeploymentReader reader, Clock clock, Config config) {
         this.fleet = fleet;
         this.reader = reader;
         this.clock = clock;
+        this.startTimeoutMillis = config.getDuration("lazuli.host.health.start-timeout").toMillis();
     }
 
     /** @return whether it wants to be called again after {@link #TICK} */
@@ -35,7 +38,7 @@ final class UpdateDriver {
         List<DeploymentState> updating = fleet.deploymentsBeingUpdated();
         judges.keySet().retainAll(updating.stream().map(DeploymentState::name).collect(Collectors.toSet()));
         for (DeploymentState state : updating) {
-            Optional<DeploymentRequest> request = judges.computeIfAbsent(state.name(), name -> new UpdateJudge())
+            Optional<DeploymentRequest> request = judges.computeIfAbsent(state.name(), name -> new UpdateJudge(startTimeoutMillis))
                     .judge(state, fleet::sighting, TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
             if (request.isPresent() && asked.add(state.name())) {
                 reader.ask(state.name(), request.get(), Controller.UpdateAnswered::new);

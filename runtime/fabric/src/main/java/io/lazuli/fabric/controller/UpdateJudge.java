@@ -12,9 +12,11 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -29,15 +31,16 @@ final class UpdateJudge {
     static final int MAX_FAILURES = 3;
     /** Code that has failed once has to stay Ready so long, at least: it may be in a slow loop. */
     static final long MIN_READY_AFTER_FAILURE_MILLIS = 15_000;
-    /** For a role without a start timeout. */
-    static final long DEFAULT_HEALTH_TIMEOUT_MILLIS = 300_000;
+    /** After so long without a node, a copy does not hold up a version that has proved healthy elsewhere. */
+    static final long MAX_UNPLACED_MILLIS = 30_000;
     /** How long a copy may wait for a node, its package or the end of its predecessor. */
     static final long MAX_UNSTARTED_MILLIS = 900_000;
 
-    private enum Health { UNDECIDED, HEALTHY, BAD }
+    private enum Health { UNDECIDED, HEALTHY, UNPLACED, BAD }
 
     private record Verdict(Health health, String error) {
         static final Verdict UNDECIDED = new Verdict(Health.UNDECIDED, "");
+        static final Verdict UNPLACED = new Verdict(Health.UNPLACED, "");
         static final Verdict HEALTHY = new Verdict(Health.HEALTHY, "");
     }
 
@@ -55,11 +58,24 @@ final class UpdateJudge {
         }
     }
 
-    /** @param state of the copy's run; @param health whether and where its code runs, and whether it is healthy */
-    private record Watch(Steady state, Steady health) {}
+    /** What has been seen of one copy. */
+    private static final class Watch {
+        private final Steady state = new Steady();
+        /** Whether and where its code runs, and whether it is healthy. */
+        private final Steady health = new Steady();
+        private boolean wasReady;
+    }
 
+    private final long defaultStartTimeoutMillis;
     private final Steady step = new Steady();
     private final Map<CopyId, Watch> watches = new HashMap<>();
+    private final Set<String> provenRoles = new HashSet<>();
+    private long revision;
+    private List<DesiredCopy> watched = List.of();
+
+    UpdateJudge(long defaultStartTimeoutMillis) {
+        this.defaultStartTimeoutMillis = defaultStartTimeoutMillis;
+    }
 
     /**
      * To be called several times a second.
@@ -70,8 +86,11 @@ final class UpdateJudge {
      */
     Optional<DeploymentRequest> judge(DeploymentState state, Function<InstanceSpec, Sighting> sightings, long nowMillis) {
         Update update = state.update().orElseThrow();
-        List<DesiredCopy> watched = state.desiredCopies().stream().filter(DesiredCopy::watched).toList();
-        watches.keySet().retainAll(watched.stream().map(copy -> copy.spec().copy()).collect(Collectors.toSet()));
+        if (revision != state.revision()) {
+            revision = state.revision();
+            watched = state.desiredCopies().stream().filter(DesiredCopy::watched).toList();
+            watches.keySet().retainAll(watched.stream().map(copy -> copy.spec().copy()).collect(Collectors.toSet()));
+        }
         List<Verdict> verdicts =
                 watched.stream().map(copy -> verdict(copy, sightings.apply(copy.spec()), update, nowMillis)).toList();
         long stepMillis = step.millis(List.of(update.target().number(), update.stage(), update.step()), nowMillis);
@@ -92,18 +111,32 @@ final class UpdateJudge {
         if (copy.isBarred() || (!copy.endedNodes().isEmpty() && update.stage() != UpdateStage.REVERTING)) {
             return bad(copy, "ended " + copy.endedNodes().getLast().node() + " by System.exit", "");
         }
-        Watch watch = watches.computeIfAbsent(copy.spec().copy(), id -> new Watch(new Steady(), new Steady()));
+        Watch watch = watches.computeIfAbsent(copy.spec().copy(), id -> new Watch());
         Optional<InstanceStatus> run = sighting.status().filter(status -> sighting.reachable() && hasRun(status));
-        long stateMillis = watch.state().millis(
+        long stateMillis = watch.state.millis(
                 run.map(status -> List.of(sighting.node(), status.state(), status.restartCount(), status.sinceMillis())), nowMillis);
         boolean healthy = run.filter(status -> isHealthy(status, stateMillis, update)).isPresent();
-        long healthMillis = watch.health().millis(run.map(status -> List.of(sighting.node(), healthy)), nowMillis);
+        long healthMillis = watch.health.millis(run.map(status -> List.of(sighting.node(), healthy)), nowMillis);
+        if (healthy) {
+            provenRoles.add(roleOf(copy));
+        }
         if (run.isPresent()) {
-            return healthy ? Verdict.HEALTHY : ofUnproven(copy, run.get(), healthMillis, update.policy());
+            watch.wasReady |= run.get().state() == InstanceState.READY;
+            // The time in which it had to stay Ready was no time for starting.
+            long provingMillis = watch.wasReady ? provingMillis(run.get(), update) : 0;
+            return healthy ? Verdict.HEALTHY : ofUnproven(copy, run.get(), healthMillis - provingMillis, update.policy());
+        }
+        if (sighting.node().isEmpty() && healthMillis >= MAX_UNPLACED_MILLIS
+                && (update.stage() == UpdateStage.REVERTING || provenRoles.contains(roleOf(copy)))) {
+            return Verdict.UNPLACED;
         }
         return healthMillis < MAX_UNSTARTED_MILLIS ? Verdict.UNDECIDED
                 : bad(copy, "could not be started within " + MAX_UNSTARTED_MILLIS / 1_000 + " s",
                         sighting.status().map(InstanceStatus::lastError).orElse(sighting.whyUnplaced()));
+    }
+
+    private static String roleOf(DesiredCopy copy) {
+        return copy.spec().key().role() + "/" + copy.spec().roleGeneration();
     }
 
     private static boolean hasRun(InstanceStatus status) {
@@ -111,9 +144,12 @@ final class UpdateJudge {
     }
 
     private static boolean isHealthy(InstanceStatus status, long stateMillis, Update update) {
+        return status.state() == InstanceState.READY && stateMillis >= provingMillis(status, update);
+    }
+
+    private static long provingMillis(InstanceStatus status, Update update) {
         boolean suspect = status.failures() > 0 && update.stage() != UpdateStage.REVERTING;
-        return status.state() == InstanceState.READY
-                && stateMillis >= Math.max(minReadyMillis(update), suspect ? MIN_READY_AFTER_FAILURE_MILLIS : 0);
+        return Math.max(minReadyMillis(update), suspect ? MIN_READY_AFTER_FAILURE_MILLIS : 0);
     }
 
     /** The old version has nothing to prove. */
@@ -122,7 +158,7 @@ final class UpdateJudge {
         return update.stage() == UpdateStage.REVERTING ? Math.min(wanted, UpdatePolicy.DEFAULT.minReadyMillis()) : wanted;
     }
 
-    private static Verdict ofUnproven(DesiredCopy copy, InstanceStatus status, long unprovenMillis, UpdatePolicy policy) {
+    private Verdict ofUnproven(DesiredCopy copy, InstanceStatus status, long unprovenMillis, UpdatePolicy policy) {
         if (status.state() == InstanceState.READY) {
             return Verdict.UNDECIDED;
         }
@@ -130,7 +166,7 @@ final class UpdateJudge {
             return bad(copy, "failed " + status.failures() + " times in a row", status.lastError());
         }
         long timeoutMillis = LongStream.of(policy.healthTimeoutMillis(), copy.spec().options().startTimeoutMillis())
-                .filter(millis -> millis > 0).findFirst().orElse(DEFAULT_HEALTH_TIMEOUT_MILLIS);
+                .filter(millis -> millis > 0).findFirst().orElse(defaultStartTimeoutMillis);
         return unprovenMillis < timeoutMillis ? Verdict.UNDECIDED
                 : bad(copy, "was not healthy within " + timeoutMillis / 1_000 + " s", status.lastError());
     }

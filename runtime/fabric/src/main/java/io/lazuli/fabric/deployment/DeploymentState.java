@@ -270,12 +270,7 @@ public record DeploymentState(
         return primaryCopies().map(DesiredCopy::spec).toList();
     }
 
-    /** The nodes that the instance has ended if it is barred for it, otherwise none. */
-    public List<EndedNode> barredFor(InstanceKey instance) {
-        return primaryCopy(instance).filter(DesiredCopy::isBarred).map(DesiredCopy::endedNodes).orElse(List.of());
-    }
-
-    private Optional<DesiredCopy> primaryCopy(InstanceKey instance) {
+    Optional<DesiredCopy> primaryCopy(InstanceKey instance) {
         return primaryCopies().filter(copy -> copy.spec().key().equals(instance)).findFirst();
     }
 

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -82,14 +83,16 @@ final class Rollout {
         boolean reverting = update.stage() == UpdateStage.REVERTING;
         SortedMap<InstanceKey, DesiredCopy> primary = new TreeMap<>(rolling);
         List<DesiredCopy> outgoing = new ArrayList<>();
-        newCopiesByStep.headMap(update.step(), !reverting).values().stream().flatMap(List::stream)
+        // Code that has ended a node does not wait for its step to be undone: it would end the next one.
+        Predicate<DesiredCopy> mayRun = copy -> !reverting || copy.endedNodes().isEmpty();
+        newCopiesByStep.headMap(update.step(), !reverting).values().stream().flatMap(List::stream).filter(mayRun)
                 .forEach(copy -> primary.put(copy.spec().key(), copy.as(Use.PRIMARY, !reverting)));
         for (DesiredCopy copy : newCopiesByStep.getOrDefault(update.step(), List.of())) {
             DesiredCopy old = rolling.get(copy.spec().key());
             if (old != null && reverting) {
                 primary.put(old.spec().key(), old.as(Use.PRIMARY, true));
             }
-            if (old != null && update.stage() != UpdateStage.PAUSED) {
+            if (old != null && update.stage() != UpdateStage.PAUSED && mayRun.test(copy)) {
                 outgoing.add(reverting ? copy : old);
             }
         }

@@ -83,7 +83,7 @@ final class Updating {
         if (!staging && current.spec().equals(start.target())) {
             return Decision.nothing();
         }
-        Optional<Version> underTest = versions.staged().filter(staged -> staged.number() > current.number());
+        Optional<Version> underTest = versions.staged().filter(staged -> versions.history().getLast().cause() == Cause.STAGE);
         if (!staging && underTest.isPresent()) {
             return conflict("version " + underTest.get().number() + " of '" + name + "' is staged and would lack this change; "
                     + "run 'lazuli swap " + name + "' or 'lazuli swap " + name + " --discard' first");
@@ -104,7 +104,7 @@ final class Updating {
             return busy(versions.update().get());
         }
         return versions.staged().filter(staged -> staged.number() == swap.staged())
-                .map(staged -> staged.withNumber(versions.nextNumber()))
+                .map(staged -> staged.swappedIn(versions.nextNumber()))
                 .map(target -> rollout(new Update(Cause.SWAP, target, swap.policy(), UpdateStage.ROLLING, 0)).begun())
                 .map(update -> Decision.persist(new UpdateStarted(swap.requestId(), update, versions.overrides(), nowMillis)))
                 .orElseGet(this::changedMeanwhile);
@@ -115,8 +115,9 @@ final class Updating {
                 .<DeploymentEvent>map(next -> new UpdateMoved(next.stage(), next.step())).orElseGet(UpdateEnded::new));
     }
 
+    /** A late cancellation is stored too, or its repetition would be taken for a rollback of the good version. */
     private Decision reverse(Update update, String error, String requestId) {
-        return update.stage() == UpdateStage.REVERTING ? Decision.nothing()
+        return update.stage() == UpdateStage.REVERTING && requestId.isEmpty() ? Decision.nothing()
                 : Decision.persist(new UpdateReversed(error, requestId, rollout(update).reversed().map(Update::step)));
     }
 
@@ -125,7 +126,8 @@ final class Updating {
     }
 
     private Decision busy(Update update) {
-        String cancel = "cancel it with 'lazuli rollback " + name + "'";
+        String cancel = "cancel it with 'lazuli rollback " + name
+                + (update.cause() == Cause.ROLLBACK ? " --to " + versions.number() : "") + "'";
         return conflict("the update of '" + name + "' to version " + update.target().number() + switch (update.stage()) {
             case MIGRATING, ROLLING -> " is under way; wait for it, or " + cancel;
             case PAUSED -> " is paused; go on with 'lazuli resume " + name + "', or " + cancel;

@@ -103,8 +103,9 @@ public record Version(
         return new VersionSpec(packageDigest, roles, overrides);
     }
 
-    Version withNumber(int other) {
-        return new Version(other, packageDigest, roles, overrides, firstGeneration, generations, endedNodes);
+    /** What its code has done before does not count against the swap. */
+    Version swappedIn(int other) {
+        return new Version(other, packageDigest, roles, overrides, firstGeneration, generations, Map.of());
     }
 
     Version withOverrides(Overrides others) {

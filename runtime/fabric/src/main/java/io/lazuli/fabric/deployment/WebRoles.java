@@ -5,6 +5,7 @@ import io.lazuli.host.WebRoleInfo;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Which versions of a deployment serve which addresses. */
@@ -37,12 +38,16 @@ public final class WebRoles {
         return Stream.concat(production.stream(), staged.stream().map(WebRoleInfo::asStaged)).toList();
     }
 
-    /** A role keeps its old routes until the update ends. */
+    /** A role keeps its old routes until the update ends. A new one has only its default names till then. */
     private static List<WebRoleInfo> merged(List<WebRoleInfo> current, List<WebRoleInfo> target) {
         Map<String, WebRoleInfo> byName = new LinkedHashMap<>();
-        Stream.concat(current.stream(), target.stream()).forEach(role -> byName.merge(role.role(), role, (old, next) ->
-                new WebRoleInfo(old.deployment(), old.role(), old.routes(), "", false,
-                        List.of(old.roleGenerations().getFirst(), next.roleGenerations().getFirst()))));
+        current.forEach(role -> byName.put(role.role(), role));
+        for (WebRoleInfo next : target) {
+            Optional<WebRoleInfo> old = Optional.ofNullable(byName.get(next.role()));
+            byName.put(next.role(), new WebRoleInfo(
+                    next.deployment(), next.role(), old.map(WebRoleInfo::routes).orElse(List.of()), "", false,
+                    Stream.concat(old.stream(), Stream.of(next)).flatMap(role -> role.roleGenerations().stream()).toList()));
+        }
         return List.copyOf(byName.values());
     }
 }

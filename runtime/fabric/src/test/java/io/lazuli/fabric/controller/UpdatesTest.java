@@ -9,6 +9,7 @@ import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -24,13 +25,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What updates promise, on a {@link SimulatedCloud} whose controller dies after every event. */
+/** What updates promise, on a {@link SimulatedFleet} whose controller dies after every event. */
 class UpdatesTest {
 
     private static final RoleSpec WEB = Samples.webRole("web", 3);
     private static final RoleSpec WORKER = Samples.role("worker", 7);
 
-    private SimulatedCloud cloud = new SimulatedCloud(3, WEB, WORKER);
+    private SimulatedFleet cloud = new SimulatedFleet(3, WEB, WORKER);
 
     private void requireAvailability() {
         cloud.checkAtEachTick(() -> {
@@ -58,7 +59,7 @@ class UpdatesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void anUpdateKeepsAllWebInstancesServingAndStopsOneWorkerAtATime(int nodes) {
-        cloud = new SimulatedCloud(nodes, WEB, WORKER);
+        cloud = new SimulatedFleet(nodes, WEB, WORKER);
         requireAvailability();
         cloud.start(Cause.DEPLOY, "v2");
         assertRuns("v2");
@@ -104,6 +105,23 @@ class UpdatesTest {
         cloud.ask(new DeploymentRequest.NoteNodeEnded("worker", 0, cloud.state().revision(), "node-2", 5));
         assertRuns("v1");
         assertEquals("worker/0 ended node-2 by System.exit", cloud.lastEntry().error());
+    }
+
+    @Test
+    void instancesForWhichThereIsNoRoomDoNotCondemnAVersion() {
+        cloud = new SimulatedFleet(1, WEB.withInstances(66));
+        cloud.start(Cause.DEPLOY, "v2");
+        cloud.settle();
+        assertEquals(Collections.nCopies(64, "v2"), cloud.serving("web", false));
+    }
+
+    @Test
+    void aNewRoleTakesItsRoutesOnlyWhenTheUpdateHasSucceeded() {
+        RoleSpec api = Samples.webRole("api", 1);
+        cloud.start(Cause.DEPLOY, "v2", UpdatePolicy.DEFAULT, List.of(WEB, api));
+        assertEquals(List.of(), WebRoles.served(cloud.state()).getLast().routes());
+        cloud.settle();
+        assertEquals(api.options().routes(), WebRoles.served(cloud.state()).getLast().routes());
     }
 
     @Test
@@ -167,7 +185,7 @@ class UpdatesTest {
 
     @Test
     void nothingNewStartsBeforeItsMigrationHasSucceededAlsoAtTheFirstDeploy() {
-        cloud = new SimulatedCloud(3, withOptions(Samples.role("migrate", 0), RoleKind.JOB, 0, 1), WEB, WORKER);
+        cloud = new SimulatedFleet(3, withOptions(Samples.role("migrate", 0), RoleKind.JOB, 0, 1), WEB, WORKER);
         assertEquals(Set.of(), cloud.copies());
         cloud.ask(new DeploymentRequest.AdvanceUpdate(cloud.state().revision()));
         assertRuns("v1");
@@ -182,7 +200,7 @@ class UpdatesTest {
     @Test
     void failedUpdatesNeverPushTheWayBackOutOfTheHistory() {
         for (int version = 2; version < 20; version++) {
-            cloud.start(Cause.DEPLOY, version < 4 ? "v" + version : SimulatedCloud.CRASHING);
+            cloud.start(Cause.DEPLOY, version < 4 ? "v" + version : SimulatedFleet.CRASHING);
             cloud.settle();
         }
         assertEquals(10, cloud.state().versions().history().size());
@@ -208,7 +226,7 @@ class UpdatesTest {
     }
 
     private void disturb(Random random) {
-        String digest = random.nextInt(4) == 0 ? SimulatedCloud.CRASHING : "v" + random.nextInt(3);
+        String digest = random.nextInt(4) == 0 ? SimulatedFleet.CRASHING : "v" + random.nextInt(3);
         String role = random.nextBoolean() ? "web" : "worker";
         switch (random.nextInt(8)) {
             case 0, 1 -> cloud.start(random.nextBoolean() ? Cause.DEPLOY : Cause.STAGE, digest, UpdatePolicy.DEFAULT,

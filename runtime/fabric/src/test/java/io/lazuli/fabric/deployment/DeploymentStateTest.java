@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.deployment.DeploymentState.Decision;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import java.util.List;
 import java.util.Map;
@@ -109,17 +110,17 @@ class DeploymentStateTest {
     @Test
     void anInstanceThatHasEndedTwoNodesIsBarredUntilItIsRestarted() {
         DeploymentState once = active.apply(event(active, ended(1, 1, "node-1", 10)));
-        assertEquals(List.of(), once.barredFor(key("words/counter/1")));
+        assertEquals(List.of(), barredFor(once, key("words/counter/1")));
         DeploymentState twice = once.apply(event(once, ended(1, 1, "node-3", 20)));
         List<EndedNode> both = List.of(new EndedNode("node-1", 10), new EndedNode("node-3", 20));
-        assertEquals(both, twice.barredFor(key("words/counter/1")));
+        assertEquals(both, barredFor(twice, key("words/counter/1")));
         assertEquals("ended node-1 and node-3 by System.exit; 'lazuli restart' starts it again", EndedNode.reason(both));
-        assertEquals(List.of(), twice.barredFor(key("words/counter/0")));
+        assertEquals(List.of(), barredFor(twice, key("words/counter/0")));
 
         DeploymentState restarted = twice.apply(event(twice, new DeploymentRequest.RestartInstance("counter", 1)));
-        assertEquals(List.of(), restarted.barredFor(key("words/counter/1")));
+        assertEquals(List.of(), barredFor(restarted, key("words/counter/1")));
         DeploymentState onceMore = restarted.apply(event(restarted, ended(1, restarted.revision(), "node-1", 30)));
-        assertEquals(List.of(), onceMore.barredFor(key("words/counter/1")), "it is counted anew");
+        assertEquals(List.of(), barredFor(onceMore, key("words/counter/1")), "it is counted anew");
     }
 
     @Test
@@ -127,7 +128,7 @@ class DeploymentStateTest {
         DeploymentState once = active.apply(event(active, ended(0, 1, "node-1", 10)));
         DeploymentState twice = once.apply(event(once, ended(0, 1, "node-1", 20)));
         assertEquals("ended node-1 twice by System.exit; 'lazuli restart' starts it again",
-                EndedNode.reason(twice.barredFor(key("words/counter/0"))));
+                EndedNode.reason(barredFor(twice, key("words/counter/0"))));
     }
 
     @Test
@@ -207,5 +208,9 @@ class DeploymentStateTest {
 
     private static List<Long> generations(DeploymentState state) {
         return state.desiredInstances().stream().map(InstanceSpec::generation).toList();
+    }
+
+    static List<EndedNode> barredFor(DeploymentState state, InstanceKey instance) {
+        return state.primaryCopy(instance).filter(DesiredCopy::isBarred).map(DesiredCopy::endedNodes).orElse(List.of());
     }
 }

@@ -53,7 +53,7 @@ class DeploymentTest {
         ask(new DeploymentRequest.NoteNodeEnded("counter", 1, 1, "node-1", 5_000));
         ask(new DeploymentRequest.NoteNodeEnded("counter", 1, 1, "node-2", 6_000));
         DeploymentState before = ask(new DeploymentRequest.Scale(Map.of("counter", 5))).state();
-        assertEquals(2, before.barredFor(key("words/counter/1")).size());
+        assertEquals(2, DeploymentStateTest.barredFor(before, key("words/counter/1")).size());
         assertEquals(before, words.restart().state());
     }
 

@@ -84,6 +84,7 @@ public final class InstanceLife {
     /** The run does not serve, but may come to. A slow start does not hide why the run before it ended. */
     public void failing(long run, String why, long nowMillis) {
         if (isWanted(run) && ready) {
+            failures = nowMillis - readyAtMillis < settings.resetAfterMillis() ? failures : 0;
             lastError = oneLine(why);
             enter(InstanceState.UNHEALTHY, nowMillis);
         } else if (isWanted(run) && lastError.isEmpty()) {

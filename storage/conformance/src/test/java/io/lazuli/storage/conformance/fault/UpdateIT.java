@@ -62,7 +62,7 @@ class UpdateIT {
             observe("kill -9 of the controller's node in an update", false, () -> {
                 cloud.command("resume", "shop", "--no-wait");
                 cloud.kill(controller);
-                cloud.command("rollback", "shop", "--to", "1");
+                cloud.command("resume", "shop");
             });
             awaitAnswer(HOST, "Hi one");
             assertEquals(List.of("succeeded", "succeeded", "succeeded", "failed", "failed", "succeeded", "succeeded", "succeeded"),

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * One deployment on simulated nodes, with the controller's real decisions. After every event the controller loses its memory,
  * and the deployment is rebuilt from its stored forms. Each tick checks that no worker runs twice.
  */
-final class SimulatedCloud {
+final class SimulatedFleet {
 
     static final String NAME = "shop";
     /** Packages whose code ends at once, never becomes Ready, or cannot be fetched. */
@@ -79,7 +79,7 @@ final class SimulatedCloud {
     private int requests;
     private Runnable invariant = () -> {};
 
-    SimulatedCloud(int nodeCount, RoleSpec... roles) {
+    SimulatedFleet(int nodeCount, RoleSpec... roles) {
         IntStream.rangeClosed(1, nodeCount).forEach(this::addNode);
         ask(new DeploymentRequest.Deploy("first", "v1", List.of(roles), Overrides.NONE));
         tick(3);
@@ -173,7 +173,7 @@ final class SimulatedCloud {
     private Reconciler.Plan plan() {
         if (fleet == null) {
             fleet = new Fleet();
-            judge = new UpdateJudge();
+            judge = new UpdateJudge(300_000);
         }
         fleet.update(state);
         fleet.nodes(nodes.keySet().stream().map(node -> new ComputeNode(Samples.node(node), "domain-" + node,
