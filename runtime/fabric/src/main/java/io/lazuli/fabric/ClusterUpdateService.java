@@ -237,7 +237,8 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     /** A request that is repeated gets its first answer. */
-    private CompletionStage<Accepted> once(String name, Change change, Function<DeploymentState, CompletionStage<Accepted>> work) {
+    private CompletionStage<Accepted> once(
+            String name, Change change, Function<DeploymentState, CompletionStage<Accepted>> work) {
         return withState(name, state ->
                 effectOf(change, state).map(CompletableFuture::completedStage).orElseGet(() -> work.apply(state)));
     }

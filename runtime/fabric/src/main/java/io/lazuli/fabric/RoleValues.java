@@ -129,6 +129,12 @@ final class RoleValues {
         values.put("heartbeat", unlessZero(options.heartbeatTimeoutMillis(), " ms"));
         values.put("max-unavailable", unlessZero(options.maxUnavailable(), ""));
         values.put("before-update", unlessZero(options.beforeUpdate(), ""));
+        if (role.kind() == RoleKind.JOB) {
+            JobOptions job = options.job();
+            values.putAll(Map.of("schedule", job.schedule(), "time-zone", job.timeZone(),
+                    "overlap", String.valueOf(job.overlap()),
+                    "retries", unlessZero(job.retries(), ""), "timeout", unlessZero(job.timeoutMillis(), " ms")));
+        }
         values.values().removeIf(String::isEmpty);
         return values;
     }

@@ -101,7 +101,8 @@ final class UpdateWatch {
         switch (update.path("stage").asText()) {
             case "migrating" -> tell("running the jobs of before-update; 'lazuli jobs " + name + "' shows them");
             case "reverting" -> {
-                tell("undoing version " + version + (entry.path("outcome").asText().equals("failed") ? ", which has failed" : ""));
+                tell("undoing version " + version
+                        + (entry.path("outcome").asText().equals("failed") ? ", which has failed" : ""));
                 tell("putting back " + describe(steps.path(step)));
             }
             default -> {

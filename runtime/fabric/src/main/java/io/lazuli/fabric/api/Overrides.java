@@ -86,7 +86,8 @@ public record Overrides(Map<String, String> values, boolean complete) {
 
     private <T> Map<String, T> byRole(String wanted, Function<String, T> parse) {
         Map<String, T> found = new TreeMap<>();
-        filter((role, property) -> property.equals(wanted)).values.forEach((key, text) -> found.put(role(key), parse.apply(text)));
+        filter((role, property) -> property.equals(wanted)).values
+                .forEach((key, text) -> found.put(role(key), parse.apply(text)));
         return found;
     }
 

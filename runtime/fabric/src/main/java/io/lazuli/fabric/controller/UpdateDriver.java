@@ -38,7 +38,8 @@ final class UpdateDriver {
         List<DeploymentState> updating = fleet.deploymentsBeingUpdated();
         judges.keySet().retainAll(updating.stream().map(DeploymentState::name).collect(Collectors.toSet()));
         for (DeploymentState state : updating) {
-            Optional<DeploymentRequest> request = judges.computeIfAbsent(state.name(), name -> new UpdateJudge(startTimeoutMillis))
+            Optional<DeploymentRequest> request = judges
+                    .computeIfAbsent(state.name(), name -> new UpdateJudge(startTimeoutMillis))
                     .judge(state, fleet::sighting, TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
             if (request.isPresent() && asked.add(state.name())) {
                 reader.ask(state.name(), request.get(), Controller.UpdateAnswered::new);

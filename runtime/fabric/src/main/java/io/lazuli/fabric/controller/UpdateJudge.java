@@ -113,8 +113,8 @@ final class UpdateJudge {
         }
         Watch watch = watches.computeIfAbsent(copy.spec().copy(), id -> new Watch());
         Optional<InstanceStatus> run = sighting.status().filter(status -> sighting.reachable() && hasRun(status));
-        long stateMillis = watch.state.millis(
-                run.map(status -> List.of(sighting.node(), status.state(), status.restartCount(), status.sinceMillis())), nowMillis);
+        long stateMillis = watch.state.millis(run.map(
+                status -> List.of(sighting.node(), status.state(), status.restartCount(), status.sinceMillis())), nowMillis);
         boolean healthy = run.filter(status -> isHealthy(status, stateMillis, update)).isPresent();
         long healthMillis = watch.health.millis(run.map(status -> List.of(sighting.node(), healthy)), nowMillis);
         if (healthy) {
@@ -173,6 +173,7 @@ final class UpdateJudge {
 
     private static Verdict bad(DesiredCopy copy, String what, String lastError) {
         InstanceKey key = copy.spec().key();
-        return new Verdict(Health.BAD, key.role() + "/" + key.index() + " " + what + (lastError.isEmpty() ? "" : ": " + lastError));
+        return new Verdict(Health.BAD,
+                key.role() + "/" + key.index() + " " + what + (lastError.isEmpty() ? "" : ": " + lastError));
     }
 }

@@ -146,7 +146,8 @@ final class Updating {
     DeploymentState apply(DeploymentEvent.UpdateEvent event) {
         return switch (event) {
             case UpdateStarted e -> state.next(
-                    state.current().withOverrides(e.currentOverrides()), versions.started(e.update(), e.requestId(), e.atMillis()));
+                    state.current().withOverrides(e.currentOverrides()),
+                    versions.started(e.update(), e.requestId(), e.atMillis()));
             case UpdateMoved e -> moved(versions, e.stage(), e.step());
             case UpdateReversed e -> {
                 Versions noted = versions.withLastEntry(entry ->

@@ -32,8 +32,8 @@ public record Versions(
 
     /** Of a deployment that was never updated. */
     static Versions first(String requestId, String packageDigest, Overrides overrides, long atMillis) {
-        return new Versions(1, overrides, Optional.empty(), Optional.empty(), List.of(
-                new HistoryEntry(1, Cause.DEPLOY, packageDigest, overrides, List.of(requestId), atMillis, Outcome.SUCCEEDED, "")));
+        return new Versions(1, overrides, Optional.empty(), Optional.empty(), List.of(new HistoryEntry(
+                1, Cause.DEPLOY, packageDigest, overrides, List.of(requestId), atMillis, Outcome.SUCCEEDED, "")));
     }
 
     /** The version that a request has made or cancelled. */

@@ -65,7 +65,8 @@ class UpdateIT {
                 cloud.command("resume", "shop");
             });
             awaitAnswer(HOST, "Hi one");
-            assertEquals(List.of("succeeded", "succeeded", "succeeded", "failed", "failed", "succeeded", "succeeded", "succeeded"),
+            assertEquals(
+                    List.of("succeeded", "succeeded", "succeeded", "failed", "failed", "succeeded", "succeeded", "succeeded"),
                     cloud.command("history", "shop", "--json").json().findValuesAsText("outcome"));
             assertEquals(List.of(), problems);
             cloud.deleteLogs();
@@ -117,7 +118,8 @@ class UpdateIT {
             long beganNanos = System.nanoTime();
             admin.post("/deployments/shop/swap", Map.of());
             awaitAnswer(HOST, "Good day three");
-            System.out.printf(Locale.ROOT, "the new version answers %.2f s after the swap%n", (System.nanoTime() - beganNanos) / 1e9);
+            System.out.printf(Locale.ROOT, "the new version answers %.2f s after the swap%n",
+                    (System.nanoTime() - beganNanos) / 1e9);
             WebFaultIT.await("the workers follow", () -> admin.get("/deployments/shop/history").path("update").isNull());
         });
         awaitAnswer(STAGING, "Good day two");
