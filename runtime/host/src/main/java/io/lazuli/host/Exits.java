@@ -9,6 +9,8 @@ public final class Exits {
     public static final String OUT_OF_MEMORY_WORDS = "Terminating due to java.lang.OutOfMemoryError: ";
     /** What HotSpot exits with then. Any program can exit with this code. */
     public static final int OUT_OF_MEMORY_CODE = 3;
+    /** In place of an exit code, for code that has not ended by itself. */
+    public static final int NO_CODE = -1;
 
     /** The JDK and shells give a signal as this plus its number. An exit with such a code looks the same. */
     private static final int SIGNAL_BASE = 128;

@@ -12,7 +12,7 @@ public final class NodeAgentProtocol {
 
     public static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "node-agent");
 
-    public sealed interface Command extends WireMessage permits Assign, Report, ReadLog, Suspend, LocalCommand {}
+    public sealed interface Command extends WireMessage permits Assign, Report, ReadLog, Suspend, JobProtocol.Request, LocalCommand {}
 
     /**
      * The whole list of what this node shall run from now on: what is missing is started, what is not listed is stopped.

@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
-        boolean ownHeap, int maxUnavailable, int beforeUpdate) {
+        boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -24,12 +24,14 @@ public record RoleOptions(
     public RoleOptions {
         command = List.copyOf(command);
         routes = List.copyOf(routes);
+        // A node of an earlier version sends none.
+        job = job == null ? JobOptions.DEFAULT : job;
     }
 
     public RoleOptions(
             List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
             boolean ownHeap) {
-        this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, 0, 0);
+        this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, 0, 0, JobOptions.DEFAULT);
     }
 
     /** @param sent null if the sender is of a version without options */
@@ -39,11 +41,17 @@ public record RoleOptions(
 
     public RoleOptions withRoutes(List<Route> others) {
         return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate);
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate,
+                job);
     }
 
     public RoleOptions withOwnHeap() {
         return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate);
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job);
+    }
+
+    public RoleOptions withBeforeUpdate(int position) {
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job);
     }
 }

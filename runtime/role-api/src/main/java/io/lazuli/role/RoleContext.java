@@ -11,14 +11,14 @@ import java.util.concurrent.CompletionStage;
 /** What an instance knows of itself and its cloud. All methods may be called from any thread. */
 public interface RoleContext {
 
-    /** {@code deployment/role/index}, unique in the cloud. */
+    /** {@code deployment/role/index}, unique in the cloud. In a job it is {@code deployment/role/run-NUMBER}. */
     String instanceId();
 
     String deployment();
 
     String role();
 
-    /** 0 to the number of instances − 1; a replaced instance has its predecessor's index. */
+    /** 0 to the number of instances − 1; a replaced instance has its predecessor's index. 0 in a job. */
     int index();
 
     /** The role's settings: those of the package, overridden by those given when deploying. */
@@ -30,7 +30,7 @@ public interface RoleContext {
                 .orElseThrow(() -> new IllegalArgumentException("no setting '" + name + "' in role " + role()));
     }
 
-    /** The other instances of this deployment, of all roles, as last heard of. */
+    /** The other instances of this deployment, of all roles, as last heard of. Empty in a job. */
     List<Peer> peers();
 
     /** Writes to the instance's log, which {@code lazuli logs} shows. */
@@ -84,6 +84,24 @@ public interface RoleContext {
     default URI url(String deployment, String role) {
         throw new UnsupportedOperationException("this context has no gateway");
     }
+
+    /** Whether this is a run of a job, which is done when it returns. Also true for a worker under {@code lazuli run}. */
+    default boolean isJob() {
+        return false;
+    }
+
+    /** What {@code lazuli run} was given for this run: at most 256 arguments of 4,096 characters together. Otherwise empty. */
+    default List<String> arguments() {
+        return List.of();
+    }
+
+    /**
+     * Sets the code that this run of a job ends with, without ending it. Any but 0 makes the run Failed. The default is 0.
+     * After an exception, 0 becomes 1. Outside of a job the code has no effect.
+     *
+     * @throws IllegalArgumentException unless the code is 0 to 255
+     */
+    default void setExitCode(int code) {}
 
     /** @param state the word that {@code lazuli ps} shows, e.g. {@code Ready} */
     record Peer(String instanceId, String role, int index, String node, String state) {}

@@ -8,6 +8,9 @@ package io.lazuli.role;
  * <p>Asked to stop, {@link RoleContext#stopping} turns true at once; a worker that goes on is interrupted some seconds
  * later, and ended when the role's stop timeout is over: with isolation {@code service} by ending its process, with
  * isolation {@code node} it is left to itself, which is one of the reasons why that is for trusted code.
+ *
+ * <p>With {@code kind = job} the class runs once, in a JVM of its own: returning from {@link #run} means done, an exception
+ * means failed. See {@link RoleContext#arguments} and {@link RoleContext#setExitCode}.
  */
 public non-sealed interface WorkerRole extends Role {
 

@@ -1,5 +1,6 @@
 package io.lazuli.host.code;
 
+import io.lazuli.host.Exits;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.role.ActorRole;
 import java.io.IOException;
@@ -92,7 +93,7 @@ final class ActorCode implements InstanceCode {
     private void finish(String error, boolean givenUp) {
         if (ended.compareAndSet(false, true)) {
             log.close();
-            events.ended(error, givenUp);
+            events.ended(error, givenUp, Exits.NO_CODE);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.lazuli.host.code;
 
+import io.lazuli.host.Exits;
+
 
 /** What an instance's supervisor hears of the code of one run, wherever it runs. */
 public sealed interface CodeEvent {
@@ -17,6 +19,16 @@ public sealed interface CodeEvent {
     /** Its role host has missed a sign of life, or has given one again. */
     record HostSilent(long run, boolean silent) implements CodeEvent {}
 
-    /** @param error why, one line; empty if it was asked to stop */
-    record Ended(long run, String error) implements CodeEvent {}
+    /**
+     * The last event.
+     *
+     * @param error why, one line; empty if it was asked to stop, or is a job that has returned
+     * @param exitCode what decides about the success of a job, or {@link Exits#NO_CODE}
+     */
+    record Ended(long run, String error, int exitCode) implements CodeEvent {
+
+        public Ended(long run, String error) {
+            this(run, error, Exits.NO_CODE);
+        }
+    }
 }

@@ -13,6 +13,7 @@ public interface CodeEvents {
      *
      * @param error why, one line; empty if it was asked to stop
      * @param givenUp whether it may run on: only the end of its process is sure to end it
+     * @param exitCode see {@link CodeEvent.Ended}
      */
-    void ended(String error, boolean givenUp);
+    void ended(String error, boolean givenUp, int exitCode);
 }

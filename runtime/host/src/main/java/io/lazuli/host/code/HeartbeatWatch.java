@@ -48,14 +48,14 @@ final class HeartbeatWatch implements CodeEvents {
     }
 
     @Override
-    public void ended(String error, boolean givenUp) {
+    public void ended(String error, boolean givenUp, int exitCode) {
         synchronized (this) {
             ended = true;
             if (ticking != null) {
                 ticking.cancel(false);
             }
         }
-        events.ended(error, givenUp);
+        events.ended(error, givenUp, exitCode);
     }
 
     private void tick() {

@@ -1,6 +1,7 @@
 package io.lazuli.host.code;
 
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleQueue;
@@ -21,6 +22,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** What one run of an instance is given. */
 final class InstanceContext implements RoleContext {
 
+    private static final int MAX_EXIT_CODE = 255;
+
+    private final CodeSpec spec;
     private final InstanceKey key;
     private final Map<String, String> settings;
     private final PeerBoard peers;
@@ -28,10 +32,12 @@ final class InstanceContext implements RoleContext {
     private final QueueClient queues;
     private final CodePlace place;
     private final AtomicBoolean heartbeat = new AtomicBoolean();
+    private volatile int exitCode;
     private volatile boolean stopping;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
     InstanceContext(CodeSpec spec, PeerBoard peers, System.Logger logger, QueueClient queues) {
+        this.spec = spec;
         this.key = spec.key();
         this.settings = spec.settings();
         this.peers = peers;
@@ -42,7 +48,7 @@ final class InstanceContext implements RoleContext {
 
     @Override
     public String instanceId() {
-        return key.toString();
+        return spec.instanceId();
     }
 
     @Override
@@ -57,7 +63,29 @@ final class InstanceContext implements RoleContext {
 
     @Override
     public int index() {
-        return key.index();
+        return isJob() ? 0 : key.index();
+    }
+
+    @Override
+    public boolean isJob() {
+        return spec.kind() == RoleKind.JOB;
+    }
+
+    @Override
+    public List<String> arguments() {
+        return spec.arguments();
+    }
+
+    @Override
+    public void setExitCode(int code) {
+        if (code < 0 || code > MAX_EXIT_CODE) {
+            throw new IllegalArgumentException("an exit code is 0 to " + MAX_EXIT_CODE + ", not " + code);
+        }
+        exitCode = code;
+    }
+
+    int exitCode() {
+        return exitCode;
     }
 
     @Override

@@ -1,9 +1,13 @@
 package io.lazuli.host.code;
 
 import io.lazuli.host.log.InstanceLog;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 
 /**
  * Knows whose code a thread runs, so that in a role host what it prints to {@code System.out} and {@code System.err} goes
@@ -13,6 +17,9 @@ public final class RoleOutput {
 
     private static final InheritableThreadLocal<Target> TARGET = new InheritableThreadLocal<>();
 
+    /** Null unless the process runs a job. */
+    private static volatile OutputStream job;
+
     private record Target(OutputStream lines) {}
 
     private RoleOutput() {}
@@ -20,6 +27,24 @@ public final class RoleOutput {
     /** From now on this thread runs code of the instance with this log. */
     static void to(InstanceLog log) {
         TARGET.set(new Target(log.lines("OUT")));
+    }
+
+    /** This process runs one job and nothing else, so what any thread prints is the job's. It has no input. */
+    static void allTo(InstanceLog log) {
+        job = log.lines("OUT");
+        System.setIn(InputStream.nullInputStream());
+        Runtime.getRuntime().addShutdownHook(new Thread(RoleOutput::endLastLine));
+    }
+
+    /** Logs what a job has printed without a line end. */
+    static void endLastLine() {
+        try {
+            if (job != null) {
+                job.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static void toNobody() {
@@ -58,7 +83,7 @@ public final class RoleOutput {
 
         private OutputStream current() {
             Target target = TARGET.get();
-            return target == null ? fallback : target.lines();
+            return target == null ? Objects.requireNonNullElse(job, fallback) : target.lines();
         }
     }
 }

@@ -56,8 +56,12 @@ final class WorkerCode implements InstanceCode {
     }
 
     private void live(Function<Object, WorkerRole> asWorker) {
-        RoleOutput.to(log);
-        log.write("INFO", "starting, run " + spec.run());
+        if (context.isJob()) {
+            RoleOutput.allTo(log);
+        } else {
+            RoleOutput.to(log);
+            log.write("INFO", "starting, run " + spec.run());
+        }
         String error = "";
         try (LoadedRole<Object> loaded = LoadedRole.load(spec, Object.class)) {
             WorkerRole role = asWorker.apply(loaded.role());
@@ -80,7 +84,7 @@ final class WorkerCode implements InstanceCode {
         try {
             events.ready();
             role.run(context);
-            return context.stopping() ? "" : "run returned, but a worker must run until it is stopped";
+            return context.stopping() || context.isJob() ? "" : "run returned, but a worker must run until it is stopped";
         } catch (Throwable e) {
             if (context.stopping()) {
                 log.write("INFO", "run ended while stopping, by " + Errors.describe(e));
@@ -119,8 +123,9 @@ final class WorkerCode implements InstanceCode {
 
     private void finish(String error, boolean givenUp) {
         if (ended.compareAndSet(false, true)) {
+            RoleOutput.endLastLine();
             log.close();
-            events.ended(error, givenUp);
+            events.ended(error, givenUp, Math.max(context.exitCode(), error.isEmpty() ? 0 : 1));
         }
     }
 

@@ -1,13 +1,28 @@
 package io.lazuli.host.instance;
 
+import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.process.RoleHost;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Where the code of one instance runs: in this JVM, in a role host or as a program.
  * Called by the instance's supervisor; returns at once.
  */
-interface CodeHost {
+public interface CodeHost {
+
+    /** For a program. The events come from other threads. */
+    static CodeHost ofProgram(InstanceLogs logs, StorageAccess storage, Consumer<CodeEvent> events) {
+        return new ProgramCodeHost(logs, storage, events);
+    }
+
+    /** For a class in that role host. */
+    static CodeHost ofRoleHost(ActorRef<RoleHost.Command> roleHost, ActorRef<CodeEvent> events) {
+        return new ServiceCodeHost(roleHost, events);
+    }
 
     /** {@link CodeEvent}s of this run follow. */
     void start(CodeSpec code);

@@ -39,7 +39,7 @@ final class NodeCodeHost implements CodeHost {
             }
 
             @Override
-            public void ended(String error, boolean givenUp) {
+            public void ended(String error, boolean givenUp, int exitCode) {
                 events.accept(new CodeEvent.Ended(code.run(), error));
             }
         }, spawner);

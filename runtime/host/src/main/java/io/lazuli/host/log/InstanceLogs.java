@@ -20,6 +20,8 @@ import java.util.List;
 public final class InstanceLogs {
 
     public static final int MAX_PAGE_BYTES = 1 << 20;
+    /** Offsets that the start of each file takes, and that no page has text for. */
+    public static final int HEADER_BYTES = LogFile.HEADER_BYTES;
 
     private static final int MAX_ATTEMPTS = 3;
 

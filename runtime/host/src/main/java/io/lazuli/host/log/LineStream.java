@@ -36,6 +36,14 @@ final class LineStream extends OutputStream {
         }
     }
 
+    /** Ends a line that has been begun. The stream stays usable. */
+    @Override
+    public synchronized void close() {
+        if (line.size() > 0) {
+            endLine();
+        }
+    }
+
     private void endLine() {
         lines.accept(line.toString(StandardCharsets.UTF_8));
         line.reset();

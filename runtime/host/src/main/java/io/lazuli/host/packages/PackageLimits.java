@@ -28,6 +28,8 @@ public final class PackageLimits {
     public static final long MIN_TIMEOUT_MILLIS = 1_000;
     public static final long MAX_START_TIMEOUT_MILLIS = 3_600_000;
     public static final long MAX_HEARTBEAT_MILLIS = 86_400_000;
+    public static final int MAX_JOB_RETRIES = 100;
+    public static final long MAX_JOB_TIMEOUT_MILLIS = 30 * 86_400_000L;
     public static final int MAX_HEALTH_PATH_CHARS = 256;
     public static final int MAX_COMMAND_WORDS = 128;
     public static final int MAX_COMMAND_CHARS = 4 << 10;

@@ -31,7 +31,8 @@ final class RoleConf {
                 timeoutMillis(role, "start-timeout", PackageLimits.MAX_START_TIMEOUT_MILLIS),
                 timeoutMillis(role, "heartbeat", PackageLimits.MAX_HEARTBEAT_MILLIS),
                 role.has("routes") ? routes(role) : List.of(), false,
-                role.has("max-unavailable") ? role.intIn("max-unavailable", 1, PackageLimits.MAX_INSTANCES_PER_ROLE) : 0, 0);
+                role.has("max-unavailable") ? role.intIn("max-unavailable", 1, PackageLimits.MAX_INSTANCES_PER_ROLE) : 0, 0,
+                JobConf.options(role, kind));
     }
 
     private static long timeoutMillis(SettingsReader role, String key, long maxMillis) {

@@ -169,6 +169,7 @@ public final class RolePackage {
         }
     }
 
+    /** Follows no link; does nothing if the directory does not exist. */
     public static void deleteTree(Path directory) throws IOException {
         if (Files.notExists(directory)) {
             return;

@@ -45,7 +45,8 @@ final class ServiceConf {
     private static final Pattern ROLE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final Set<String> ROLE_KEYS = Set.of(
             "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
-            "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable");
+            "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
+            "schedule", "time-zone", "retries", "overlap", "timeout");
     private static final Config DEFAULTS = ConfigFactory.parseMap(Map.of(
             "instances", 1, "stop-timeout", PackageLimits.DEFAULT_STOP_TIMEOUT_MILLIS + " ms", "required-settings", List.of()));
     private static final long MIB = 1L << 20;
@@ -86,7 +87,7 @@ final class ServiceConf {
     }
 
     private static PackageManifest manifest(ConfigObject root, DefaultCode defaultCode) throws InvalidPackageException {
-        refuseUnknownKeys(root, Set.of("name", "roles"), "at its top");
+        refuseUnknownKeys(root, Set.of("name", "roles", JobConf.BEFORE_UPDATE), "at its top");
         ConfigValue roles = root.get("roles");
         if (roles != null && roles.valueType() != ConfigValueType.OBJECT) {
             throw invalid("'roles' must be an object with one object per role");
@@ -103,7 +104,9 @@ final class ServiceConf {
         for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(byName).entrySet()) {
             manifests.add(role(entry.getKey(), entry.getValue(), defaultCode));
         }
-        boolean sharedHeap = manifests.stream().allMatch(role -> role.kind() != RoleKind.WEB && role.options().equals(RoleOptions.NONE));
+        manifests = JobConf.withMigrations(new SettingsReader(root.toConfig()), manifests);
+        boolean sharedHeap = manifests.stream().allMatch(
+                role -> role.kind() != RoleKind.WEB && role.kind() != RoleKind.JOB && role.options().equals(RoleOptions.NONE));
         return new PackageManifest(sharedHeap ? manifests : manifests.stream().map(ServiceConf::withOwnHeap).toList(), name(root));
     }
 
@@ -126,13 +129,19 @@ final class ServiceConf {
         if (!(value instanceof ConfigObject object)) {
             throw invalid("role '" + name + "' must be an object");
         }
+        if (object.containsKey(JobConf.BEFORE_UPDATE)) {
+            throw invalid("'before-update' belongs at the top, beside 'roles', and lists the names of jobs");
+        }
         refuseUnknownKeys(object, ROLE_KEYS, "in role '" + name + "'");
         SettingsReader reader = new SettingsReader(object.toConfig().withFallback(DEFAULTS).atPath("roles." + name))
                 .under("roles." + name);
-        RoleKind kind = RoleKind.valueOf(reader.oneOf("kind", "worker", "actor", "web").toUpperCase(Locale.ROOT));
+        RoleKind kind = RoleKind.valueOf(reader.oneOf("kind", "worker", "actor", "web", "job").toUpperCase(Locale.ROOT));
         List<String> command = command(reader, kind, defaultCode);
         String roleClass = command.isEmpty() ? roleClass(name, reader, defaultCode) : "";
-        long instances = reader.longIn("instances", Integer.MIN_VALUE, Integer.MAX_VALUE);
+        if (kind == RoleKind.JOB && object.containsKey("instances")) {
+            throw reader.wrong("instances", "a job has runs and no instances; remove this key");
+        }
+        long instances = kind == RoleKind.JOB ? 0 : reader.longIn("instances", Integer.MIN_VALUE, Integer.MAX_VALUE);
         PackageManifest.checkInstances(name, instances);
         long stopTimeoutMillis = reader.millisIn("stop-timeout", 0, PackageLimits.MAX_STOP_TIMEOUT_MILLIS);
         Map<String, String> settings = settings(name, object.get("settings"));
@@ -154,7 +163,7 @@ final class ServiceConf {
             throw reader.wrong("command", "a role is either a 'class' or a 'command'; remove one of them");
         }
         if (kind == RoleKind.ACTOR) {
-            throw reader.wrong("command", "a program has kind = web or kind = worker; an actor needs a 'class'");
+            throw reader.wrong("command", "a program has kind = web, worker or job; an actor needs a 'class'");
         }
         return ProgramCommand.read(reader);
     }

@@ -62,7 +62,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
 
     private record Said(int number, RoleHostMessage.FromRoleHost message) implements Command {}
 
-    private record Exited(int number, String why) implements Command {}
+    private record Exited(int number, String why, int exitCode) implements Command {}
 
     private record Watch(int number) implements Command {}
 
@@ -152,7 +152,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
                 hosted.values().forEach(instance -> instance.replyTo().tell(new CodeEvent.Placed(instance.run(), pid)));
             }
             case Said said when said.number() == processNumber -> hear(said.message());
-            case Exited exited when exited.number() == processNumber -> exited(exited.why());
+            case Exited exited when exited.number() == processNumber -> exited(exited.why(), exited.exitCode());
             case Watch watch when watch.number() == processNumber -> watch();
             case StartTimeout timeout when timeout.number() == processNumber -> {
                 if (!up && process != null) {
@@ -215,8 +215,8 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
                     }
 
                     @Override
-                    public void exited(String why) {
-                        self.tell(new Exited(number, why));
+                    public void exited(String why, int exitCode) {
+                        self.tell(new Exited(number, why, exitCode));
                     }
                 });
         process.tell(new RoleHostMessage.Configure(
@@ -255,7 +255,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
                 if (ended.givenUp() && hosts(ended.key(), ended.run())) {
                     killFor(ended.key());
                 } else if (hosts(ended.key(), ended.run())) {
-                    hosted.remove(ended.key()).replyTo().tell(new CodeEvent.Ended(ended.run(), ended.error()));
+                    hosted.remove(ended.key()).replyTo().tell(new CodeEvent.Ended(ended.run(), ended.error(), ended.exitCode()));
                 }
             }
         }
@@ -285,14 +285,14 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         hosted.values().forEach(instance -> instance.replyTo().tell(new CodeEvent.HostSilent(instance.run(), silent)));
     }
 
-    private void exited(String why) {
+    private void exited(String why, int exitCode) {
         process = null;
         pid = NO_PID;
         timers.cancelAll();
         Map<InstanceKey, Hosted> ended = Map.copyOf(hosted);
         hosted.clear();
         getContext().getLog().info("Role host of {}/{} ended, with {} instances in it: {}", deployment, role, ended.size(), why);
-        ended.values().forEach(instance -> instance.replyTo().tell(new CodeEvent.Ended(instance.run(), why)));
+        ended.values().forEach(instance -> instance.replyTo().tell(new CodeEvent.Ended(instance.run(), why, exitCode)));
         List<StartCode> next = List.copyOf(waiting.values());
         waiting.clear();
         next.forEach(this::start);

@@ -65,6 +65,7 @@ final class RoleHostLine {
                 instance(json, ended.key(), ended.run());
                 json.put("error", ended.error());
                 json.put("givenUp", ended.givenUp());
+                json.put("exitCode", ended.exitCode());
             }
         }
         return ConfigValueFactory.fromMap(json).render(ConfigRenderOptions.concise());
@@ -103,7 +104,9 @@ final class RoleHostLine {
             case "Heartbeat" -> new Heartbeat();
             case "CodeReady" -> new CodeReady(key(json), json.getLong("run"));
             case "CodeHung" -> new CodeHung(key(json), json.getLong("run"));
-            case "CodeEnded" -> new CodeEnded(key(json), json.getLong("run"), json.getString("error"), json.getBoolean("givenUp"));
+            case "CodeEnded" -> new CodeEnded(
+                    key(json), json.getLong("run"), json.getString("error"), json.getBoolean("givenUp"),
+                    json.getInt("exitCode"));
             default -> throw new IllegalArgumentException("unknown message " + type);
         };
     }
@@ -135,6 +138,7 @@ final class RoleHostLine {
         json.put("jar", code.jars().jar().toString());
         json.put("libraries", code.jars().libraries().stream().map(Path::toString).toList());
         json.put("heartbeatTimeoutMillis", code.options().heartbeatTimeoutMillis());
+        json.put("arguments", code.arguments());
         json.put("memoryMib", code.memoryMib());
         json.put("host", code.place().host());
         json.put("port", code.place().port());
@@ -154,7 +158,8 @@ final class RoleHostLine {
                 json.getInt("memoryMib"),
                 new CodePlace(
                         json.getString("host"), json.getInt("port"), Path.of(json.getString("workDirectory")),
-                        URI.create(json.getString("rolesUrl"))));
+                        URI.create(json.getString("rolesUrl"))),
+                json.getStringList("arguments"));
     }
 
     private static void instance(Map<String, Object> json, InstanceKey key, long run) {

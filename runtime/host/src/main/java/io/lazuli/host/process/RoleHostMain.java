@@ -105,8 +105,8 @@ public final class RoleHostMain {
             }
 
             @Override
-            public void ended(String error, boolean givenUp) {
-                tell(new CodeEnded(spec.key(), spec.run(), error, givenUp));
+            public void ended(String error, boolean givenUp, int exitCode) {
+                tell(new CodeEnded(spec.key(), spec.run(), error, givenUp, exitCode));
             }
         };
         running.put(spec.key(), new RunningCode(spec.run(), runner.start(spec, events, actors::spawn)));

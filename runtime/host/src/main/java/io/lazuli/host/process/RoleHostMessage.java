@@ -49,5 +49,5 @@ sealed interface RoleHostMessage {
     record CodeHung(InstanceKey key, long run) implements FromRoleHost {}
 
     /** @param error empty if it was asked to stop @param givenUp whether it may run on until the role host ends */
-    record CodeEnded(InstanceKey key, long run, String error, boolean givenUp) implements FromRoleHost {}
+    record CodeEnded(InstanceKey key, long run, String error, boolean givenUp, int exitCode) implements FromRoleHost {}
 }

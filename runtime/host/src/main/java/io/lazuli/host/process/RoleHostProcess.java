@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The node's end of one role-host process: four small platform threads, which start it and write what it is told, read
@@ -35,7 +34,7 @@ final class RoleHostProcess {
         void said(RoleHostMessage.FromRoleHost message);
 
         /** @param why for people */
-        void exited(String why);
+        void exited(String why, int exitCode);
     }
 
     private final List<String> command;
@@ -96,14 +95,14 @@ final class RoleHostProcess {
             Files.createDirectories(directory);
             synchronized (this) {
                 if (killedBecause.isPresent()) {
-                    finish(killedBecause.get());
+                    finish(killedBecause.get(), Exits.NO_CODE);
                     return;
                 }
                 started = new ProcessBuilder(command).directory(directory.toFile()).start();
                 process = started;
             }
         } catch (IOException e) {
-            finish("the role host cannot be started: " + e.getMessage());
+            finish("the role host cannot be started: " + e.getMessage(), Exits.NO_CODE);
             return;
         }
         listener.started(started.pid());
@@ -173,16 +172,16 @@ final class RoleHostProcess {
             synchronized (this) {
                 why = killedBecause.orElse(exit.describe(code, lacking));
             }
-            finish(why);
+            finish(why, isKilled() ? Exits.NO_CODE : code);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void finish(String why) {
+    private void finish(String why, int exitCode) {
         log.write("INFO", why);
         log.close();
-        listener.exited(why);
+        listener.exited(why, exitCode);
     }
 
     private static Thread thread(String name, Runnable work) {

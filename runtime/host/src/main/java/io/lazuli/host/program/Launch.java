@@ -31,6 +31,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         environment.putAll(reserved(code, connectionString));
         List<String> command = code.options().command();
         List<String> arguments = new ArrayList<>(command.stream().skip(1).map(word -> expand(word, environment)).toList());
+        arguments.addAll(code.arguments());
         if (!ProgramCommand.isJava(command)) {
             return new Launch(expand(command.getFirst(), environment), arguments, environment);
         }
@@ -54,7 +55,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
     private static Map<String, String> reserved(CodeSpec code, String connectionString) {
         Map<String, String> variables = new TreeMap<>(Map.of(
                 ProgramVariables.STORAGE, connectionString,
-                ProgramVariables.INSTANCE_ID, code.key().toString(),
+                ProgramVariables.INSTANCE_ID, code.instanceId(),
                 ProgramVariables.ROLES_URL, code.place().rolesUrl().toString(),
                 ProgramVariables.PACKAGE, code.jars().jar().toAbsolutePath().toString(),
                 ProgramVariables.MEMORY_MIB, Integer.toString(code.memoryMib())));

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Says in one line why a program has ended. */
-final class ProgramExit {
+public final class ProgramExit {
 
     private static final Pattern OUT_OF_MEMORY = Pattern.compile(Pattern.quote(Exits.OUT_OF_MEMORY_WORDS) + "(.{1,80})");
     private static final Pattern STACK_FRAME = Pattern.compile("\\s+(at |\\.\\.\\. \\d)");
@@ -16,7 +16,7 @@ final class ProgramExit {
     private ProgramExit() {}
 
     /** @param tail the end of its output */
-    static String describe(int code, String tail, int memoryMib) {
+    public static String describe(int code, String tail, int memoryMib) {
         String text = TERMINAL_CODE.matcher(tail).replaceAll("");
         Matcher outOfMemory = OUT_OF_MEMORY.matcher(text);
         if (code == Exits.OUT_OF_MEMORY_CODE && outOfMemory.find()) {

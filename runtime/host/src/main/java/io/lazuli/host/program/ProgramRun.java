@@ -1,5 +1,6 @@
 package io.lazuli.host.program;
 
+import io.lazuli.host.Exits;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
@@ -43,6 +44,7 @@ public final class ProgramRun {
     private final Semaphore news = new Semaphore(0);
     private volatile boolean stopping;
     private volatile boolean killing;
+    private int exitCode = Exits.NO_CODE;
 
     private ProgramRun(CodeSpec code, Machine machine, InstanceLog log, Consumer<CodeEvent> events) {
         this.code = code;
@@ -95,7 +97,7 @@ public final class ProgramRun {
         } catch (IOException | InterruptedException | RuntimeException e) {
             reason = "the node cannot run the program: " + Errors.describe(e);
         } finally {
-            events.accept(new CodeEvent.Ended(code.run(), stopping ? "" : reason));
+            events.accept(new CodeEvent.Ended(code.run(), stopping ? "" : reason, exitCode));
         }
     }
 
@@ -133,7 +135,11 @@ public final class ProgramRun {
             if (stranger) {
                 return takenByStranger();
             }
-            return stopping ? "" : ProgramExit.describe(leader.exitValue(), output.tail(), code.memoryMib());
+            if (stopping) {
+                return "";
+            }
+            exitCode = leader.exitValue();
+            return ProgramExit.describe(exitCode, output.tail(), code.memoryMib());
         }
     }
 

@@ -50,7 +50,7 @@ class RoleHostLineTest {
                 new RoleHostMessage.Heartbeat(),
                 new RoleHostMessage.CodeReady(KEY, 3),
                 new RoleHostMessage.CodeHung(KEY, 3),
-                new RoleHostMessage.CodeEnded(KEY, 3, ODD, true));
+                new RoleHostMessage.CodeEnded(KEY, 3, ODD, true, 7));
     }
 
     @ParameterizedTest

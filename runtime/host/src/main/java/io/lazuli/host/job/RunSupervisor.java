@@ -1,0 +1,206 @@
+package io.lazuli.host.job;
+
+import io.lazuli.host.Countdown;
+import io.lazuli.host.Exits;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.JobProtocol;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RunResult;
+import io.lazuli.host.RunResult.State;
+import io.lazuli.host.code.CodeEvent;
+import io.lazuli.host.code.CodePlace;
+import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.code.Errors;
+import io.lazuli.host.instance.CodeHost;
+import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.packages.RoleJars;
+import io.lazuli.host.process.RoleHost;
+import io.lazuli.host.program.ProgramExit;
+import io.lazuli.kernel.Failures;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/** Starts the code of one run once, in a process of its own, and tells how it has ended. The process ends with this actor. */
+final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
+
+    /** With the restart back-off between them, they bridge the fail-over of a storage node. */
+    private static final int MAX_FETCHES = 30;
+
+    sealed interface Command {}
+
+    /** Asks the code to stop. The run then has this result, however the code ends. */
+    record Stop(RunResult result) implements Command {}
+
+    private record Prepared(RoleJars jars, CodePlace place) implements Command {}
+
+    private record NotPrepared(Throwable failure) implements Command {}
+
+    private record Heard(CodeEvent event) implements Command {}
+
+    private record Finish(RunResult result) implements Command {}
+
+    private enum Timer implements Command { FETCH, START, RUN, STOP }
+
+    private final TimerScheduler<Command> timers;
+    private final JobProtocol.Order order;
+    private final InstanceSpec spec;
+    private final JobRunner.Surroundings node;
+    private final Consumer<RunResult> finished;
+    private final CompletionStage<CodePlace> place;
+    private final Countdown startTimeout;
+    private int fetches;
+    /** Null until the code is started, as the next. */
+    private CodeSpec code;
+    private CodeHost host;
+    private Optional<RunResult> stoppedAs = Optional.empty();
+
+    private RunSupervisor(
+            ActorContext<Command> context, TimerScheduler<Command> timers, JobProtocol.Order order, JobRunner.Surroundings node,
+            Consumer<RunResult> finished) {
+        super(context);
+        this.timers = timers;
+        this.order = order;
+        this.spec = order.spec();
+        this.node = node;
+        this.finished = finished;
+        this.place = node.shared().places().take(spec.key(), RoleKind.JOB);
+        long ownMillis = spec.options().startTimeoutMillis();
+        this.startTimeout = new Countdown(ownMillis > 0 ? ownMillis : node.shared().settings().health().startTimeoutMillis());
+        prepare();
+    }
+
+    static Behavior<Command> create(JobProtocol.Order order, JobRunner.Surroundings node, Consumer<RunResult> finished) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new RunSupervisor(context, timers, order, node, finished)));
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder().onMessage(Command.class, this::onCommand).onSignal(PostStop.class, signal -> {
+            if (code != null && spec.isolation() == Isolation.PROCESS) {
+                host.end(code);
+            }
+            node.shared().places().release(place);
+            return this;
+        }).build();
+    }
+
+    private Behavior<Command> onCommand(Command command) {
+        return switch (command) {
+            case Prepared prepared -> start(prepared);
+            case NotPrepared failed -> prepareAgain(failed.failure());
+            case Stop stop -> stop(stop.result());
+            case Finish finish -> finish(finish.result());
+            case Heard(CodeEvent.Ended ended) -> onEnded(ended);
+            case Heard(CodeEvent.Hung hung) -> fail("exceeded 'heartbeat': it has not called heartbeat()");
+            case Heard(CodeEvent.Ready ready) -> {
+                timers.cancel(Timer.START);
+                yield this;
+            }
+            case Heard other -> this;
+            case Timer timer -> switch (timer) {
+                case FETCH -> prepare();
+                case START -> startTimeout.tick() ? fail("exceeded 'start-timeout': its work has not begun") : this;
+                case RUN -> fail("exceeded 'timeout' (" + spec.options().job().timeoutMillis() / 1_000 + " s)");
+                case STOP -> finish(stoppedAs.orElseThrow());
+            };
+        };
+    }
+
+    private Behavior<Command> prepare() {
+        fetches++;
+        getContext().pipeToSelf(
+                node.shared().packages().open(spec.packageDigest()).thenCombine(place, Prepared::new),
+                (prepared, failure) -> failure == null ? prepared : new NotPrepared(Failures.cause(failure)));
+        return this;
+    }
+
+    private Behavior<Command> prepareAgain(Throwable failure) {
+        if (fetches >= MAX_FETCHES) {
+            return fail("the node cannot get the package: " + Errors.describe(failure));
+        }
+        timers.startSingleTimer(Timer.FETCH, Duration.ofMillis(node.shared().settings().restart().minBackoffMillis()));
+        return this;
+    }
+
+    private Behavior<Command> start(Prepared prepared) {
+        host = codeHost();
+        code = new CodeSpec(
+                spec.key(), spec.generation(), 1, RoleKind.JOB, spec.roleClass(), spec.settings(), spec.stopTimeoutMillis(),
+                node.shared().settings().interruptAfterMillis(), prepared.jars(), spec.options(), spec.memoryMib(),
+                prepared.place(), order.arguments());
+        host.start(code);
+        timers.startTimerWithFixedDelay(Timer.START, Duration.ofMillis(startTimeout.tickMillis()));
+        if (spec.options().job().timeoutMillis() > 0) {
+            timers.startSingleTimer(Timer.RUN, Duration.ofMillis(spec.options().job().timeoutMillis()));
+        }
+        return this;
+    }
+
+    private CodeHost codeHost() {
+        InstanceKey key = spec.key();
+        InstanceLogs logs = node.logs().of(key, spec.generation());
+        ActorRef<CodeEvent> events = getContext().messageAdapter(CodeEvent.class, Heard::new);
+        if (spec.isolation() == Isolation.PROCESS) {
+            return CodeHost.ofProgram(logs, node.shared().storage(), events::tell);
+        }
+        RoleHost.Surroundings surroundings = new RoleHost.Surroundings(
+                node.shared().settings(), node.shared().storage(), logs, node.logs().directory(key, spec.generation()),
+                node.workDirectory());
+        ActorRef<RoleHost.Command> roleHost =
+                getContext().spawn(RoleHost.create(key.deployment(), key.role(), spec.memoryMib(), surroundings), "host");
+        getContext().watch(roleHost);
+        return CodeHost.ofRoleHost(roleHost, events);
+    }
+
+    private Behavior<Command> fail(String error) {
+        return stop(RunResult.of(State.FAILED, error));
+    }
+
+    private Behavior<Command> stop(RunResult result) {
+        if (code == null) {
+            // Nothing is lost yet: another node can take the run.
+            return finish(result.state() == State.LOST ? RunResult.PENDING : result);
+        }
+        if (stoppedAs.isEmpty()) {
+            stoppedAs = Optional.of(result);
+            host.stop(code);
+            timers.startSingleTimer(Timer.STOP, Duration.ofMillis(spec.stopTimeoutMillis()));
+        }
+        return this;
+    }
+
+    private Behavior<Command> onEnded(CodeEvent.Ended ended) {
+        int exitCode = ended.exitCode();
+        if (stoppedAs.isPresent() || exitCode == 0) {
+            return finish(stoppedAs.orElse(new RunResult(State.SUCCEEDED, 0, "")));
+        }
+        if (!ended.error().isEmpty() && !ended.error().endsWith(Exits.describe(exitCode))) {
+            return finish(new RunResult(State.FAILED, exitCode, ended.error()));
+        }
+        // Only the exit code is known, so the reason is what the job said last.
+        getContext().pipeToSelf(
+                CompletableFuture.supplyAsync(() -> node.logs().lastOutput(spec), node.blocking()),
+                (output, failure) -> new Finish(new RunResult(
+                        State.FAILED, exitCode, ProgramExit.describe(exitCode, output == null ? "" : output, spec.memoryMib()))));
+        return this;
+    }
+
+    private Behavior<Command> finish(RunResult result) {
+        finished.accept(result);
+        return Behaviors.stopped();
+    }
+}
