@@ -83,6 +83,7 @@ public final class AdminApi {
         DeploymentRoutes deployments = new DeploymentRoutes(uploads, managed.fabric(), managed.gateways());
         UpdateRoutes updates = new UpdateRoutes(managed.fabric().updates(), managed.gateways(), packages);
         GatewayRoutes gateways = new GatewayRoutes(managed.gateways());
+        JobRoutes jobs = new JobRoutes(managed.fabric().jobs());
         QueueRoutes queues = new QueueRoutes(managed.queues());
         AccountRoutes accounts = new AccountRoutes(managed.accounts(), managed.blobSettings());
         ChunkRoutes chunks = new ChunkRoutes(managed.chunks());
@@ -118,6 +119,10 @@ public final class AdminApi {
         routes(router, "/deployments/:name/instances/:role/:index/restart", Map.of(HttpMethod.POST, deployments::restart));
         routes(router, "/deployments/:name/logs", Map.of(HttpMethod.GET, deployments::log));
         routes(router, "/deployments/:name/requests", Map.of(HttpMethod.GET, gateways::requests));
+        routes(router, "/deployments/:name/jobs", Map.of(HttpMethod.GET, jobs::list));
+        routes(router, "/deployments/:name/jobs/:role/runs", Map.of(HttpMethod.POST, jobs::start));
+        routes(router, "/deployments/:name/jobs/:role/runs/:number", Map.of(HttpMethod.GET, jobs::read));
+        routes(router, "/deployments/:name/jobs/:role/runs/:number/stop", Map.of(HttpMethod.POST, jobs::stop));
         routes(router, "/instances", Map.of(HttpMethod.GET, deployments::instances));
         router.put(BASE + "/packages/:digest").handler(context -> serve(context, packages::put, 2 * settings.uploadTimeoutMillis()));
         routes(router, "/packages/:digest", Map.of(HttpMethod.GET, packages::find), "PUT");

@@ -41,9 +41,9 @@ final class AdminErrors {
     private static int status(FabricErrorCode code) {
         return switch (code) {
             case INVALID_NAME, INVALID_PACKAGE, INVALID_COUNT -> 400;
-            case DEPLOYMENT_NOT_FOUND, ROLE_NOT_FOUND, INSTANCE_NOT_FOUND, ACCOUNT_NOT_FOUND, VERSION_NOT_FOUND -> 404;
+            case DEPLOYMENT_NOT_FOUND, ROLE_NOT_FOUND, INSTANCE_NOT_FOUND, ACCOUNT_NOT_FOUND, VERSION_NOT_FOUND, RUN_NOT_FOUND -> 404;
             case DEPLOYMENT_ALREADY_EXISTS, TOO_MANY_DEPLOYMENTS, INSTANCE_NOT_RUNNING, ACCOUNT_ALREADY_EXISTS, ACCOUNT_BEING_DELETED,
-                    ACCOUNT_CONFIGURED, TOO_MANY_ACCOUNTS, ROUTE_TAKEN, NODE_NEEDED, UPDATE_CONFLICT -> 409;
+                    ACCOUNT_CONFIGURED, TOO_MANY_ACCOUNTS, ROUTE_TAKEN, NODE_NEEDED, UPDATE_CONFLICT, RUN_REFUSED -> 409;
             case PACKAGE_TOO_LARGE -> 413;
             case UNAVAILABLE -> 503;
         };
@@ -71,6 +71,8 @@ final class AdminErrors {
             case NODE_NEEDED -> "NodeNeeded";
             case UPDATE_CONFLICT -> "UpdateConflict";
             case VERSION_NOT_FOUND -> "VersionNotFound";
+            case RUN_NOT_FOUND -> "RunNotFound";
+            case RUN_REFUSED -> "RunRefused";
         };
     }
 

@@ -3,6 +3,7 @@ package io.lazuli.admin;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.gateway.feed.CloudRequestLog;
 import io.lazuli.host.ExitCall;
@@ -59,6 +60,11 @@ final class FakeCloud implements CloudView, FabricService, QueueOperations, Node
     @Override
     public CompletionStage<List<NodeStatus>> nodes() {
         return status().thenApply(CloudStatus::nodes);
+    }
+
+    @Override
+    public JobService jobs() {
+        return new FakeJobs(calls);
     }
 
     /** Notes each call, and accepts it as version 2. */

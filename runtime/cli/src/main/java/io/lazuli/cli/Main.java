@@ -9,6 +9,7 @@ import io.lazuli.cli.command.DiffCommand;
 import io.lazuli.cli.command.DownCommand;
 import io.lazuli.cli.command.GlobalOptions;
 import io.lazuli.cli.command.HistoryCommand;
+import io.lazuli.cli.command.JobsCommand;
 import io.lazuli.cli.command.LogsCommand;
 import io.lazuli.cli.command.NodeCommand;
 import io.lazuli.cli.command.PsCommand;
@@ -18,6 +19,7 @@ import io.lazuli.cli.command.RemoveCommand;
 import io.lazuli.cli.command.RestartCommand;
 import io.lazuli.cli.command.ResumeCommand;
 import io.lazuli.cli.command.RollbackCommand;
+import io.lazuli.cli.command.RunCommand;
 import io.lazuli.cli.command.ScaleCommand;
 import io.lazuli.cli.command.SetCommand;
 import io.lazuli.cli.command.StatusCommand;
@@ -53,6 +55,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
             UpCommand.class, DownCommand.class, StatusCommand.class, DeployCommand.class, PsCommand.class, ScaleCommand.class,
             SetCommand.class, DiffCommand.class, SwapCommand.class, ResumeCommand.class, RollbackCommand.class, HistoryCommand.class,
+            RunCommand.class, JobsCommand.class,
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
             DemoCommand.class, NodeCommand.class, BuildCommand.class, RehearseCommand.class
         })
@@ -92,6 +95,8 @@ public final class Main implements Runnable, GlobalOptions {
         Main main = new Main(console);
         return new CommandLine(main)
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                // The arguments of a job reach it as they are.
+                .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME))
                 .setParameterExceptionHandler((e, args) -> misunderstood(console, e))
                 .setExecutionExceptionHandler((e, line, result) -> failed(console, e))
                 .execute(arguments);
@@ -135,6 +140,9 @@ public final class Main implements Runnable, GlobalOptions {
 
     private static int misunderstood(Console console, ParameterException e) {
         console.note("lazuli: " + cause(e));
+        if (e instanceof UnmatchedArgumentException && e.getCommandLine().getCommand() instanceof RunCommand) {
+            console.note("Write -- before the arguments of the job.");
+        }
         console.note("'" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help' shows what is possible.");
         return CommandLine.ExitCode.USAGE;
     }

@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.controller.Controller;
@@ -15,6 +16,7 @@ import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.job.ClusterJobService;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol;
@@ -56,6 +58,7 @@ final class ClusterFabricService implements FabricService {
     private final FabricSettings settings;
     private final FabricActors actors;
     private final UpdateService updates;
+    private final JobService jobs;
     private final PackageSource packages;
     private final Executor blocking;
 
@@ -66,6 +69,8 @@ final class ClusterFabricService implements FabricService {
         this.asking = new FabricAsking(system, settings.requestTimeout());
         this.settings = settings;
         this.actors = new FabricActors(asking, settings.askTimeout(), controller, deployments);
+        this.jobs = new ClusterJobService(asking, settings.askTimeout(), FormatLevel::current, (name, request) ->
+                actors.ask(controller, replyTo -> new Controller.AskJobs(name, request, replyTo)));
         this.updates = new ClusterUpdateService(actors, settings, packages);
         this.packages = packages;
         this.blocking = blocking;
@@ -115,6 +120,11 @@ final class ClusterFabricService implements FabricService {
     @Override
     public UpdateService updates() {
         return updates;
+    }
+
+    @Override
+    public JobService jobs() {
+        return jobs;
     }
 
     @Override

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Drains a node and waits until it runs no instance. */
+/** Drains a node and waits until it runs no instance and no job. */
 @Command(name = "drain", description = {
     "Moves the role instances of a node to others, without failing a request. Its /ready answers 503.",
     "The node keeps its data. It stays drained, also after a restart, until 'lazuli node resume'."})
@@ -45,6 +45,7 @@ public final class DrainNodeCommand extends CloudCommand {
             console().progress("moving " + String.join(", ", left));
             Processes.pause();
         }
+        new JobClient(admin, console()).awaitRunsOn(name, deadlineNanos);
         console().clearProgress();
         console().print(name + " is drained. 'lazuli node resume " + name + "' lets it take instances again.");
         return 0;

@@ -70,7 +70,7 @@ public final class PsCommand extends CloudCommand {
         return instance.path("role").asText() + "/" + instance.path("index").asText();
     }
 
-    private static String age(long millis) {
+    static String age(long millis) {
         Duration age = Duration.ofMillis(Math.max(0, millis));
         if (age.toHours() >= 48) {
             return age.toDays() + "d";

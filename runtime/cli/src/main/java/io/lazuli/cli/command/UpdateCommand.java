@@ -62,7 +62,12 @@ abstract class UpdateCommand extends CloudCommand {
         } else {
             JsonNode instances = admin.get("/instances?deployment=" + AdminClient.encode(name));
             console().print("Deployed " + name + ".");
-            console().print(PsCommand.table(instances, System.currentTimeMillis()).toString());
+            if (!instances.path("instances").isEmpty()) {
+                console().print(PsCommand.table(instances, System.currentTimeMillis()).toString());
+            }
+            if (deployed.path("roles").findValuesAsText("kind").contains("job")) {
+                console().print("'lazuli jobs " + name + "' lists its jobs, 'lazuli run " + name + "/ROLE' starts one.");
+            }
             UpdateWatch.printUrls(console(), deployed.path("roles"));
         }
         if (!ready) {

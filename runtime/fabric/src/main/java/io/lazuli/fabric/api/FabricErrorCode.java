@@ -28,5 +28,8 @@ public enum FabricErrorCode {
     NODE_NEEDED,
     /** The deployment is in no state for this change: another update runs, or a version is staged or not Ready. */
     UPDATE_CONFLICT,
-    VERSION_NOT_FOUND
+    VERSION_NOT_FOUND,
+    RUN_NOT_FOUND,
+    /** The role is of a kind that cannot be run, or other runs are in the way. */
+    RUN_REFUSED
 }

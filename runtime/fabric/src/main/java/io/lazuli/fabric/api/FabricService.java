@@ -42,6 +42,8 @@ public interface FabricService {
 
     UpdateService updates();
 
+    JobService jobs();
+
     /** A drained node hands its instances over to others and gets none, also after a restart, until this is taken back. */
     CompletionStage<Void> setDrained(NodeId node, boolean drained);
 

@@ -9,6 +9,9 @@ import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.fabric.job.JobBooks;
+import io.lazuli.fabric.job.JobReply;
+import io.lazuli.fabric.job.JobRequest;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeReport;
@@ -83,6 +86,10 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     /** Answered Located or Refused. */
     public record Locate(InstanceKey instance, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
 
+    public record AskJobs(String deployment, JobRequest request, ActorRef<JobReply> replyTo) implements Command, WireMessage {}
+
+    private record JobsHeard(JobBooks.Notice notice) implements Command {}
+
     /** All compute nodes there are now. */
     public record MembersChanged(List<ComputeMember> members) implements Command {
         public MembersChanged {
@@ -132,6 +139,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private final ActorRef<PackageCollector.Command> collector;
     private final Names names;
     private final UpdateDriver updates;
+    private final JobBooks jobs;
     private final Fleet fleet = new Fleet();
     private final Assignments assignments = new Assignments();
     private final Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents = new HashMap<>();
@@ -162,6 +170,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         this.settings = settings;
         this.clock = clock;
         this.reader = new DeploymentReader(context, timers, settings, deployments);
+        this.jobs = new JobBooks(context, settings, clock, context.messageAdapter(JobBooks.Notice.class, JobsHeard::new));
         this.updates = new UpdateDriver(fleet, reader, clock, context.getSystem().settings().config());
         this.reports = context.messageAdapter(NodeReport.class, Reported::new);
         this.directory = context.spawn(Directory.create(clock), "directory");
@@ -192,6 +201,13 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case ListInstances list -> list.replyTo().tell(
                     stage == Stage.LOADING ? starting() : new ControllerReply.Instances(fleet.instanceInfos(list.deployment())));
             case Locate locate -> locate.replyTo().tell(stage == Stage.LOADING ? starting() : locate(locate.instance()));
+            case AskJobs ask -> jobs.ask(fleet.deployment(ask.deployment()), ask.request(), ask.replyTo());
+            case JobsHeard(JobBooks.Notice notice) -> {
+                notice.verdict().ifPresent(verdict -> updates.ask(notice.deployment(), verdict));
+                if (jobs.hear(notice)) {
+                    news();
+                }
+            }
             case SetDrained request -> onSetDrained(request);
             case DrainStored stored -> onDrainStored(stored);
             case MembersChanged changed -> onMembersChanged(changed);
@@ -419,7 +435,12 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
                         (report, failure) -> new AssignmentAnswered(node, agent, Optional.ofNullable(report)));
             }
         });
-        fleet.deploymentsBeingRemoved().forEach(this::confirmRemovalIfStopped);
+        if (superseded) {
+            jobs.close();
+        } else {
+            jobs.update(fleet.forJobs(names.epoch(), agents), names.all().stream().map(fleet::deployment).toList());
+        }
+        fleet.deploymentsBeingRemoved().stream().filter(jobs::isCleared).forEach(this::confirmRemovalIfStopped);
         driveUpdates();
     }
 
@@ -461,7 +482,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         names.all().forEach(reader::read);
         names.forgetAbandoned();
         if (!superseded) {
-            collector.tell(new PackageCollector.Collect(names.all(), fleet.packagesNeeded()));
+            jobs.withPackagesOfRuns(fleet.packagesNeeded())
+                    .ifPresent(needed -> collector.tell(new PackageCollector.Collect(names.all(), needed)));
         }
         askForMissingReports();
         warnOfSilentNodes();

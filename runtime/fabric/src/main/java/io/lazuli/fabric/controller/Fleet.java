@@ -9,10 +9,12 @@ import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.DesiredCopy;
 import io.lazuli.fabric.deployment.WebRoles;
+import io.lazuli.fabric.job.JobBooks;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
+import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.WebRoleInfo;
@@ -30,6 +32,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * What the controller knows: the deployments as they shall be, the compute nodes, what these last reported, and the
@@ -202,6 +205,11 @@ final class Fleet {
     private Presence presence(ComputeNode node) {
         boolean leaving = reports.containsKey(node.node()) && reports.get(node.node()).leaving();
         return node.presence() == Presence.AVAILABLE && (leaving || drained.contains(node.node())) ? Presence.DRAINING : node.presence();
+    }
+
+    JobBooks.Cloud forJobs(long epoch, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents) {
+        return new JobBooks.Cloud(epoch, Set.copyOf(nodes.keySet()), Map.copyOf(agents),
+                nodes.values().stream().filter(node -> presence(node) == Presence.AVAILABLE).map(ComputeNode::node).toList());
     }
 
     void drained(Set<NodeId> all) {

@@ -41,11 +41,16 @@ final class UpdateDriver {
             Optional<DeploymentRequest> request = judges
                     .computeIfAbsent(state.name(), name -> new UpdateJudge(startTimeoutMillis))
                     .judge(state, fleet::sighting, TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
-            if (request.isPresent() && asked.add(state.name())) {
-                reader.ask(state.name(), request.get(), Controller.UpdateAnswered::new);
-            }
+            request.ifPresent(decided -> ask(state.name(), decided));
         }
         return !updating.isEmpty();
+    }
+
+    /** Drops the request while another one is under way. */
+    void ask(String name, DeploymentRequest request) {
+        if (asked.add(name)) {
+            reader.ask(name, request, Controller.UpdateAnswered::new);
+        }
     }
 
     void onAnswered(String name) {

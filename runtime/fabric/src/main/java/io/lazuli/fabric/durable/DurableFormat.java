@@ -24,6 +24,8 @@ import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.EndedNode;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Version;
+import io.lazuli.fabric.job.JobBookState;
+import io.lazuli.fabric.job.JobEvent;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -64,6 +66,8 @@ final class DurableFormat {
             case DirectoryState s -> "directory/1";
             case AccountEvent e -> AccountFormat.manifest(e);
             case AccountBookState s -> "accounts/1";
+            case JobEvent e -> JobFormat.manifest(e);
+            case JobBookState s -> JobFormat.SNAPSHOT;
             default -> throw new IllegalArgumentException("no stored form for " + record.getClass());
         };
     }
@@ -100,6 +104,8 @@ final class DurableFormat {
             case DirectoryState s -> directory(json, s);
             case AccountEvent e -> AccountFormat.write(json, e);
             case AccountBookState s -> AccountFormat.write(json, s);
+            case JobEvent e -> JobFormat.write(json, e);
+            case JobBookState s -> JobFormat.write(json, s);
             default -> throw new IllegalArgumentException("no stored form for " + record.getClass());
         }
         return json;
@@ -131,6 +137,9 @@ final class DurableFormat {
                 }
                 if (manifest.startsWith(UpdateFormat.PREFIX)) {
                     yield UpdateFormat.read(manifest, json);
+                }
+                if (manifest.startsWith(JobFormat.PREFIX)) {
+                    yield JobFormat.read(manifest, json);
                 }
                 throw unknown(manifest);
             }
@@ -206,7 +215,7 @@ final class DurableFormat {
         return new DirectoryState(number(json, "epoch"), number(json, "registrations"), entries, drainedNodes);
     }
 
-    private static ArrayNode roles(List<RoleSpec> roles) {
+    static ArrayNode roles(List<RoleSpec> roles) {
         ArrayNode array = NODES.arrayNode();
         for (RoleSpec role : roles) {
             ObjectNode json = array.addObject().put("name", role.name()).put("kind", role.kind().name())
@@ -240,6 +249,10 @@ final class DurableFormat {
                 .put("heartbeatTimeoutMillis", options.heartbeatTimeoutMillis()).put("ownHeap", options.ownHeap());
         ArrayNode routes = json.putArray("routes");
         options.routes().forEach(route -> routes.addObject().put("host", route.host()).put("pathPrefix", route.pathPrefix()));
+        if (options.maxUnavailable() != 0 || options.beforeUpdate() != 0) {
+            json.put("maxUnavailable", options.maxUnavailable()).put("beforeUpdate", options.beforeUpdate());
+        }
+        JobFormat.writeOptions(json, options.job());
     }
 
     private static RoleOptions options(JsonNode json) {
@@ -249,7 +262,8 @@ final class DurableFormat {
         field(json, "routes").forEach(route -> routes.add(new Route(text(route, "host"), text(route, "pathPrefix"))));
         return new RoleOptions(
                 command, text(json, "healthPath"), number(json, "startTimeoutMillis"), number(json, "heartbeatTimeoutMillis"), routes,
-                field(json, "ownHeap").asBoolean());
+                field(json, "ownHeap").asBoolean(), json.path("maxUnavailable").asInt(), json.path("beforeUpdate").asInt(),
+                JobFormat.options(json));
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

@@ -81,14 +81,14 @@ class FabricDurableSerializerTest {
     }
 
     @ParameterizedTest
-    @MethodSource("records")
+    @MethodSource({"records", "io.lazuli.fabric.durable.JobSamples#records"})
     void writesWhatTheGoldenFileHolds(String manifest, DurableRecord record) throws IOException {
         assertEquals(manifest, serializer.manifest(record));
         assertEquals(golden(manifest), new String(serializer.toBinary(record), StandardCharsets.UTF_8));
     }
 
     @ParameterizedTest
-    @MethodSource("records")
+    @MethodSource({"records", "io.lazuli.fabric.durable.JobSamples#records"})
     void readsWhatTheGoldenFileHolds(String manifest, DurableRecord record) throws IOException {
         assertEquals(record, serializer.fromBinary(golden(manifest).getBytes(StandardCharsets.UTF_8), manifest));
     }

@@ -5,6 +5,7 @@ import io.lazuli.host.HostSettings;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
+import io.lazuli.host.JobProtocol;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeAgentProtocol.Assign;
 import io.lazuli.host.NodeAgentProtocol.Command;
@@ -20,6 +21,7 @@ import io.lazuli.host.WebCatalog;
 import io.lazuli.host.code.CodeRunner;
 import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.instance.RoleInstance;
+import io.lazuli.host.job.NodeJobs;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.PackageCache;
 import io.lazuli.host.place.Places;
@@ -35,6 +37,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -63,6 +66,7 @@ import org.slf4j.Logger;
  *  ├─ RoleInstance, one per copy of an instance: supervises from outside of the role's code
  *  │   └─ RoleActorSupervisor (actor roles with isolation node) ─ the role's actor
  *  ├─ WebPublisher: tells gateways of web instances, and drains those that are to stop
+ *  ├─ JobRunner: the runs of jobs
  *  └─ RoleHost, one per generation of a role with isolation service: owns the role-host process
  * </pre>
  *
@@ -114,6 +118,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final PeerBoard peers = new PeerBoard();
     private final RoleInstance.Surroundings instanceSurroundings;
     private final RoleHosts roleHosts;
+    private final NodeJobs jobs;
     private final ActorRef<RoleInstance.Event> instanceEvents;
     private final Map<CopyId, Running> running = new TreeMap<>();
     private final Set<ActorRef<NodeReport>> subscribers = new LinkedHashSet<>();
@@ -144,6 +149,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places, storage);
         this.roleHosts = new RoleHosts(
                 context, new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work")));
+        this.jobs = new NodeJobs(context, node, instanceSurroundings, dataDirectory, blocking);
         this.instanceEvents = context.messageAdapter(RoleInstance.Event.class, InstanceHeard::new);
         context.getSystem().receptionist().tell(Receptionist.register(NodeAgentProtocol.SERVICE_KEY, context.getSelf()));
     }
@@ -165,6 +171,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 .onMessage(Assign.class, this::onAssign)
                 .onMessage(Report.class, this::onReport)
                 .onMessage(ReadLog.class, this::onReadLog)
+                .onMessage(JobProtocol.Request.class, jobs::forward)
+                .onMessage(NodeJobs.PackageReleased.class, released -> {
+                    retainPackages();
+                    return this;
+                })
                 .onMessage(HandOver.class, this::onHandOver)
                 .onMessage(NodeAgentProtocol.Suspend.class, this::onSuspend)
                 .onMessage(Timeout.class, this::onTimeout)
@@ -216,20 +227,21 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private Behavior<Command> onStopAll(StopAll stop) {
         workload.leave(spec -> false);
         timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
-        return answerWhenStopped(stop.replyTo(), spec -> true);
+        return answerWhenStopped(jobs.close(Optional.empty(), stop.replyTo()), spec -> true);
     }
 
     private Behavior<Command> onHandOver(HandOver handOver) {
         workload.leave(spec -> spec.kind() == RoleKind.WEB && running.containsKey(spec.copy()));
         timers.startSingleTimer(Timeout.CONTROLLER, CONTROLLER_TIMEOUT);
-        return answerWhenStopped(handOver.replyTo(), spec -> spec.kind() == RoleKind.WEB && !workload.isSuspended());
+        return answerWhenStopped(
+                jobs.close(Optional.empty(), handOver.replyTo()), spec -> spec.kind() == RoleKind.WEB && !workload.isSuspended());
     }
 
     private Behavior<Command> onSuspend(NodeAgentProtocol.Suspend suspend) {
         workload.suspend(true);
         timers.startSingleTimer(Timeout.SUSPENSION, suspend.duration());
         timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
-        return answerWhenStopped(suspend.replyTo(), spec -> true);
+        return answerWhenStopped(jobs.close(Optional.of(suspend.duration()), suspend.replyTo()), spec -> true);
     }
 
     private Behavior<Command> answerWhenStopped(ActorRef<Done> replyTo, Predicate<InstanceSpec> awaited) {
@@ -366,7 +378,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         Logger logger = getContext().getSystem().log();
         blocking.execute(() -> {
             try {
-                packages.retain(packagesUsed::get);
+                packages.retain(() -> jobs.withPackagesOfRuns(packagesUsed.get()));
             } catch (IOException e) {
                 logger.warn("Cannot remove role packages that are not used any more", e);
             }

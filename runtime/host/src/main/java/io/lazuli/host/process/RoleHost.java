@@ -3,9 +3,11 @@ package io.lazuli.host.process;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -170,7 +172,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
 
     private void start(StartCode start) {
         if (process == null) {
-            startProcess(start.code().memoryMib());
+            startProcess(start.code());
         } else if (process.isKilled()) {
             waiting.put(start.code().key(), start);
             return;
@@ -192,7 +194,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         }
     }
 
-    private void startProcess(int memoryMib) {
+    private void startProcess(CodeSpec code) {
         HostSettings settings = surroundings.settings();
         int number = ++processNumber;
         pid = NO_PID;
@@ -200,9 +202,11 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         heartbeat = false;
         missedHeartbeats = 0;
         ActorRef<Command> self = getContext().getSelf();
+        InstanceLog log = surroundings.logs().ofRoleHost(deployment, role);
         process = RoleHostProcess.start(
                 RoleHostCommandLine.of(settings.roleHost(), heapMib), surroundings.workDirectory().resolve(deployment),
-                surroundings.logs().ofRoleHost(deployment, role), new RoleHostExit(memoryMib, heapMib),
+                log, code.kind() == RoleKind.JOB ? surroundings.logs().of(code.key()) : log,
+                new RoleHostExit(code.memoryMib(), heapMib),
                 new RoleHostProcess.Listener() {
                     @Override
                     public void started(long pid) {

@@ -1,6 +1,7 @@
 package io.lazuli.host.process;
 
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.code.CodeEvents;
 import io.lazuli.host.code.CodeRunner;
 import io.lazuli.host.code.CodeSpec;
@@ -51,6 +52,8 @@ public final class RoleHostMain {
     private final PeerBoard peers = new PeerBoard();
     private final Map<InstanceKey, RunningCode> running = new HashMap<>();
     private final CodeRunner runner;
+    /** A process that a job starts may leave half a line on standard output, which would hide the job's end. */
+    private volatile String beforeMessage = "";
 
     private record RunningCode(long run, InstanceCode code) {}
 
@@ -93,6 +96,7 @@ public final class RoleHostMain {
     }
 
     private void start(CodeSpec spec) {
+        beforeMessage = spec.kind() == RoleKind.JOB ? "\n" : "";
         CodeEvents events = new CodeEvents() {
             @Override
             public void ready() {
@@ -117,7 +121,7 @@ public final class RoleHostMain {
     }
 
     private void tell(FromRoleHost message) {
-        byte[] line = (RoleHostLine.write(message) + "\n").getBytes(StandardCharsets.UTF_8);
+        byte[] line = (beforeMessage + RoleHostLine.write(message) + "\n").getBytes(StandardCharsets.UTF_8);
         writing.lock();
         try {
             toNode.write(line);

@@ -40,6 +40,8 @@ final class RoleHostProcess {
     private final List<String> command;
     private final Path directory;
     private final InstanceLog log;
+    /** For what the JVM itself and the processes below it print. */
+    private final InstanceLog output;
     private final RoleHostExit exit;
     private final Listener listener;
     private final BlockingQueue<String> waiting = new LinkedBlockingQueue<>(MAX_WAITING_LINES);
@@ -49,17 +51,20 @@ final class RoleHostProcess {
     /** Which memory the JVM has said that it lacks; empty if none. */
     private volatile String lacking = "";
 
-    private RoleHostProcess(List<String> command, Path directory, InstanceLog log, RoleHostExit exit, Listener listener) {
+    private RoleHostProcess(
+            List<String> command, Path directory, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
         this.command = command;
         this.directory = directory;
         this.log = log;
+        this.output = output;
         this.exit = exit;
         this.listener = listener;
     }
 
     /** @param directory where its code runs, made if missing; @param log closed when the process has ended */
-    static RoleHostProcess start(List<String> command, Path directory, InstanceLog log, RoleHostExit exit, Listener listener) {
-        RoleHostProcess host = new RoleHostProcess(command, directory, log, exit, listener);
+    static RoleHostProcess start(
+            List<String> command, Path directory, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
+        RoleHostProcess host = new RoleHostProcess(command, directory, log, output, exit, listener);
         thread("role-host-stdin", host::launchAndWrite);
         return host;
     }
@@ -132,7 +137,7 @@ final class RoleHostProcess {
                 Optional<RoleHostMessage> message = RoleHostLine.read(line);
                 if (message.isPresent() && message.get() instanceof RoleHostMessage.FromRoleHost said) {
                     listener.said(said);
-                } else {
+                } else if (!line.isEmpty()) {
                     keep("OUT", line);
                 }
             }
@@ -157,7 +162,7 @@ final class RoleHostProcess {
         if (words >= 0) {
             lacking = line.substring(words + Exits.OUT_OF_MEMORY_WORDS.length());
         }
-        log.write(level, line);
+        output.write(level, line);
     }
 
     /** What it said last is heard before its end, unless something that it started holds its streams open. */
@@ -181,6 +186,7 @@ final class RoleHostProcess {
     private void finish(String why, int exitCode) {
         log.write("INFO", why);
         log.close();
+        output.close();
         listener.exited(why, exitCode);
     }
 

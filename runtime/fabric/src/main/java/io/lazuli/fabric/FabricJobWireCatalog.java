@@ -1,0 +1,29 @@
+package io.lazuli.fabric;
+
+import io.lazuli.fabric.api.JobService;
+import io.lazuli.fabric.controller.Controller;
+import io.lazuli.fabric.job.JobReply;
+import io.lazuli.fabric.job.JobRequest;
+import io.lazuli.kernel.wire.WireCatalog;
+
+/** The fabric's messages about jobs: 1900–1999. A number never changes its meaning. */
+public final class FabricJobWireCatalog implements WireCatalog {
+
+    @Override
+    public void register(Registrar registrar) {
+        registrar
+                .message(1900, Controller.AskJobs.class)
+                .message(1901, JobRequest.StartRun.class)
+                .message(1902, JobRequest.StopRun.class)
+                .message(1903, JobRequest.FindRun.class)
+                .message(1904, JobRequest.ListJobs.class)
+                .message(1910, JobReply.Found.class)
+                .message(1911, JobReply.Listed.class)
+                .message(1912, JobReply.Refused.class)
+                .message(1920, JobService.Trigger.class)
+                .message(1921, JobService.RunCause.class)
+                .message(1922, JobService.RunInfo.class)
+                .message(1923, JobService.JobInfo.class)
+                .message(1924, JobService.JobList.class);
+    }
+}

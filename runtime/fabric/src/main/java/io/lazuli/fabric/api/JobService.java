@@ -1,0 +1,65 @@
+package io.lazuli.fabric.api;
+
+import io.lazuli.host.JobOptions;
+import io.lazuli.host.RunResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Starts, shows and stops runs. Every call can be repeated, and fails only with a {@link FabricException}. */
+public interface JobService {
+
+    /** Completes when the run is stored. With the request id of a run that is still kept, it gives that run. */
+    CompletionStage<RunInfo> start(String deployment, String role, String requestId, List<String> arguments);
+
+    /** Stops the run, or the retry that has taken its place. Completes with that run when the wish is stored. */
+    CompletionStage<RunInfo> stop(String deployment, String role, int number);
+
+    /** The jobs of the current version, and the runs that are kept, oldest first. */
+    CompletionStage<JobList> list(String deployment);
+
+    /** The run and a page of its log. The log is complete when the run has ended and the page is empty. */
+    CompletionStage<RunPage> read(String deployment, String role, int number, long offset);
+
+    /** Who has asked for a run. The names are stored. */
+    enum Trigger { MANUAL, SCHEDULE, UPDATE }
+
+    /**
+     * Why there is a run. Its retries have the same cause.
+     *
+     * @param requestId empty unless it is manual
+     * @param version of the deployment, whose code it runs
+     * @param dueMillis when it was asked for, or the earliest scheduled time that it stands for
+     * @param missed how many scheduled times had passed without a run; this run catches up on all of them
+     */
+    record RunCause(Trigger trigger, String requestId, List<String> arguments, int version, long dueMillis, int missed) {}
+
+    /**
+     * One run. Times are 0 until they have come.
+     *
+     * @param number counts the runs of the deployment, from 1
+     * @param attempt 1 unless it is a retry
+     * @param retriedAs the number of its retry; 0 if it has none
+     */
+    record RunInfo(
+            String role, int number, RunCause cause, int attempt, RunResult result, Optional<String> node, long startedAtMillis,
+            long endedAtMillis, int retriedAs) {}
+
+    /**
+     * One role of kind job.
+     *
+     * @param nextMillis the first scheduled time without a run; 0 without a schedule
+     * @param overdue whether that time has passed, and the job waits for other runs
+     */
+    record JobInfo(String role, JobOptions options, boolean beforeUpdate, long nextMillis, boolean overdue) {}
+
+    /** See {@link #list}. */
+    record JobList(List<JobInfo> jobs, List<RunInfo> runs) {}
+
+    /**
+     * See {@link #read}.
+     *
+     * @param skipped whether the log between the offset that was asked for and the text is not available
+     */
+    record RunPage(RunInfo run, String text, long nextOffset, boolean skipped) {}
+}

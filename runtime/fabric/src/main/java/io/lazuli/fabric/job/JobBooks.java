@@ -1,0 +1,130 @@
+package io.lazuli.fabric.job;
+
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.host.NodeAgentProtocol;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.NodeId;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** The controller's children for jobs, one {@link JobBook} for each deployment. A part of the controller's actor. */
+public final class JobBooks {
+
+    private static final Duration MAX_TICK = Duration.ofSeconds(1);
+
+    /**
+     * The compute nodes as the controller of this epoch sees them.
+     *
+     * @param members all that the cluster has not declared dead
+     * @param agents of those that are reachable
+     * @param openNodes those that may get new runs
+     */
+    public record Cloud(
+            long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> openNodes) {}
+
+    /**
+     * What a book has stored.
+     *
+     * @param revision of the deployment, as the book has seen it
+     * @param packages of the runs that have not ended
+     * @param verdict for the deployment's entity, about its migrations; repeated until the update has moved on
+     */
+    public record Notice(String deployment, long revision, Set<String> packages, Optional<DeploymentRequest> verdict) {}
+
+    record Surroundings(Clock clock, Duration tick, RandomGenerator random, ActorRef<Notice> controller) {}
+
+    private record Book(ActorRef<JobBook.Command> actor, AtomicReference<JobView> view) {}
+
+    private final ActorContext<?> context;
+    private final Surroundings surroundings;
+    private final Map<String, Book> books = new HashMap<>();
+    private final Map<String, Notice> notices = new HashMap<>();
+    /** Null until the controller has settled, and when it has been replaced. */
+    private Cloud cloud;
+
+    /** What reaches {@code controller} is to be given to {@link #hear}. */
+    public JobBooks(ActorContext<?> context, FabricSettings settings, Clock clock, ActorRef<Notice> controller) {
+        this.context = context;
+        Duration tick = Collections.min(List.of(MAX_TICK, settings.resyncInterval()));
+        this.surroundings = new Surroundings(clock, tick, new Random(), controller);
+    }
+
+    /** Brings the books up to date with all that the controller knows. */
+    public void update(Cloud now, Collection<DeploymentState> deployments) {
+        cloud = now.equals(cloud) ? cloud : now;
+        Set<String> gone = new HashSet<>(books.keySet());
+        for (DeploymentState deployment : deployments) {
+            if (deployment.phase() != DeploymentState.Phase.ABSENT) {
+                gone.remove(deployment.name());
+                updated(deployment);
+            }
+        }
+        gone.forEach(name -> context.stop(books.remove(name).actor()));
+        notices.keySet().retainAll(books.keySet());
+    }
+
+    /** For a controller that has been replaced: ends all books, and refuses requests. */
+    public void close() {
+        books.values().forEach(book -> context.stop(book.actor()));
+        books.clear();
+        cloud = null;
+    }
+
+    /** Passes a request to the book of the deployment, or refuses it. */
+    public void ask(DeploymentState deployment, JobRequest request, ActorRef<JobReply> replyTo) {
+        if (cloud == null) {
+            replyTo.tell(new JobReply.Refused(
+                    FabricErrorCode.UNAVAILABLE, "the fabric controller is starting; try again in a moment"));
+        } else if (deployment.phase() == DeploymentState.Phase.ABSENT) {
+            replyTo.tell(new JobReply.Refused(
+                    FabricErrorCode.DEPLOYMENT_NOT_FOUND, "there is no deployment named '" + deployment.name() + "'"));
+        } else {
+            updated(deployment).tell(new JobBook.Ask(request, replyTo));
+        }
+    }
+
+    /** Takes note; tells whether it was news. */
+    public boolean hear(Notice notice) {
+        return !notice.equals(notices.put(notice.deployment(), notice));
+    }
+
+    /** For a deployment that is being removed: whether its runs have ended and its book is empty. */
+    public boolean isCleared(DeploymentState removing) {
+        Notice notice = notices.get(removing.name());
+        return notice != null && notice.revision() >= removing.revision() && notice.packages().isEmpty();
+    }
+
+    /** These digests and those of the runs that have not ended. Empty while a book has not told its own. */
+    public Optional<Set<String>> withPackagesOfRuns(Set<String> digests) {
+        Set<String> all = new HashSet<>(digests);
+        notices.values().forEach(notice -> all.addAll(notice.packages()));
+        return cloud != null && notices.keySet().containsAll(books.keySet()) ? Optional.of(all) : Optional.empty();
+    }
+
+    private ActorRef<JobBook.Command> updated(DeploymentState deployment) {
+        JobView view = new JobView(deployment, cloud);
+        Book book = books.computeIfAbsent(deployment.name(), name -> {
+            AtomicReference<JobView> shared = new AtomicReference<>(view);
+            return new Book(context.spawnAnonymous(JobBook.create(shared::get, surroundings)), shared);
+        });
+        if (!view.equals(book.view().getAndSet(view))) {
+            book.actor().tell(JobBook.Wake.VIEW_CHANGED);
+        }
+        return book.actor();
+    }
+}

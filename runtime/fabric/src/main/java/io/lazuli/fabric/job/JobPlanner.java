@@ -1,0 +1,217 @@
+package io.lazuli.fabric.job;
+
+import io.lazuli.fabric.api.JobService.RunCause;
+import io.lazuli.fabric.api.JobService.Trigger;
+import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.Version;
+import io.lazuli.host.JobOptions;
+import io.lazuli.host.JobProtocol.RunReport;
+import io.lazuli.host.JobProtocol.RunStatus;
+import io.lazuli.host.LogTail;
+import io.lazuli.host.RunResult;
+import io.lazuli.host.RunResult.State;
+import io.lazuli.kernel.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** One decision about the jobs of a deployment. Gathers events, and knows the state after them. No actors, no I/O. */
+final class JobPlanner {
+
+    /** Of a deployment, not counting a migration. */
+    static final int MAX_ACTIVE_RUNS = 32;
+    static final int KEPT_RUNS_PER_ROLE = 10;
+    static final int MAX_KEPT_RUNS = 200;
+    /** Up to {@link #MAX_KEPT_RUNS}, a result is kept at least so long, for whoever waits for it. */
+    static final long MIN_KEEP_MILLIS = 300_000;
+    /** How often the end of a growing log is stored. */
+    static final long LOG_INTERVAL_MILLIS = 10_000;
+
+    private final JobView view;
+    private final long nowMillis;
+    private final List<JobEvent> events = new ArrayList<>();
+    private JobBookState state;
+
+    JobPlanner(JobBookState state, JobView view, long nowMillis) {
+        this.state = state;
+        this.view = view;
+        this.nowMillis = nowMillis;
+    }
+
+    List<JobEvent> events() {
+        return events;
+    }
+
+    JobBookState state() {
+        return state;
+    }
+
+    /** Does what the deployment and the time ask for. Returns what the update is to be told, once its migrations are over. */
+    Optional<DeploymentRequest> plan() {
+        if (!view.isActive()) {
+            state.active().forEach(run -> stop(run, "the deployment was removed"));
+            if (state.active().findAny().isEmpty() && !state.isEmpty()) {
+                emit(new JobEvent.Cleared());
+            }
+            return Optional.empty();
+        }
+        state.active().filter(run -> run.isMigration() && !view.awaits(run))
+                .forEach(run -> stop(run, "its update was cancelled"));
+        // Before the schedules, so that a job which is always due does not keep its migration waiting.
+        Optional<DeploymentRequest> verdict = view.deployment().migrating().flatMap(this::migrate);
+        followSchedules();
+        forgetOldRuns();
+        return verdict;
+    }
+
+    private Optional<DeploymentRequest> migrate(Version next) {
+        for (RoleSpec job : next.beforeUpdate()) {
+            Optional<JobRun> last = state.newest(run -> view.awaits(run) && run.isOf(job.name()));
+            if (last.isEmpty() && obstacle(job).isEmpty() && state.active().noneMatch(JobRun::isMigration)) {
+                add(job, next.packageDigest(), new RunCause(Trigger.UPDATE, "", List.of(), next.number(), nowMillis, 0), 1);
+            }
+            if (last.isEmpty() || last.get().isActive()) {
+                return Optional.empty();
+            }
+            JobRun run = last.get();
+            if (!run.is(State.SUCCEEDED)) {
+                String how = run.is(State.LOST) ? " was lost: " : " failed: ";
+                return Optional.of(new DeploymentRequest.AbortUpdate(
+                        next.number(), "job " + run.name(view.name()) + how + run.result().error()));
+            }
+        }
+        return Optional.of(new DeploymentRequest.AdvanceUpdate(view.deployment().revision()));
+    }
+
+    private void followSchedules() {
+        Map<String, ScheduleCursor> cursors = view.jobs().stream().filter(job -> !job.options().job().schedule().isEmpty())
+                .collect(Collectors.toMap(RoleSpec::name, this::followSchedule));
+        if (!cursors.equals(state.cursors())) {
+            emit(new JobEvent.CursorsMoved(cursors));
+        }
+    }
+
+    private ScheduleCursor followSchedule(RoleSpec job) {
+        JobOptions options = job.options().job();
+        ScheduleCursor cursor = state.cursors().get(job.name());
+        if (cursor == null && view.deployment().revision() == view.generation()) {
+            // The controller may hear of a new deployment only after its first time has come.
+            cursor = ScheduleCursor.at(options, view.deployment().createdAtMillis());
+        }
+        if (cursor == null || !cursor.isValidFor(options, nowMillis)) {
+            return ScheduleCursor.at(options, nowMillis);
+        }
+        // Runs that may overlap must not pile up while no node takes them.
+        boolean queued = state.active().anyMatch(run -> run.isOf(job.name()) && run.isStartable(nowMillis));
+        if (queued || isFull() || obstacle(job).isPresent() || cursor.nextMillis() > nowMillis) {
+            return cursor;
+        }
+        Version current = view.deployment().current();
+        add(job, current.packageDigest(), new RunCause(
+                Trigger.SCHEDULE, "", List.of(), current.number(), cursor.nextMillis(), cursor.missed(nowMillis)), 1);
+        return ScheduleCursor.at(options, nowMillis);
+    }
+
+    /** If there are too many in all, the roles with the longest histories give theirs up. */
+    private void forgetOldRuns() {
+        List<JobRun> newestFirst = state.runs().stream().filter(run -> !run.isActive() && !view.awaits(run))
+                .sorted(Comparator.comparingLong(JobRun::changedAtMillis)).toList().reversed();
+        Map<String, Integer> counts = new HashMap<>();
+        Map<Integer, Integer> ranks = new HashMap<>();
+        newestFirst.forEach(run -> ranks.put(run.number(), counts.merge(run.role().name(), 1, Integer::sum)));
+        int kept = 0;
+        for (JobRun run : newestFirst.stream().sorted(Comparator.comparing(any -> ranks.get(any.number()))).toList()) {
+            boolean old = ranks.get(run.number()) > KEPT_RUNS_PER_ROLE && run.isUnchangedFor(MIN_KEEP_MILLIS, nowMillis);
+            if (old || ++kept > MAX_KEPT_RUNS) {
+                emit(new JobEvent.RunForgotten(run.number()));
+            }
+        }
+    }
+
+    /** The run beside which no other of this role may start. */
+    Optional<JobRun> obstacle(RoleSpec role) {
+        return state.active().filter(run -> run.isOf(role.name()) && !role.options().job().overlap()).findFirst();
+    }
+
+    boolean isFull() {
+        return state.active().count() >= MAX_ACTIVE_RUNS;
+    }
+
+    JobRun add(RoleSpec role, String packageDigest, RunCause cause, int attempt) {
+        return save(new JobRun(
+                state.lastNumber() + 1, role, packageDigest, cause, attempt, Optional.empty(), RunResult.PENDING, LogTail.EMPTY,
+                nowMillis));
+    }
+
+    JobRun stop(JobRun run, String why) {
+        if (!run.isActive() || run.is(State.STOPPING)) {
+            return run;
+        }
+        State next = run.is(State.PENDING) ? State.STOPPED : State.STOPPING;
+        return save(run.with(run.start(), RunResult.of(next, why), run.log(), nowMillis));
+    }
+
+    /** Gives the oldest run that waits to the runner that has sent this report. */
+    void place(RunReport report) {
+        if (report.accepting() && view.cloud().openNodes().contains(report.node())) {
+            JobRun.Start start = new JobRun.Start(state.revision(), report.node(), report.runnerId(), nowMillis);
+            state.active().filter(run -> run.isStartable(nowMillis)).findFirst()
+                    .ifPresent(run -> save(run.with(Optional.of(start), RunResult.RUNNING, run.log(), nowMillis)));
+        }
+    }
+
+    /** Reports may come late, twice and in any order. */
+    void hear(RunReport report) {
+        for (RunStatus status : report.runs()) {
+            state.active().filter(run -> run.isOn(report.node()) && run.start().orElseThrow().id() == status.startId())
+                    .forEach(run -> hear(run, status));
+        }
+    }
+
+    private void hear(JobRun run, RunStatus status) {
+        RunResult result = status.result();
+        boolean grown = status.log().endOffset() > run.log().endOffset();
+        LogTail log = grown ? status.log() : run.log();
+        boolean declined = result.state() == State.PENDING;
+        if (run.is(State.STOPPING) && (declined || result.state() == State.STOPPED)) {
+            end(run, RunResult.of(State.STOPPED, run.result().error()), log);
+        } else if (declined) {
+            save(run.with(Optional.empty(), result, log, nowMillis));
+        } else if (result.hasEnded()) {
+            end(run, result, log);
+        } else if (grown && (run.log().text().isEmpty() || run.isUnchangedFor(LOG_INTERVAL_MILLIS, nowMillis))) {
+            save(run.with(run.start(), run.result(), log, nowMillis));
+        }
+    }
+
+    void lose(NodeId node) {
+        state.active().filter(run -> run.isOn(node))
+                .forEach(run -> end(run, RunResult.of(State.LOST, node.value() + " has left the cloud"), run.log()));
+    }
+
+    private void end(JobRun run, RunResult result, LogTail log) {
+        JobRun ended = save(run.with(run.start(), result, log, nowMillis));
+        boolean unwanted = ended.is(State.FAILED) || ended.is(State.LOST);
+        if (unwanted && !run.is(State.STOPPING) && run.attempt() <= run.role().options().job().retries()) {
+            add(run.role(), run.packageDigest(), run.cause(), run.attempt() + 1);
+        }
+    }
+
+    private JobRun save(JobRun run) {
+        emit(new JobEvent.RunSaved(run));
+        return run;
+    }
+
+    private void emit(JobEvent event) {
+        if (state.epoch() < view.cloud().epoch() && !(event instanceof JobEvent.Claimed)) {
+            emit(new JobEvent.Claimed(view.cloud().epoch()));
+        }
+        events.add(event);
+        state = state.apply(event);
+    }
+}

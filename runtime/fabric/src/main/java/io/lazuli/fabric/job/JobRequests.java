@@ -1,0 +1,97 @@
+package io.lazuli.fabric.job;
+
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.JobService.JobInfo;
+import io.lazuli.fabric.api.JobService.JobList;
+import io.lazuli.fabric.api.JobService.RunCause;
+import io.lazuli.fabric.api.JobService.RunInfo;
+import io.lazuli.fabric.api.JobService.Trigger;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.Version;
+import io.lazuli.fabric.job.JobReply.Refused;
+import io.lazuli.host.RoleKind;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Checks and answers what users ask. An answer holds once the planner's events are stored. */
+record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
+
+    JobReply answer(JobRequest request) {
+        return switch (request) {
+            case JobRequest.StartRun start -> planner.state()
+                    .newest(run -> run.isOf(start.role()) && run.cause().requestId().equals(start.requestId()))
+                    .map(this::found).orElseGet(() -> start(start));
+            case JobRequest.StopRun stop ->
+                    find(stop.role(), stop.number(), run -> planner.stop(lastAttempt(run), "it was stopped by hand"));
+            case JobRequest.FindRun find -> find(find.role(), find.number(), run -> run);
+            case JobRequest.ListJobs list -> new JobReply.Listed(new JobList(
+                    view.jobs().stream().map(this::jobInfo).toList(),
+                    planner.state().runs().stream().map(this::runInfo).toList()));
+        };
+    }
+
+    private JobReply start(JobRequest.StartRun start) {
+        if (!view.isActive()) {
+            return beingRemoved();
+        }
+        Version current = view.deployment().current();
+        Optional<RoleSpec> named = current.role(start.role());
+        if (named.isEmpty()) {
+            String roles = current.roles().stream().map(RoleSpec::name).collect(Collectors.joining(", "));
+            return new Refused(FabricErrorCode.ROLE_NOT_FOUND, "deployment '" + view.name() + "' has no role '" + start.role()
+                    + "'; it has " + (roles.isEmpty() ? "none before its first version has started" : roles));
+        }
+        RunCause cause = new RunCause(Trigger.MANUAL, start.requestId(), start.arguments(), current.number(), nowMillis, 0);
+        return objection(named.get()).<JobReply>map(why -> new Refused(FabricErrorCode.RUN_REFUSED, why))
+                .orElseGet(() -> found(planner.add(named.get(), current.packageDigest(), cause, 1)));
+    }
+
+    private Optional<String> objection(RoleSpec role) {
+        if (role.kind() != RoleKind.JOB && role.kind() != RoleKind.WORKER) {
+            return Optional.of("role '" + role.name() + "' has kind = " + role.kind().name().toLowerCase(Locale.ROOT)
+                    + ", which never ends; only a job or a worker can be run");
+        }
+        if (planner.isFull()) {
+            return Optional.of(view.name() + " has " + JobPlanner.MAX_ACTIVE_RUNS + " runs that have not ended; wait for one");
+        }
+        return planner.obstacle(role).map(run -> run.name(view.name())).map(name ->
+                name + " has not ended, and only a job with 'overlap = true' runs twice at a time; wait, or end it with "
+                        + "'lazuli jobs stop " + name + "'");
+    }
+
+    private JobReply find(String role, int number, UnaryOperator<JobRun> change) {
+        return planner.state().newest(run -> run.isOf(role) && run.number() == number).map(change).map(this::found)
+                .orElseGet(() -> !view.isActive() ? beingRemoved() : new Refused(FabricErrorCode.RUN_NOT_FOUND,
+                        view.name() + "/" + role + " has no run " + number + "; 'lazuli jobs " + view.name() + "' lists them"));
+    }
+
+    private JobRun lastAttempt(JobRun run) {
+        return planner.state().retryOf(run).map(this::lastAttempt).orElse(run);
+    }
+
+    private JobReply beingRemoved() {
+        return new Refused(FabricErrorCode.DEPLOYMENT_NOT_FOUND, "deployment '" + view.name() + "' is being removed");
+    }
+
+    private JobReply found(JobRun run) {
+        return new JobReply.Found(
+                runInfo(run), run.log(), view.generation(), run.start().map(start -> view.cloud().agents().get(start.node())));
+    }
+
+    private RunInfo runInfo(JobRun run) {
+        return new RunInfo(
+                run.role().name(), run.number(), run.cause(), run.attempt(), run.result(),
+                run.start().map(start -> start.node().value()), run.start().map(JobRun.Start::atMillis).orElse(0L),
+                run.isActive() ? 0 : run.changedAtMillis(), planner.state().retryOf(run).map(JobRun::number).orElse(0));
+    }
+
+    private JobInfo jobInfo(RoleSpec job) {
+        Optional<Long> nextMillis =
+                Optional.ofNullable(planner.state().cursors().get(job.name())).map(ScheduleCursor::nextMillis);
+        return new JobInfo(
+                job.name(), job.options().job(), job.options().beforeUpdate() > 0, nextMillis.orElse(0L),
+                nextMillis.filter(due -> due <= nowMillis).isPresent());
+    }
+}

@@ -1,0 +1,80 @@
+package io.lazuli.fabric.job;
+
+import io.lazuli.fabric.api.JobService;
+import io.lazuli.fabric.api.JobService.RunCause;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.JobProtocol;
+import io.lazuli.host.LogTail;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RunResult;
+import io.lazuli.kernel.NodeId;
+import java.util.Optional;
+
+/**
+ * One run as it is stored.
+ *
+ * @param attempt 1 unless it is a retry
+ * @param start empty until it is given to a node
+ * @param changedAtMillis when it was last stored; a run that has ended does not change
+ */
+public record JobRun(
+        int number, RoleSpec role, String packageDigest, RunCause cause, int attempt, Optional<Start> start, RunResult result,
+        LogTail log, long changedAtMillis) {
+
+    static final long MIN_BACKOFF_MILLIS = 10_000;
+    /** Of the back-off, which then is 320 s. */
+    private static final int MAX_DOUBLINGS = 5;
+
+    /** See {@link JobProtocol.Order}. */
+    public record Start(long id, NodeId node, String runnerId, long atMillis) {}
+
+    JobRun with(Optional<Start> newStart, RunResult newResult, LogTail newLog, long nowMillis) {
+        return new JobRun(number, role, packageDigest, cause, attempt, newStart, newResult, newLog, nowMillis);
+    }
+
+    boolean isActive() {
+        return !result.hasEnded();
+    }
+
+    boolean is(RunResult.State state) {
+        return result.state() == state;
+    }
+
+    boolean isOf(String roleName) {
+        return role.name().equals(roleName);
+    }
+
+    boolean isOn(NodeId node) {
+        return start.map(Start::node).equals(Optional.of(node));
+    }
+
+    boolean isMigration() {
+        return cause.trigger() == JobService.Trigger.UPDATE;
+    }
+
+    /** Whether it waits for nothing but a node. */
+    boolean isStartable(long nowMillis) {
+        long backoffMillis = attempt == 1 ? 0 : MIN_BACKOFF_MILLIS << Math.min(attempt - 2, MAX_DOUBLINGS);
+        return is(RunResult.State.PENDING) && isUnchangedFor(backoffMillis, nowMillis);
+    }
+
+    /** Also true if the clock was set back by so much, so that no wait lasts until it has caught up. */
+    boolean isUnchangedFor(long millis, long nowMillis) {
+        return Math.abs(nowMillis - changedAtMillis) >= millis;
+    }
+
+    JobProtocol.Order order(String deployment, long generation) {
+        InstanceSpec spec = new InstanceSpec(
+                new InstanceKey(deployment, role.name(), number), generation, packageDigest, RoleKind.JOB, role.roleClass(),
+                role.isolation(), role.settings(), role.stopTimeoutMillis(), role.memoryMib(), role.options());
+        Start started = start.orElseThrow();
+        return new JobProtocol.Order(started.id(), started.runnerId(), spec, cause.arguments(), is(RunResult.State.STOPPING));
+    }
+
+    /** As commands name it. */
+    String name(String deployment) {
+        return deployment + "/" + role.name() + "/" + number;
+    }
+}

@@ -1,0 +1,201 @@
+package io.lazuli.fabric.job;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.fabric.api.Samples;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.JobOptions;
+import io.lazuli.host.JobProtocol.RunReport;
+import io.lazuli.host.JobProtocol.RunStatus;
+import io.lazuli.host.LogTail;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.RunResult;
+import io.lazuli.host.RunResult.State;
+import io.lazuli.kernel.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class JobPlannerTest {
+
+    private static final long HOUR_MILLIS = 3_600_000;
+    private static final NodeId NODE = Samples.node(1);
+    private static final RunReport OFFER = new RunReport(NODE, "runner", true, List.of());
+
+    private JobBookState state = JobBookState.EMPTY;
+    private JobView view;
+    private long nowMillis = 1_000;
+
+    @Test
+    void timesThatPassDuringARunAreCaughtUpOnceAfterIt() {
+        deploy("@hourly", 0, false);
+        IntStream.range(0, 4).forEach(hour -> after(HOUR_MILLIS));
+        after(ScheduleCursor.LATE_MILLIS);
+        assertStates(State.RUNNING);
+
+        report(State.SUCCEEDED);
+        report(State.SUCCEEDED);
+
+        assertStates(State.SUCCEEDED, State.SUCCEEDED);
+        assertEquals(3, state.runs().getLast().cause().missed());
+    }
+
+    @Test
+    void runsOverlapIfTheyMayUpToALimit() {
+        deploy("@hourly", 0, true);
+
+        IntStream.range(0, 50).forEach(hour -> after(HOUR_MILLIS));
+
+        assertEquals(JobPlanner.MAX_ACTIVE_RUNS, state.active().count());
+        assertRefused("wait for one", start("job", "a"));
+    }
+
+    @Test
+    void aClockThatIsSetBackRepeatsNothingAndAWrongYearDoesNotSilenceTheJob() {
+        deploy("@hourly", 0, true);
+        after(9_000 * HOUR_MILLIS);
+        after(-HOUR_MILLIS);
+        after(HOUR_MILLIS);
+        assertStates(State.RUNNING);
+
+        after(-9_000 * HOUR_MILLIS);
+        after(HOUR_MILLIS);
+        assertStates(State.RUNNING, State.RUNNING);
+    }
+
+    @Test
+    void aRepeatedRequestStartsOneRunAndOnlyJobsAndWorkersStart() {
+        deploy("", 0, false);
+
+        assertEquals(start("job", "a"), start("job", "a"));
+        assertRefused("shop/job/1 has not ended", start("job", "b"));
+        assertRefused("kind = web", start("web", "c"));
+        assertRefused("it has job, web, worker", start("jbo", "d"));
+        start("worker", "e");
+
+        assertStates(State.PENDING, State.PENDING);
+    }
+
+    @Test
+    void aLostRunKeepsItsLogAndIsNotRepeatedWithoutRetries() {
+        running(0);
+        report(State.RUNNING);
+
+        decide(planner -> planner.lose(NODE));
+        report(State.SUCCEEDED);
+
+        assertStates(State.LOST);
+        assertEquals("said\n", state.runs().getFirst().log().text());
+    }
+
+    @Test
+    void retriesBackOffAndComeToAnEnd() {
+        running(2);
+        report(State.FAILED);
+        after(JobRun.MIN_BACKOFF_MILLIS);
+        report(State.LOST);
+        after(JobRun.MIN_BACKOFF_MILLIS);
+        assertStates(State.FAILED, State.LOST, State.PENDING);
+
+        after(JobRun.MIN_BACKOFF_MILLIS);
+        report(State.FAILED);
+        assertStates(State.FAILED, State.LOST, State.FAILED);
+    }
+
+    @Test
+    void stoppingARunReachesItsRetryAndEndsTheRetries() {
+        running(5);
+        report(State.FAILED);
+        after(HOUR_MILLIS);
+
+        ask(new JobRequest.StopRun("job", 1));
+        decide(planner -> planner.lose(NODE));
+
+        assertStates(State.FAILED, State.LOST);
+    }
+
+    @Test
+    void aDeclinedRunGetsANewStartWhichTheOldAnswerDoesNotConcern() {
+        running(0);
+        RunReport declined = report(State.PENDING);
+
+        decide(planner -> planner.hear(declined));
+
+        assertStates(State.RUNNING);
+    }
+
+    @Test
+    void aFrequentJobDoesNotPushOutTheResultsOfARareOne() {
+        running(0);
+        report(State.FAILED);
+        for (int run = 0; run < JobPlanner.MAX_KEPT_RUNS + 5; run++) {
+            start("worker", "request " + run);
+            after(1);
+            report(State.SUCCEEDED);
+        }
+        assertEquals(JobPlanner.MAX_KEPT_RUNS, state.runs().size());
+
+        after(JobPlanner.MIN_KEEP_MILLIS);
+        assertEquals(1 + JobPlanner.KEPT_RUNS_PER_ROLE, state.runs().size());
+        assertEquals(1, state.runs().getFirst().number());
+    }
+
+    private void deploy(String schedule, int retries, boolean overlap) {
+        RoleSpec job = new RoleSpec("job", RoleKind.JOB, "sample.Job", Isolation.SERVICE, 16, 0, Map.of(), 0, new RoleOptions(
+                List.of(), "", 0, 0, List.of(), true, 0, 0, new JobOptions(schedule, "UTC", retries, overlap, 0)));
+        view = new JobView(Samples.deployed("shop", job, Samples.webRole("web", 1), Samples.role("worker", 1)),
+                new JobBooks.Cloud(1, Set.of(NODE), Map.of(), List.of(NODE)));
+    }
+
+    private void running(int retries) {
+        deploy("", retries, false);
+        start("job", "first");
+        after(0);
+    }
+
+    private void after(long millis) {
+        nowMillis += millis;
+        decide(JobPlanner::plan);
+        decide(planner -> planner.place(OFFER));
+    }
+
+    /** Of the newest run. */
+    private RunReport report(State reported) {
+        RunReport report = new RunReport(NODE, "runner", true, List.of(new RunStatus(
+                state.runs().getLast().start().orElseThrow().id(), RunResult.of(reported, ""), new LogTail("said\n", 5))));
+        decide(planner -> planner.hear(report));
+        after(0);
+        return report;
+    }
+
+    private JobReply start(String role, String requestId) {
+        return ask(new JobRequest.StartRun(role, requestId, List.of()));
+    }
+
+    private JobReply ask(JobRequest request) {
+        JobPlanner planner = new JobPlanner(state, view, nowMillis);
+        JobReply reply = new JobRequests(planner, view, nowMillis).answer(request);
+        state = planner.state();
+        return reply;
+    }
+
+    private void decide(Consumer<JobPlanner> decision) {
+        JobPlanner planner = new JobPlanner(state, view, nowMillis);
+        decision.accept(planner);
+        state = planner.state();
+    }
+
+    private void assertStates(State... expected) {
+        assertEquals(List.of(expected), state.runs().stream().map(run -> run.result().state()).toList());
+    }
+
+    private static void assertRefused(String words, JobReply reply) {
+        assertTrue(reply instanceof JobReply.Refused refused && refused.message().contains(words), reply.toString());
+    }
+}
