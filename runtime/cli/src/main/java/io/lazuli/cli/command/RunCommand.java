@@ -1,7 +1,9 @@
 package io.lazuli.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -58,7 +60,10 @@ public final class RunCommand extends CloudCommand {
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopAndWait));
         try {
             return attend(client, RunAddress.of(client.start(job, requestId, arguments)));
-        } catch (CliException e) {
+        } catch (AdminException | CliException e) {
+            if (e instanceof AdminException refused && refused.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
+                throw e;
+            }
             throw new CliException(e.getMessage() + "; the run may go on, see 'lazuli jobs " + job + "'");
         } finally {
             finished.countDown();

@@ -66,7 +66,8 @@ public final class ClusterJobService implements JobService {
             }
             CompletionStage<LogPage> read = asking.ask(found.agent().get(),
                     replyTo -> new JobProtocol.ReadRunLog(key, found.generation(), offset, PAGE_BYTES, replyTo), askTimeout);
-            return read.handle((log, failure) -> log == null || log.text().isEmpty()
+            // No answer is a failure, and the client asks again: the node may have more than is stored.
+            return read.thenApply(log -> log.text().isEmpty()
                     ? stored(found, offset) : page(found.run(), offset, log.text(), log.nextOffset()));
         });
     }

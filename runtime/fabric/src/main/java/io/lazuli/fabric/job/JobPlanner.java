@@ -32,6 +32,9 @@ final class JobPlanner {
     /** How often the end of a growing log is stored. */
     static final long LOG_INTERVAL_MILLIS = 10_000;
 
+    /** About so many runs are stored by one decision, which has to fit into one write of the journal. Others wait for a tick. */
+    static final int MAX_SAVES = 8;
+
     private final JobView view;
     private final long nowMillis;
     private final List<JobEvent> events = new ArrayList<>();
@@ -54,7 +57,7 @@ final class JobPlanner {
     /** Does what the deployment and the time ask for. Returns what the update is to be told, once its migrations are over. */
     Optional<DeploymentRequest> plan() {
         if (!view.isActive()) {
-            state.active().forEach(run -> stop(run, "the deployment was removed"));
+            state.active().filter(run -> hasRoom()).forEach(run -> stop(run, "the deployment was removed"));
             if (state.active().findAny().isEmpty() && !state.isEmpty()) {
                 emit(new JobEvent.Cleared());
             }
@@ -108,7 +111,9 @@ final class JobPlanner {
         }
         // Runs that may overlap must not pile up while no node takes them.
         boolean queued = state.active().anyMatch(run -> run.isOf(job.name()) && run.isStartable(nowMillis));
-        if (queued || isFull() || obstacle(job).isPresent() || cursor.nextMillis() > nowMillis) {
+        boolean awaited = view.deployment().migrating().flatMap(next -> next.role(job.name()))
+                .filter(next -> next.options().beforeUpdate() > 0).isPresent();
+        if (queued || awaited || !hasRoom() || isFull() || obstacle(job).isPresent() || cursor.nextMillis() > nowMillis) {
             return cursor;
         }
         Version current = view.deployment().current();
@@ -135,7 +140,12 @@ final class JobPlanner {
 
     /** The run beside which no other of this role may start. */
     Optional<JobRun> obstacle(RoleSpec role) {
-        return state.active().filter(run -> run.isOf(role.name()) && !role.options().job().overlap()).findFirst();
+        return state.active().filter(run -> run.isOf(role.name()))
+                .filter(run -> !role.options().job().overlap() || !run.role().options().job().overlap()).findFirst();
+    }
+
+    private boolean hasRoom() {
+        return events.stream().filter(JobEvent.RunSaved.class::isInstance).count() < MAX_SAVES;
     }
 
     boolean isFull() {
@@ -169,7 +179,7 @@ final class JobPlanner {
     void hear(RunReport report) {
         for (RunStatus status : report.runs()) {
             state.active().filter(run -> run.isOn(report.node()) && run.start().orElseThrow().id() == status.startId())
-                    .forEach(run -> hear(run, status));
+                    .filter(run -> hasRoom()).forEach(run -> hear(run, status));
         }
     }
 
@@ -190,7 +200,7 @@ final class JobPlanner {
     }
 
     void lose(NodeId node) {
-        state.active().filter(run -> run.isOn(node))
+        state.active().filter(run -> run.isOn(node) && hasRoom())
                 .forEach(run -> end(run, RunResult.of(State.LOST, node.value() + " has left the cloud"), run.log()));
     }
 

@@ -57,6 +57,16 @@ class JobPlannerTest {
     }
 
     @Test
+    void manyRunsAreLostInSeveralDecisionsSoThatEachFitsIntoTheJournal() {
+        deploy("@hourly", 0, true);
+        IntStream.rangeClosed(0, JobPlanner.MAX_SAVES).forEach(hour -> after(HOUR_MILLIS));
+        decide(planner -> planner.lose(NODE));
+        assertEquals(1, state.active().count());
+        decide(planner -> planner.lose(NODE));
+        assertEquals(0, state.active().count());
+    }
+
+    @Test
     void aClockThatIsSetBackRepeatsNothingAndAWrongYearDoesNotSilenceTheJob() {
         deploy("@hourly", 0, true);
         after(9_000 * HOUR_MILLIS);

@@ -38,6 +38,8 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
 
     /** With the restart back-off between them, they bridge the fail-over of a storage node. */
     private static final int MAX_FETCHES = 30;
+    /** For a killed process to end, before the next run may start. */
+    private static final Duration KILL_TIME = Duration.ofSeconds(1);
 
     sealed interface Command {}
 
@@ -52,7 +54,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
 
     private record Finish(RunResult result) implements Command {}
 
-    private enum Timer implements Command { FETCH, START, RUN, STOP }
+    private enum Timer implements Command { FETCH, START, RUN, STOP, KILLED }
 
     private final TimerScheduler<Command> timers;
     private final JobProtocol.Order order;
@@ -115,7 +117,8 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
                 case FETCH -> prepare();
                 case START -> startTimeout.tick() ? fail("exceeded 'start-timeout': its work has not begun") : this;
                 case RUN -> fail("exceeded 'timeout' (" + spec.options().job().timeoutMillis() / 1_000 + " s)");
-                case STOP -> finish(stoppedAs.orElseThrow());
+                case STOP -> kill();
+                case KILLED -> finish(stoppedAs.orElseThrow());
             };
         };
     }
@@ -183,10 +186,20 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         return this;
     }
 
+    private Behavior<Command> kill() {
+        host.end(code);
+        timers.startSingleTimer(Timer.KILLED, KILL_TIME);
+        return this;
+    }
+
     private Behavior<Command> onEnded(CodeEvent.Ended ended) {
         int exitCode = ended.exitCode();
-        if (stoppedAs.isPresent() || exitCode == 0) {
-            return finish(stoppedAs.orElse(new RunResult(State.SUCCEEDED, 0, "")));
+        // A program has an exit code only if it ended before it was asked to.
+        if (exitCode == 0 && (stoppedAs.isEmpty() || spec.isolation() == Isolation.PROCESS)) {
+            return finish(new RunResult(State.SUCCEEDED, 0, ""));
+        }
+        if (stoppedAs.isPresent()) {
+            return finish(stoppedAs.get());
         }
         if (!ended.error().isEmpty() && !ended.error().endsWith(Exits.describe(exitCode))) {
             return finish(new RunResult(State.FAILED, exitCode, ended.error()));

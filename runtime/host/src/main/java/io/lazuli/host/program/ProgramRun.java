@@ -127,6 +127,7 @@ public final class ProgramRun {
             if (!stranger) {
                 serve(group);
             }
+            boolean asked = stopping;
             group.kill();
             for (long waited = 0; waited < MAX_CLEAN_UP_MILLIS && group.isAlive(); waited += POLL_MILLIS) {
                 pause(group, POLL_MILLIS);
@@ -135,7 +136,7 @@ public final class ProgramRun {
             if (stranger) {
                 return takenByStranger();
             }
-            if (stopping) {
+            if (asked) {
                 return "";
             }
             exitCode = leader.exitValue();
