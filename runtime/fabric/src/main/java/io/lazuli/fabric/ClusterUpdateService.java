@@ -182,7 +182,11 @@ final class ClusterUpdateService implements UpdateService {
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change) {
         String name = state.name();
         return currentOverrides(state).thenCompose(current -> prepare(name, digest, basis.apply(current), change)
-                .thenCompose(checked -> claimRoutes(state, checked, cause == Cause.STAGE).thenApply(claimed -> checked.spec()))
+                .thenCompose(checked -> claimRoutes(state, checked, cause == Cause.STAGE)
+                        // Keeping is a write, which a full disk refuses. The way back must stay open then.
+                        .thenCompose(claimed ->
+                                state.packagesNeeded().contains(digest) ? CompletableFuture.completedStage(null) : keep(digest))
+                        .thenApply(kept -> checked.spec()))
                 .thenCompose(target -> ask(name, new DeploymentRequest.StartUpdate(
                         change.requestId(), state.revision(), cause, target, current, change.policy()), change)));
     }
@@ -221,7 +225,7 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     private CompletionStage<PackageManifest> manifest(String digest) {
-        return keep(digest).thenCompose(kept -> explained(packages.manifest(digest)));
+        return explained(packages.manifest(digest));
     }
 
     private CompletionStage<Void> keep(String digest) {

@@ -21,6 +21,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.FileDigest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
     }
 
     static FabricException unreadable(Throwable failure) {
+        if (Failures.cause(failure) instanceof NoSuchFileException missing) {
+            return new FabricException(FabricErrorCode.INVALID_PACKAGE, missing.getMessage(), missing);
+        }
         return Failures.cause(failure) instanceof InvalidPackageException invalid
                 ? new FabricException(code(invalid.code()), invalid.getMessage(), invalid)
                 : new FabricException(FabricErrorCode.UNAVAILABLE, "the package could not be read: " + FabricAsking.rootMessage(failure), failure);

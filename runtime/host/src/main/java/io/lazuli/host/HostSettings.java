@@ -7,7 +7,7 @@ import java.util.List;
 /** {@code lazuli.host.*}; ranges and meanings are in this module's {@code reference.conf}. */
 public record HostSettings(
         int maxInstances, long reportDelayMillis, RestartSettings restart, long interruptAfterMillis, long logMaxBytes,
-        RoleHostSettings roleHost, QueueSettings queue, PortSettings ports, HealthSettings health) {
+        RoleHostSettings roleHost, QueueSettings queue, PortSettings ports, HealthSettings health, long packageSweepIntervalMillis) {
 
     private static final long SECOND = 1_000;
     private static final long MINUTE = 60 * SECOND;
@@ -48,7 +48,8 @@ public record HostSettings(
                 roleHost(reader),
                 queue(reader),
                 ports(reader),
-                health(reader));
+                health(reader),
+                reader.millisIn("package-sweep-interval", 10, 24 * HOUR));
     }
 
     private static PortSettings ports(SettingsReader reader) {

@@ -8,6 +8,7 @@ import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Progress;
 import io.lazuli.kernel.files.FileDigest;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,7 +34,7 @@ final class PackageSender {
         String digest = digestOf(file);
         String path = "/packages/" + digest;
         try {
-            admin.get(path);
+            lookUp(admin, path);
             return Optional.of(digest);
         } catch (AdminException e) {
             if (e.status() != NOT_FOUND) {
@@ -46,6 +47,18 @@ final class PackageSender {
         admin.putFile(path, file, "application/java-archive", progress(console, file.getFileName().toString(), bytes));
         console.clearProgress();
         return Optional.of(digest);
+    }
+
+    /** Waits for a cloud that is getting over the loss of a node, but not for one that is not there. */
+    private static void lookUp(AdminClient admin, String path) {
+        try {
+            admin.get(path);
+        } catch (AdminException e) {
+            if (e.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
+                throw e;
+            }
+            UpdateWatch.patiently(() -> admin.get(path));
+        }
     }
 
     private static LongConsumer progress(Console console, String name, long totalBytes) {

@@ -30,7 +30,6 @@ import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -41,9 +40,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -54,7 +52,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
-import org.slf4j.Logger;
 
 /**
  * Runs what the fabric controller assigns to its node, and goes on running it when no controller is reachable. One per
@@ -98,7 +95,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private record SubscriberGone(ActorRef<NodeReport> subscriber) implements LocalCommand {}
 
-    private enum Timeout implements LocalCommand { CONTROLLER, LAST_REQUESTS, SUSPENSION }
+    private enum Timeout implements LocalCommand { CONTROLLER, LAST_REQUESTS, SUSPENSION, PACKAGES }
 
     private record ReportNow() implements LocalCommand {}
 
@@ -111,10 +108,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final String host;
     private final ActorRef<WebPublisher.Command> publisher;
     private final Executor blocking;
-    private final PackageCache packages;
+    private final PackageSweeper packageSweeper;
     private final InstanceLogs logs;
-    /** Of what runs and of what is assigned; read by the thread that removes packages. */
-    private final AtomicReference<Set<String>> packagesUsed = new AtomicReference<>(Set.of());
     private final PeerBoard peers = new PeerBoard();
     private final RoleInstance.Surroundings instanceSurroundings;
     private final RoleHosts roleHosts;
@@ -140,7 +135,9 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.publisher = context.spawn(WebPublisher.create(node), "publisher");
         context.watch(publisher);
         this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
-        this.packages = new PackageCache(dataDirectory.resolve("host/packages"), source, blocking);
+        PackageCache packages = new PackageCache(dataDirectory.resolve("host/packages"), source, blocking);
+        this.packageSweeper = new PackageSweeper(packages, blocking);
+        timers.startTimerWithFixedDelay(Timeout.PACKAGES, Duration.ofMillis(settings.packageSweepIntervalMillis()));
         Path logDirectory = dataDirectory.resolve("log/instances");
         this.logs = new InstanceLogs(logDirectory, settings.logMaxBytes());
         CodeRunner runner = new CodeRunner(logs, peers, new QueueClient(storage, settings.queue()));
@@ -172,10 +169,6 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 .onMessage(Report.class, this::onReport)
                 .onMessage(ReadLog.class, this::onReadLog)
                 .onMessage(JobProtocol.Request.class, jobs::forward)
-                .onMessage(NodeJobs.PackageReleased.class, released -> {
-                    retainPackages();
-                    return this;
-                })
                 .onMessage(HandOver.class, this::onHandOver)
                 .onMessage(NodeAgentProtocol.Suspend.class, this::onSuspend)
                 .onMessage(Timeout.class, this::onTimeout)
@@ -201,7 +194,6 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             peers.set(assign.peers());
             roleHosts.setPeers(assign.peers());
             reconcile();
-            retainPackages();
         }
         assign.replyTo().tell(report());
         return this;
@@ -256,6 +248,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         switch (timeout) {
             case CONTROLLER -> workload.leave(spec -> false);
             case LAST_REQUESTS -> publisher.tell(new WebPublisher.CutShort());
+            case PACKAGES -> packageSweeper.sweep(jobs::withPackagesOfRuns);
             case SUSPENSION -> workload.suspend(false);
         }
         reconcile();
@@ -321,7 +314,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private void reconcile() {
         List<InstanceSpec> assigned = workload.instances();
-        notePackagesUsed();
+        packageSweeper.use(Stream.concat(assigned.stream(), running.values().stream().map(Running::spec)));
         roleHosts.reconcile(assigned, running.values().stream().map(Running::spec).toList());
         List<AssignmentPlan.Held> held = running.values().stream().map(Running::held).toList();
         AssignmentPlan plan = AssignmentPlan.of(assigned, held, settings.maxInstances());
@@ -362,27 +355,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private void forget(CopyId copy) {
         running.remove(copy);
         changed();
-        retainPackages();
         answerWaiting();
-    }
-
-    /** Before an instance that may open its package is started, so that {@link PackageCache#retain} does not take that away. */
-    private void notePackagesUsed() {
-        Set<String> used = running.values().stream().map(instance -> instance.spec().packageDigest()).collect(Collectors.toSet());
-        workload.instances().forEach(spec -> used.add(spec.packageDigest()));
-        packagesUsed.set(Set.copyOf(used));
-    }
-
-    private void retainPackages() {
-        notePackagesUsed();
-        Logger logger = getContext().getSystem().log();
-        blocking.execute(() -> {
-            try {
-                packages.retain(() -> jobs.withPackagesOfRuns(packagesUsed.get()));
-            } catch (IOException e) {
-                logger.warn("Cannot remove role packages that are not used any more", e);
-            }
-        });
     }
 
     private void answerWaiting() {

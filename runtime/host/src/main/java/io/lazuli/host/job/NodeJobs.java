@@ -22,9 +22,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** A node agent's handle on its {@link JobRunner}. */
 public final class NodeJobs {
 
-    /** Tells the agent that a package may not be needed any more. */
-    public record PackageReleased() implements NodeAgentProtocol.LocalCommand {}
-
     private final ActorContext<NodeAgentProtocol.Command> agent;
     private final ActorRef<JobRunner.Command> runner;
     /** Of the runs that go on. After the last has ended its package stays, because the next run is likely to need it. */
@@ -35,11 +32,10 @@ public final class NodeJobs {
             ActorContext<NodeAgentProtocol.Command> agent, NodeId node, RoleInstance.Surroundings shared, Path dataDirectory,
             Executor blocking) {
         this.agent = agent;
-        ActorRef<NodeAgentProtocol.Command> self = agent.getSelf();
         RunLogs logs = new RunLogs(dataDirectory.resolve("log/runs"), shared.settings().logMaxBytes());
         Consumer<Set<String>> packagesUsed = used -> {
-            if (!used.isEmpty() && !used.containsAll(packages.getAndSet(used))) {
-                self.tell(new PackageReleased());
+            if (!used.isEmpty()) {
+                packages.set(used);
             }
         };
         this.runner = agent.spawn(JobRunner.create(

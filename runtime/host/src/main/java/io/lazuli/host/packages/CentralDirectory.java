@@ -18,6 +18,13 @@ final class CentralDirectory {
 
     private CentralDirectory() {}
 
+    static void check(long sizeBytes) throws InvalidPackageException {
+        if (sizeBytes > PackageLimits.MAX_DIRECTORY_BYTES) {
+            throw new InvalidPackageException(InvalidPackageException.Code.TOO_LARGE, "the package has too many entries: "
+                    + "their list takes more than " + (PackageLimits.MAX_DIRECTORY_BYTES >> 20) + " MiB");
+        }
+    }
+
     /** As the archive's end record says; 0 if there is none. */
     static long sizeBytes(Path archive) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(archive.toFile(), "r")) {

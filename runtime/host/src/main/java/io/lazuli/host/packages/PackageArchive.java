@@ -41,10 +41,7 @@ final class PackageArchive implements AutoCloseable {
             throw new InvalidPackageException(Code.TOO_LARGE, "the package has " + bytes + " bytes, more than "
                     + (PackageLimits.MAX_PACKAGE_BYTES >> 20) + " MiB");
         }
-        if (CentralDirectory.sizeBytes(file) > PackageLimits.MAX_DIRECTORY_BYTES) {
-            throw new InvalidPackageException(Code.TOO_LARGE, "the package has too many entries: their list takes more than "
-                    + (PackageLimits.MAX_DIRECTORY_BYTES >> 20) + " MiB");
-        }
+        CentralDirectory.check(CentralDirectory.sizeBytes(file));
         try {
             return new PackageArchive(new ZipFile(file.toFile()), bytes);
         } catch (ZipException e) {

@@ -57,7 +57,10 @@ public final class RolePackage {
                 }
             }
             List<Path> libraries = archive.unpackLibraries(scratch);
+            long directoryBytes = CentralDirectory.sizeBytes(jar);
             for (Path library : libraries) {
+                directoryBytes += CentralDirectory.sizeBytes(library);
+                CentralDirectory.check(directoryBytes);
                 checkIsJar(library);
             }
             checkClasses(manifest, offeredClasses(archive.text(SERVICES_PATH)), new RoleJars(jar, libraries));

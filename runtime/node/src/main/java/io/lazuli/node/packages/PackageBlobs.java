@@ -111,6 +111,17 @@ final class PackageBlobs {
         copy(blob.download(0, packageBytes(blob)), out);
     }
 
+    /** False if chunks of it are lost, so that sending the package again repairs it. */
+    boolean isReadable(String digest) {
+        try {
+            OpenBlob blob = open(digest);
+            copy(blob.download(0, blob.state().lengthBytes()), OutputStream.nullOutputStream());
+            return true;
+        } catch (IOException | RuntimeException e) {
+            return false;
+        }
+    }
+
     PackageDescription describe(String digest) throws IOException {
         OpenBlob blob = open(digest);
         ByteArrayOutputStream serviceConf = new ByteArrayOutputStream();

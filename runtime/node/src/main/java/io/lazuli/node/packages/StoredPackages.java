@@ -79,7 +79,7 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
     public CompletionStage<String> store(Path jar) {
         return retrying(uploads, () -> {
             String digest = FileDigest.of(jar);
-            if (!keepNow(digest)) {
+            if (!rows.keep(digest) && !(blobs.keep(digest) && blobs.isReadable(digest))) {
                 RolePackage.read(jar, scratch);
                 write(digest, jar);
             }
