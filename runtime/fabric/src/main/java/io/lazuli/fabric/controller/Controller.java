@@ -2,7 +2,6 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricSettings;
-import io.lazuli.fabric.controller.Assignments.Assignment;
 import io.lazuli.fabric.controller.ControllerReply.Acknowledged;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
 import io.lazuli.fabric.deployment.Deployment;
@@ -15,21 +14,17 @@ import io.lazuli.fabric.job.JobRequest;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeReport;
-import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.RecipientRef;
@@ -123,7 +118,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     private record Reported(NodeReport report) implements Command {}
 
-    private record AssignmentAnswered(NodeId node, ActorRef<NodeAgentProtocol.Command> agent, Optional<NodeReport> report)
+    record AssignmentAnswered(NodeId node, ActorRef<NodeAgentProtocol.Command> agent, Optional<NodeReport> report)
             implements Command {}
 
     private enum Tick implements Command { RAISE_EPOCH, SETTLE, SETTLE_TIMEOUT, PLAN, UPDATES, RESYNC }
@@ -134,19 +129,16 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private final Clock clock;
     private final TimerScheduler<Command> timers;
     private final DeploymentReader reader;
-    private final ActorRef<NodeReport> reports;
+    private final Agents agents;
     private final ActorRef<Directory.Command> directory;
     private final ActorRef<PackageCollector.Command> collector;
     private final Names names;
     private final UpdateDriver updates;
     private final JobBooks jobs;
     private final Fleet fleet = new Fleet();
-    private final Assignments assignments = new Assignments();
-    private final Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents = new HashMap<>();
     private final Set<String> confirmingRemoval = new HashSet<>();
 
     private Stage stage = Stage.LOADING;
-    private WebCatalog catalog = WebCatalog.UNKNOWN;
     private boolean superseded;
     private long membersChangedNanos;
 
@@ -172,7 +164,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         this.reader = new DeploymentReader(context, timers, settings, deployments);
         this.jobs = new JobBooks(context, settings, clock, context.messageAdapter(JobBooks.Notice.class, JobsHeard::new));
         this.updates = new UpdateDriver(fleet, reader, clock, context.getSystem().settings().config());
-        this.reports = context.messageAdapter(NodeReport.class, Reported::new);
+        this.agents = new Agents(context, settings.askTimeout(), fleet, context.messageAdapter(NodeReport.class, Reported::new));
         this.directory = context.spawn(Directory.create(clock), "directory");
         context.watch(directory);
         this.names = new Names(context, settings, clock, fleet, directory, this::checkAbsence);
@@ -273,7 +265,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     }
 
     private ControllerReply locate(InstanceKey instance) {
-        Optional<ActorRef<NodeAgentProtocol.Command>> agent = fleet.nodeOf(instance).map(agents::get);
+        Optional<ActorRef<NodeAgentProtocol.Command>> agent = fleet.nodeOf(instance).map(agents.byNode()::get);
         if (agent.isPresent()) {
             return new ControllerReply.Located(agent.get());
         }
@@ -288,20 +280,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     }
 
     private void onMembersChanged(MembersChanged changed) {
-        Map<NodeId, ActorRef<NodeAgentProtocol.Command>> present = new HashMap<>();
-        changed.members().forEach(member -> member.agent().ifPresent(agent -> present.put(member.node(), agent)));
-        assignments.keepOnly(changed.members().stream().map(ComputeMember::node).collect(Collectors.toSet()));
-        fleet.nodes(changed.members().stream()
-                .map(member -> new ComputeNode(member.node(), member.faultDomain(), member.presence(), 0)).toList());
-        present.forEach((node, agent) -> {
-            if (!agent.equals(agents.get(node))) {
-                fleet.forgetReport(node);
-                assignments.forget(node);
-                agent.tell(new NodeAgentProtocol.Report(reports));
-            }
-        });
-        agents.clear();
-        agents.putAll(present);
+        agents.onMembers(changed.members());
         membersChangedNanos = clock.nanos();
         news();
     }
@@ -353,13 +332,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     }
 
     private void onSettleTick() {
-        askForMissingReports();
+        agents.askForMissingReports();
         runIfSettled();
-    }
-
-    private void askForMissingReports() {
-        fleet.nodesWithoutReport().stream().map(agents::get).filter(agent -> agent != null)
-                .forEach(agent -> agent.tell(new NodeAgentProtocol.Report(reports)));
     }
 
     private void onSettleTimeout() {
@@ -421,24 +395,11 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     private void plan() {
         Reconciler.Plan plan = fleet.replan();
-        catalog = catalog.with(names.epoch(), fleet.webRoles(), fleet.drained());
-        // Without its report the plan does not know what a node has to keep running.
-        Set<NodeId> unheard = fleet.nodesWithoutReport();
-        plan.assignments().forEach((node, instances) -> {
-            ActorRef<NodeAgentProtocol.Command> agent = agents.get(node);
-            Assignment assignment = new Assignment(instances, fleet.peers(node), catalog);
-            if (agent != null && !superseded && !unheard.contains(node) && assignments.send(node, assignment)) {
-                getContext().ask(
-                        NodeReport.class, agent, settings.askTimeout(),
-                        replyTo -> new NodeAgentProtocol.Assign(
-                                names.epoch(), assignment.instances(), assignment.peers(), replyTo, assignment.catalog()),
-                        (report, failure) -> new AssignmentAnswered(node, agent, Optional.ofNullable(report)));
-            }
-        });
         if (superseded) {
             jobs.close();
         } else {
-            jobs.update(fleet.forJobs(names.epoch(), agents), names.all().stream().map(fleet::deployment).toList());
+            agents.assign(names.epoch(), plan);
+            jobs.update(fleet.forJobs(names.epoch(), agents.byNode()), names.all().stream().map(fleet::deployment).toList());
         }
         fleet.deploymentsBeingRemoved().stream().filter(jobs::isCleared).forEach(this::confirmRemovalIfStopped);
         driveUpdates();
@@ -451,21 +412,15 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     }
 
     private void onAssignmentAnswered(AssignmentAnswered answered) {
-        if (!answered.agent().equals(agents.get(answered.node()))) {
-            return;
+        if (agents.onAnswered(answered)) {
+            answered.report().ifPresent(this::onReport);
+            news();
         }
-        if (answered.report().isPresent()) {
-            assignments.answered(answered.node());
-            onReport(answered.report().get());
-        } else {
-            assignments.timedOut(answered.node());
-        }
-        news();
     }
 
     private void confirmRemovalIfStopped(DeploymentState state) {
         String name = state.name();
-        if (!superseded && !fleet.runsAnythingOf(name) && fleet.allNodes(assignments.nodesFreeOf(name)) && confirmingRemoval.add(name)) {
+        if (!superseded && agents.areFreeOf(name) && confirmingRemoval.add(name)) {
             reader.ask(name, new DeploymentRequest.ConfirmRemoved(state.revision()), RemovalConfirmed::new);
         }
     }
@@ -485,9 +440,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             jobs.withPackagesOfRuns(fleet.packagesNeeded())
                     .ifPresent(needed -> collector.tell(new PackageCollector.Collect(names.all(), needed)));
         }
-        askForMissingReports();
+        agents.resync();
         warnOfSilentNodes();
-        assignments.sendAllAgain();
         plan();
     }
 }

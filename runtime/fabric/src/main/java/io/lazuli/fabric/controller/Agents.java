@@ -1,0 +1,101 @@
+package io.lazuli.fabric.controller;
+
+import io.lazuli.fabric.controller.Assignments.Assignment;
+import io.lazuli.fabric.controller.Controller.AssignmentAnswered;
+import io.lazuli.host.NodeAgentProtocol;
+import io.lazuli.host.NodeReport;
+import io.lazuli.host.WebCatalog;
+import io.lazuli.kernel.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** The controller's dealings with the node agents: who they are, and what each has been told. A part of its actor. */
+final class Agents {
+
+    private final ActorContext<Controller.Command> context;
+    private final Duration askTimeout;
+    private final Fleet fleet;
+    private final ActorRef<NodeReport> reports;
+    private final Assignments assignments = new Assignments();
+    private Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents = Map.of();
+    private WebCatalog catalog = WebCatalog.UNKNOWN;
+
+    Agents(ActorContext<Controller.Command> context, Duration askTimeout, Fleet fleet, ActorRef<NodeReport> reports) {
+        this.context = context;
+        this.askTimeout = askTimeout;
+        this.fleet = fleet;
+        this.reports = reports;
+    }
+
+    Map<NodeId, ActorRef<NodeAgentProtocol.Command>> byNode() {
+        return agents;
+    }
+
+    void onMembers(List<ComputeMember> members) {
+        Map<NodeId, ActorRef<NodeAgentProtocol.Command>> present = new HashMap<>();
+        members.forEach(member -> member.agent().ifPresent(agent -> present.put(member.node(), agent)));
+        assignments.keepOnly(members.stream().map(ComputeMember::node).collect(Collectors.toSet()));
+        fleet.nodes(members.stream()
+                .map(member -> new ComputeNode(member.node(), member.faultDomain(), member.presence(), 0)).toList());
+        present.forEach((node, agent) -> {
+            if (!agent.equals(agents.get(node))) {
+                fleet.forgetReport(node);
+                assignments.forget(node);
+                agent.tell(new NodeAgentProtocol.Report(reports));
+            }
+        });
+        agents = Map.copyOf(present);
+    }
+
+    void askForMissingReports() {
+        fleet.nodesWithoutReport().stream().map(agents::get).filter(agent -> agent != null)
+                .forEach(agent -> agent.tell(new NodeAgentProtocol.Report(reports)));
+    }
+
+    /** Tells each agent its part of the plan, if that is news to it. */
+    void assign(long epoch, Reconciler.Plan plan) {
+        catalog = catalog.with(epoch, fleet.webRoles(), fleet.drained());
+        // Without its report the plan does not know what a node has to keep running.
+        Set<NodeId> unheard = fleet.nodesWithoutReport();
+        plan.assignments().forEach((node, instances) -> {
+            ActorRef<NodeAgentProtocol.Command> agent = agents.get(node);
+            Assignment assignment = new Assignment(instances, fleet.peers(node), catalog);
+            if (agent != null && !unheard.contains(node) && assignments.send(node, assignment)) {
+                context.ask(
+                        NodeReport.class, agent, askTimeout,
+                        replyTo -> new NodeAgentProtocol.Assign(
+                                epoch, assignment.instances(), assignment.peers(), replyTo, assignment.catalog()),
+                        (report, failure) -> new AssignmentAnswered(node, agent, Optional.ofNullable(report)));
+            }
+        });
+    }
+
+    /** @return false if the agent has been replaced, so that its answer means nothing */
+    boolean onAnswered(AssignmentAnswered answered) {
+        boolean current = answered.agent().equals(agents.get(answered.node()));
+        if (current && answered.report().isPresent()) {
+            assignments.answered(answered.node());
+        } else if (current) {
+            assignments.timedOut(answered.node());
+        }
+        return current;
+    }
+
+    /** Whether no node runs anything of the deployment, and none can still be told to. */
+    boolean areFreeOf(String deployment) {
+        return !fleet.runsAnythingOf(deployment) && fleet.allNodes(assignments.nodesFreeOf(deployment));
+    }
+
+    /** The next plan goes to all, whatever they have heard. */
+    void resync() {
+        askForMissingReports();
+        assignments.sendAllAgain();
+    }
+}
