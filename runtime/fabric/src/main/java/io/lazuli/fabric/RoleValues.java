@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.UpdateService.Change;
 import io.lazuli.fabric.api.UpdateService.Difference;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
