@@ -11,6 +11,7 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.host.CopyId;
+import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import java.util.Collections;
@@ -53,7 +54,7 @@ class UpdatesTest {
 
     private static RoleSpec withOptions(RoleSpec role, RoleKind kind, int maxUnavailable, int beforeUpdate) {
         return new RoleSpec(role.name(), kind, "", role.isolation(), 128, 0, Map.of(), role.instances(),
-                new RoleOptions(List.of(), "", 0, 0, List.of(), true, maxUnavailable, beforeUpdate));
+                new RoleOptions(List.of(), "", 0, 0, List.of(), true, maxUnavailable, beforeUpdate, JobOptions.DEFAULT));
     }
 
     @ParameterizedTest
