@@ -40,7 +40,7 @@ public final class Progress {
         long total = totalBytes();
         int filled = total == 0 ? BAR_CHARS : (int) Math.min(BAR_CHARS, done * BAR_CHARS / total);
         double seconds = Math.max(0.001, (System.nanoTime() - startNanos) / 1e9);
-        console.progress("[" + "#".repeat(filled) + "-".repeat(BAR_CHARS - filled) + "] " + ByteCount.of(done) + " of " + ByteCount.of(total)
-                + ", " + ByteCount.of(done / seconds) + "/s  " + what);
+        console.progress("[" + "#".repeat(filled) + "-".repeat(BAR_CHARS - filled) + "] " + ByteCount.of(done)
+                + " of " + ByteCount.of(total) + ", " + ByteCount.of(done / seconds) + "/s  " + what);
     }
 }
