@@ -123,7 +123,7 @@ class UpdateIT {
             WebFaultIT.await("the workers follow", () -> admin.get("/deployments/shop/history").path("update").isNull());
         });
         awaitAnswer(STAGING, "Good day two");
-        String output = cloud.command("run", "shop/migrate").text() + cloud.command("logs", "shop/worker/0").text();
+        String output = cloud.command("run", "shop/migrate").error() + cloud.command("logs", "shop/worker/0").text();
         assertEquals(2, output.lines().filter(line -> line.contains("works as three")).count(), output);
     }
 
