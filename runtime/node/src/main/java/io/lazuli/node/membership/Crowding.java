@@ -3,7 +3,7 @@ package io.lazuli.node.membership;
 /**
  * Whether this machine has more to do than it can do at once. The load average of the last minute knows nothing yet of
  * what has just begun, such as many nodes that start together, so the threads that want to run are also counted at each
- * tick.
+ * tick. They also tell when the load average only remembers what is over.
  *
  * <p>Pekko makes the {@link PeerFailureDetector}s by itself, so what they need of it is one for the process.
  */
@@ -13,6 +13,8 @@ final class Crowding {
     private static final int USUAL = 4;
     /** What one tick counts for in the average: it is of the last two seconds or so. */
     private static final double WEIGHT = 0.1;
+    /** The load average counts up to so many times the threads that want to run. */
+    private static final int MAX_LOAD_PER_RUNNING = 2;
 
     private static volatile double current = 1;
 
@@ -24,12 +26,13 @@ final class Crowding {
     }
 
     /**
-     * @param runningThreads that run or wait for a core now
+     * @param runningThreads that run or wait for a core now; 0 if not known
      * @param loadAverage of the last minute
      */
     void tick(int runningThreads, double loadAverage) {
         running += WEIGHT * (runningThreads - running);
-        double crowd = Math.max(1, Math.max(loadAverage, running) / (USUAL * cores));
+        double load = runningThreads == 0 ? loadAverage : Math.min(loadAverage, MAX_LOAD_PER_RUNNING * running);
+        double crowd = Math.max(1, Math.max(load, running) / (USUAL * cores));
         current = crowd * crowd;
     }
 

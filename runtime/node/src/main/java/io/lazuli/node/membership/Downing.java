@@ -45,8 +45,6 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Downing.class);
     private static final Duration TICK = Duration.ofMillis(200);
-    /** On a machine that is late, silence means as many times less. */
-    private static final int LATENESS_FACTOR = 10;
 
     /** What this actor is told. */
     public sealed interface Command {}
@@ -128,9 +126,12 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     }
 
     private Behavior<Command> onReachable(Reachable change) {
-        broken = change.broken();
-        probe();
-        decide();
+        // Pekko tells of every gossip that it receives, also if it brings no news.
+        if (!broken.equals(change.broken())) {
+            broken = change.broken();
+            probe(Set.of());
+            decide();
+        }
         return this;
     }
 
@@ -138,8 +139,9 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
         lateness.tick(clock.nanos());
         crowding.tick(MachineLoad.runningThreads(), ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         endIfRemoved();
-        if (!broken.isEmpty()) {
-            probe();
+        Set<String> overdue = OverduePeers.drain();
+        if (!broken.isEmpty() || !overdue.isEmpty()) {
+            probe(overdue);
             decide();
         }
         return this;
@@ -165,11 +167,18 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     /**
      * A silent member may turn out to have ended. Only voters ask, since they decide: in a large cloud the questions of all
      * would keep a member that is merely late from accepting what it needs.
+     *
+     * @param overdue addresses to probe besides those of unreachable members
      */
-    private void probe() {
+    private void probe(Set<String> overdue) {
         NodeId self = MemberFacts.ofClusterRoles(cluster.selfMember().getRoles()).node();
         if (board.replicasOf(0).filter(voters -> voters.nodes().contains(self)).isEmpty()) {
             return;
+        }
+        for (Member member : cluster.state().getMembers()) {
+            if (overdue.contains(member.address().toString())) {
+                PortProbe.probe(member.address());
+            }
         }
         broken.stream().map(pair -> pair.subject().address()).distinct()
                 .filter(address -> !address.equals(cluster.selfMember().address()))
@@ -203,13 +212,13 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
                 voters.map(LeaderBoard.Replicas::majority).orElse(0),
                 leadsStore.getAsBoolean(),
                 members.keySet().stream().filter(member -> hasEnded(member.address(), nowNanos)).collect(Collectors.toSet()),
-                Math.min(Math.round(silenceNanos * Crowding.current()) + LATENESS_FACTOR * lateness.worstNanos(),
+                Math.min(Math.round(silenceNanos * Crowding.current()) + lateness.excuseNanos(),
                         DowningPlan.MAX_SILENCE_NANOS));
     }
 
-    /** Within two ticks, since it is looked for at each of them. */
-    private static boolean hasEnded(Address address, long nowNanos) {
-        return EndedPeers.foundSince(address.toString(), nowNanos - 2 * TICK.toNanos());
+    /** Within two ticks, however late they are, since it is looked for at each of them. */
+    private boolean hasEnded(Address address, long nowNanos) {
+        return EndedPeers.foundSince(address.toString(), nowNanos - 2 * TICK.toNanos() - lateness.worstNanos());
     }
 
     private void down(Address address) {

@@ -67,9 +67,10 @@ final class DowningPlan {
         Set<UniqueAddress> due = new HashSet<>();
         long silent = gone.stream().filter(member -> !view.ended().contains(member)).count();
         long silenceNanos = Math.min(silent * view.silenceNanos(), MAX_SILENCE_NANOS);
+        long turnNanos = turn(view, gone) * TURN_NANOS;
         for (UniqueAddress member : gone) {
-            long waitNanos = (view.ended().contains(member) ? 0 : silenceNanos) + turn(view, gone) * TURN_NANOS;
-            if (nowNanos - goneSinceNanos.get(member) >= waitNanos) {
+            long waitNanos = view.ended().contains(member) ? 0 : silenceNanos - headStartNanos(view, member, silenceNanos);
+            if (nowNanos - goneSinceNanos.get(member) >= waitNanos + turnNanos) {
                 due.add(member);
             }
         }
@@ -79,26 +80,36 @@ final class DowningPlan {
         return due;
     }
 
+    /** The time counts from when the first voter missed the member, but the majority must agree for half of it. */
+    private long headStartNanos(View view, UniqueAddress member, long silenceNanos) {
+        long earlierNanos = view.broken().stream()
+                .filter(pair -> pair.subject().equals(member) && isVoter(view, pair.observer()))
+                .mapToLong(pair -> goneSinceNanos.get(member) - brokenSinceNanos.get(pair))
+                .max().orElse(0);
+        return Math.clamp(earlierNanos, 0, silenceNanos / 2);
+    }
+
     private static Set<UniqueAddress> gone(View view) {
-        Set<UniqueAddress> gone = new HashSet<>();
-        for (UniqueAddress member : view.members().keySet()) {
-            long witnesses = view.broken().stream()
-                    .filter(pair -> pair.subject().equals(member))
-                    .map(pair -> view.members().get(pair.observer()))
-                    // What a member that is being removed has said stays until it is gone.
-                    .filter(node -> node != null && view.voters().contains(node))
-                    .distinct()
-                    .count();
-            if (!member.equals(view.self()) && view.majority() > 0 && witnesses >= view.majority()) {
-                gone.add(member);
+        Map<UniqueAddress, Set<NodeId>> witnesses = new HashMap<>();
+        for (Broken pair : view.broken()) {
+            if (isVoter(view, pair.observer()) && view.members().containsKey(pair.subject())) {
+                witnesses.computeIfAbsent(pair.subject(), subject -> new HashSet<>()).add(view.members().get(pair.observer()));
             }
         }
-        return gone;
+        witnesses.remove(view.self());
+        witnesses.values().removeIf(nodes -> view.majority() == 0 || nodes.size() < view.majority());
+        return witnesses.keySet();
+    }
+
+    /** Not a member that is being removed: what it has said stays until it is gone. */
+    private static boolean isVoter(View view, UniqueAddress member) {
+        NodeId node = view.members().get(member);
+        return node != null && view.voters().contains(node);
     }
 
     private static int turn(View view, Set<UniqueAddress> gone) {
         List<UniqueAddress> acting = view.members().keySet().stream()
-                .filter(member -> !gone.contains(member) && view.voters().contains(view.members().get(member)))
+                .filter(member -> !gone.contains(member) && isVoter(view, member))
                 .sorted(BY_ADDRESS)
                 .toList();
         int own = acting.indexOf(view.self());
@@ -106,18 +117,24 @@ final class DowningPlan {
     }
 
     /**
-     * Of two that cannot reach each other the one that is not this node; among others the one with the greater address,
-     * which is the same seen from both.
+     * Of those that cannot reach each other never this node. First one that has ended, then the one that is in most such pairs:
+     * an overloaded member misses many healthy ones. Then the greater address, which is the same seen from all.
      */
     private Optional<UniqueAddress> disturber(View view, long nowNanos) {
         long limitNanos = Math.max(view.removalWaits() ? BLOCKING_NANOS : DISAGREEMENT_NANOS, view.silenceNanos());
-        return brokenSinceNanos.entrySet().stream()
-                .filter(pair -> nowNanos - pair.getValue() >= limitNanos)
-                .map(Map.Entry::getKey)
-                .filter(pair -> view.members().containsKey(pair.observer()) && view.members().containsKey(pair.subject()))
-                .map(pair -> pair.subject().equals(view.self()) ? pair.observer()
-                        : pair.observer().equals(view.self()) ? pair.subject()
-                        : BY_ADDRESS.compare(pair.observer(), pair.subject()) > 0 ? pair.observer() : pair.subject())
-                .max(BY_ADDRESS);
+        Map<UniqueAddress, Integer> pairs = new HashMap<>();
+        Set<UniqueAddress> due = new HashSet<>();
+        brokenSinceNanos.forEach((pair, sinceNanos) -> {
+            List<UniqueAddress> both = List.of(pair.observer(), pair.subject());
+            if (view.members().keySet().containsAll(both)) {
+                both.forEach(member -> pairs.merge(member, 1, Integer::sum));
+                if (nowNanos - sinceNanos >= limitNanos) {
+                    due.addAll(both);
+                }
+            }
+        });
+        due.remove(view.self());
+        return due.stream().max(Comparator.<UniqueAddress, Boolean>comparing(view.ended()::contains)
+                .thenComparingInt(pairs::get).thenComparing(BY_ADDRESS));
     }
 }

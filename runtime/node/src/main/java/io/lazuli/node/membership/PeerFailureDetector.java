@@ -1,6 +1,7 @@
 package io.lazuli.node.membership;
 
 import com.typesafe.config.Config;
+import java.util.function.LongSupplier;
 import org.apache.pekko.event.EventStream;
 import org.apache.pekko.remote.FailureDetector;
 import org.apache.pekko.remote.FailureDetectorWithAddress;
@@ -14,15 +15,29 @@ import org.apache.pekko.remote.PhiAccrualFailureDetector;
  */
 public final class PeerFailureDetector implements FailureDetector, FailureDetectorWithAddress {
 
+    /** A crowded machine excuses this silence at most, or so many acceptable pauses if they are longer. */
     private static final long MAX_PAUSE_NANOS = 20_000_000_000L;
+    private static final int MAX_PAUSES = 4;
+    /** After so many intervals without a heartbeat, the member's port is worth one probe. */
+    private static final int OVERDUE_INTERVALS = 2;
 
     private final PhiAccrualFailureDetector silence;
     private final long acceptablePauseNanos;
+    private final long overdueNanos;
+    private final LongSupplier nanos;
+    private volatile boolean overdue;
     private volatile String address = "";
-    private volatile long lastHeartbeatNanos = System.nanoTime();
+    private volatile long lastHeartbeatNanos;
 
     /** @param config {@code pekko.cluster.failure-detector} */
     public PeerFailureDetector(Config config, EventStream events) {
+        this(config, events, System::nanoTime);
+    }
+
+    PeerFailureDetector(Config config, EventStream events, LongSupplier nanos) {
+        this.nanos = nanos;
+        this.lastHeartbeatNanos = nanos.getAsLong();
+        this.overdueNanos = OVERDUE_INTERVALS * config.getDuration("heartbeat-interval").toNanos();
         this.silence = new PhiAccrualFailureDetector(config, events);
         this.acceptablePauseNanos = config.getDuration("acceptable-heartbeat-pause").toNanos();
     }
@@ -35,13 +50,17 @@ public final class PeerFailureDetector implements FailureDetector, FailureDetect
 
     @Override
     public boolean isAvailable() {
+        if (!overdue && nanos.getAsLong() - lastHeartbeatNanos > overdueNanos) {
+            overdue = true;
+            OverduePeers.add(address);
+        }
         return !EndedPeers.foundSince(address, lastHeartbeatNanos) && (silence.isAvailable() || isExcused());
     }
 
     private boolean isExcused() {
         double crowding = Crowding.current();
-        return crowding > 1
-                && System.nanoTime() - lastHeartbeatNanos < Math.min(crowding * acceptablePauseNanos, MAX_PAUSE_NANOS);
+        long maxNanos = Math.max(MAX_PAUSE_NANOS, MAX_PAUSES * acceptablePauseNanos);
+        return crowding > 1 && nanos.getAsLong() - lastHeartbeatNanos < Math.min(crowding * acceptablePauseNanos, maxNanos);
     }
 
     @Override
@@ -51,7 +70,8 @@ public final class PeerFailureDetector implements FailureDetector, FailureDetect
 
     @Override
     public void heartbeat() {
-        lastHeartbeatNanos = System.nanoTime();
+        lastHeartbeatNanos = nanos.getAsLong();
+        overdue = false;
         silence.heartbeat();
     }
 }

@@ -32,7 +32,19 @@ class CrowdingTest {
     }
 
     @Test
-    void theLoadAverageCountsWhenNothingRunsAtTheMoment() {
+    void aCrowdThatIsOverCountsNoMoreThoughTheLoadAverageRemembersIt() {
+        for (int tick = 0; tick < 50; tick++) {
+            crowding.tick(18, 24);
+        }
+        assertEquals(9, Crowding.current());
+        for (int tick = 0; tick < 25; tick++) {
+            crowding.tick(CORES, 24);
+        }
+        assertEquals(1, Crowding.current());
+    }
+
+    @Test
+    void theLoadAverageCountsWhereThreadsCannotBeCounted() {
         crowding.tick(0, 24);
         assertEquals(9, Crowding.current());
     }

@@ -120,6 +120,45 @@ class DowningPlanTest {
     }
 
     @Test
+    void silenceCountsFromTheFirstVoterThatNoticesIt() {
+        cannotReach(A, C);
+        assertEquals(Set.of(), removedBy(A, 0));
+        cannotReach(B, C);
+        assertEquals(Set.of(), removedBy(A, SILENCE_NANOS / 4));
+        assertEquals(Set.of(), removedBy(A, SILENCE_NANOS - 1));
+        assertEquals(Set.of(C), removedBy(A, SILENCE_NANOS));
+    }
+
+    @Test
+    void theMajorityMustAgreeForHalfOfTheTimeHoweverEarlyOneVoterWas() {
+        cannotReach(A, C);
+        assertEquals(Set.of(), removedBy(A, -5 * SILENCE_NANOS));
+        cannotReach(B, C);
+        assertEquals(Set.of(), removedBy(A, 0));
+        assertEquals(Set.of(), removedBy(A, SILENCE_NANOS / 2 - 1));
+        assertEquals(Set.of(C), removedBy(A, SILENCE_NANOS / 2));
+    }
+
+    @Test
+    void aMemberThatMissesManyGoesInsteadOfThem() {
+        leadsStore = true;
+        cannotReach(B, C);
+        assertEquals(Set.of(), removedBy(A, 0));
+        cannotReach(B, COMPUTE);
+        assertEquals(Set.of(B), removedBy(A, DowningPlan.DISAGREEMENT_NANOS));
+    }
+
+    @Test
+    void whoIsFirstToMissEndedMembersDoesNotGoForIt() {
+        leadsStore = true;
+        removalWaits = true;
+        ended.addAll(Set.of(B, COMPUTE));
+        ended.forEach(member -> cannotReach(member(5), member));
+        assertEquals(Set.of(), removedBy(A, 0));
+        assertEquals(Set.of(COMPUTE), removedBy(A, DowningPlan.BLOCKING_NANOS));
+    }
+
+    @Test
     void whoHoldsUpARemovalGoesSooner() {
         leadsStore = true;
         removalWaits = true;

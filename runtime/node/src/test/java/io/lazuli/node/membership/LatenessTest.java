@@ -9,6 +9,21 @@ class LatenessTest {
     private static final long SECOND = 1_000_000_000L;
 
     @Test
+    void usualDelaysExcuseNothingAndShortOnesNotForLong() {
+        Lateness lateness = new Lateness(SECOND, 0);
+        long now = SECOND + SECOND / 20;
+        lateness.tick(now);
+        assertEquals(0, lateness.excuseNanos());
+        now += SECOND + SECOND / 5;
+        for (int second = 0; second < 6; second++) {
+            lateness.tick(now + second * SECOND);
+            assertEquals(SECOND, lateness.excuseNanos());
+        }
+        lateness.tick(now + 6 * SECOND);
+        assertEquals(0, lateness.excuseNanos());
+    }
+
+    @Test
     void theWorstIsRememberedForAWhileAndThenForgotten() {
         Lateness lateness = new Lateness(SECOND, 0);
         lateness.tick(SECOND);
