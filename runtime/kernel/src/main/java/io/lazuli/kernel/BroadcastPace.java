@@ -10,22 +10,24 @@ public final class BroadcastPace {
 
     /** Up to so many nodes it costs little that all tell all. */
     public static final int FEW_NODES = 8;
-    /** Between repeats in a larger cloud. */
+    /** Until the first repeat in a larger cloud. */
     public static final long REPEAT_NANOS = 5_000_000_000L;
+    /** Between further ones. Nodes of format level 4 forget another's clock after 20 s. */
+    public static final long RARE_REPEAT_NANOS = 15_000_000_000L;
 
     private Object toldContent;
     private Set<?> toldRecipients = Set.of();
-    private long toldNanos;
+    private long repeatAtNanos;
 
     /** Whether the content is to be sent now; if so, it counts as sent. Neither it nor the set may change afterwards. */
     public boolean isDue(Object content, Set<?> recipients, long nowNanos) {
-        if (recipients.size() > FEW_NODES && content.equals(toldContent) && toldRecipients.containsAll(recipients)
-                && nowNanos - toldNanos < REPEAT_NANOS) {
+        boolean repeats = content.equals(toldContent) && toldRecipients.containsAll(recipients);
+        if (recipients.size() > FEW_NODES && repeats && nowNanos - repeatAtNanos < 0) {
             return false;
         }
         toldContent = content;
         toldRecipients = recipients;
-        toldNanos = nowNanos;
+        repeatAtNanos = nowNanos + (repeats ? RARE_REPEAT_NANOS : REPEAT_NANOS);
         return true;
     }
 }

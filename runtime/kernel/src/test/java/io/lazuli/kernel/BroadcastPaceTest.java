@@ -23,6 +23,11 @@ class BroadcastPaceTest {
         assertTrue(pace.isDue("a", nodes(20), 0));
         assertFalse(pace.isDue("a", nodes(19), BroadcastPace.REPEAT_NANOS - 1));
         assertTrue(pace.isDue("a", nodes(19), BroadcastPace.REPEAT_NANOS));
+        long secondNanos = BroadcastPace.REPEAT_NANOS + BroadcastPace.RARE_REPEAT_NANOS;
+        assertFalse(pace.isDue("a", nodes(19), secondNanos - 1));
+        assertTrue(pace.isDue("a", nodes(19), secondNanos));
+        assertTrue(pace.isDue("b", nodes(19), secondNanos));
+        assertTrue(pace.isDue("b", nodes(19), secondNanos + BroadcastPace.REPEAT_NANOS));
     }
 
     @Test

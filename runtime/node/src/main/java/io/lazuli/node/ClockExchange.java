@@ -131,7 +131,7 @@ final class ClockExchange extends AbstractBehavior<ClockExchange.Command> {
 
     private void compare() {
         long nanos = needs.clock().nanos();
-        long holdsNanos = READING_HOLDS_NANOS + (members() > BroadcastPace.FEW_NODES ? 2 * BroadcastPace.REPEAT_NANOS : 0);
+        long holdsNanos = READING_HOLDS_NANOS + (members() > BroadcastPace.FEW_NODES ? 2 * BroadcastPace.RARE_REPEAT_NANOS : 0);
         heard.values().removeIf(one -> nanos - one.atNanos() > holdsNanos);
         List<CloudClock.Reading> others = heard.values().stream().map(one -> one.asOf(nanos)).toList();
         needs.clock().adjust(others, Math.max(members(), 1));

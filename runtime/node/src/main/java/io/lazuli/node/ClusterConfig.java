@@ -18,21 +18,30 @@ final class ClusterConfig {
      * Keys below {@code pekko.cluster} that are short for a quick fail-over, and how long they get in a large cloud. There each
      * round costs many nodes work, and what is repeated before it could end keeps them from ever ending it.
      */
-    private static final Map<String, Duration> LONGEST = Map.of(
-            "gossip-interval", Duration.ofSeconds(1),
-            "leader-actions-interval", Duration.ofMillis(500),
-            "distributed-data.gossip-interval", Duration.ofSeconds(2),
-            "distributed-data.notify-subscribers-interval", Duration.ofMillis(500),
-            "singleton-proxy.singleton-identification-interval", Duration.ofSeconds(1),
-            "sharding.retry-interval", Duration.ofSeconds(2),
-            "sharding.rebalance-interval", Duration.ofSeconds(5),
-            "sharding.waiting-for-state-timeout", Duration.ofSeconds(5),
-            "sharding.updating-state-timeout", Duration.ofSeconds(10),
-            "sharding.shard-start-timeout", Duration.ofSeconds(10));
+    private static final Map<String, Duration> LONGEST = Map.ofEntries(
+            Map.entry("retry-unsuccessful-join-after", Duration.ofSeconds(10)),
+            Map.entry("unreachable-nodes-reaper-interval", Duration.ofMillis(500)),
+            Map.entry("singleton.hand-over-retry-interval", Duration.ofSeconds(1)),
+            Map.entry("sharding.coordinator-singleton.hand-over-retry-interval", Duration.ofSeconds(1)),
+            Map.entry("gossip-interval", Duration.ofSeconds(1)),
+            Map.entry("leader-actions-interval", Duration.ofMillis(500)),
+            Map.entry("distributed-data.gossip-interval", Duration.ofSeconds(2)),
+            Map.entry("distributed-data.notify-subscribers-interval", Duration.ofMillis(500)),
+            Map.entry("singleton-proxy.singleton-identification-interval", Duration.ofSeconds(1)),
+            Map.entry("sharding.retry-interval", Duration.ofSeconds(2)),
+            Map.entry("sharding.rebalance-interval", Duration.ofSeconds(5)),
+            Map.entry("sharding.waiting-for-state-timeout", Duration.ofSeconds(5)),
+            Map.entry("sharding.updating-state-timeout", Duration.ofSeconds(10)),
+            Map.entry("sharding.shard-start-timeout", Duration.ofSeconds(10)));
     /** Up to so many nodes it costs little that all look after all. With more, each does it as many times less often. */
     private static final int FEW_NODES = BroadcastPace.FEW_NODES;
     /** But never more than so many times less often: somebody has to notice a silent node. */
     private static final int MAX_RARER = 5;
+    /**
+     * Pekko greets a peer again before a message, by default after a second. Where messages to each peer are rarer than that,
+     * greetings and their answers are two thirds of all. A peer that has started again greets by itself.
+     */
+    private static final Duration RARE_HANDSHAKES = Duration.ofSeconds(30);
 
     private ClusterConfig() {}
 
@@ -60,6 +69,9 @@ final class ClusterConfig {
         for (String key : List.of("handshake-timeout", "handshake-retry-interval", "tcp.connection-timeout")) {
             String path = "pekko.remote.artery.advanced." + key;
             own.put(path, Duration.ofMillis(Math.round(rarer * nodeConfig.getDuration(path).toMillis())));
+        }
+        if (nodes > FEW_NODES) {
+            own.put("pekko.remote.artery.advanced.inject-handshake-interval", RARE_HANDSHAKES);
         }
         // Sharding and the receptionist have replicators of their own, with copies of these settings.
         for (String key : List.of("distributed-data.gossip-interval", "distributed-data.notify-subscribers-interval")) {

@@ -65,19 +65,31 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try {
-            Config config = read(configFile);
+            Config config = read(configFile, ConfigFactory.empty());
             NodeSettings settings = NodeSettings.of(config);
             Path data = settings.dataDirectory();
             System.setProperty("lazuli.log.dir", data.resolve("log").toString());
             try (NodeDirectory directory = NodeDirectory.open(data, settings.configuredId())) {
                 Joining joining = joining(settings, directory);
                 noteDisk(directory);
+                if (isCrowded(settings, directory)) {
+                    LoggerFactory.getLogger(Main.class).info("many nodes share this machine; this one uses longer time-outs");
+                    config = read(configFile, ConfigFactory.parseResources(CrowdedMachine.DEFAULTS));
+                    settings = NodeSettings.of(config);
+                }
                 return run(config, settings, directory, joining);
             }
         } catch (NodeStartException | SettingsException e) {
             System.err.println("lazuli node: " + e.getMessage());
             return 1;
         }
+    }
+
+    /** In development mode nodes bind to loopback addresses, so all are on this machine. */
+    private static boolean isCrowded(NodeSettings settings, NodeDirectory directory) {
+        return CrowdedMachine.isCrowded(
+                settings.clusterAddress(), directory.members(), settings.development() ? settings.expectedNodes() : 0,
+                Runtime.getRuntime().availableProcessors());
     }
 
     private Joining joining(NodeSettings settings, NodeDirectory directory) {
@@ -142,7 +154,7 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    private static Config read(Path file) {
+    private static Config read(Path file, Config machineDefaults) {
         if (!Files.isRegularFile(file)) {
             throw new NodeStartException("there is no configuration file " + file);
         }
@@ -150,6 +162,7 @@ public final class Main implements Callable<Integer> {
             Config config = ConfigFactory.systemProperties()
                     .withFallback(ConfigFactory.parseFile(file.toFile()))
                     .withFallback(ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(file).toString())))
+                    .withFallback(machineDefaults)
                     .withFallback(ConfigFactory.parseResources("lazuli-pekko.conf"))
                     .withFallback(ConfigFactory.defaultReferenceUnresolved())
                     .resolve();

@@ -88,7 +88,7 @@ final class NodeStart {
     private static final String NO_DATA = "no-data";
     private static final String ALONE = "alone";
     private static final Duration ALONE_AFTER = Duration.ofSeconds(30);
-    private static final Duration SPAWN_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration SPAWN_TIMEOUT = Duration.ofSeconds(60);
 
     private final Config config;
     private final NodeSettings settings;

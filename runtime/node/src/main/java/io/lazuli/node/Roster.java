@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 
 /**
  * What the nodes tell each other of themselves beyond {@link io.lazuli.kernel.MemberFacts}: process, start, endpoints, warnings.
- * Every node runs one; each introduces itself to every other when the receptionist's listing or its warnings change, and
+ * Every node runs one; each introduces itself to those that are newly listed, to all when its warnings change, and
  * every {@link #INTRODUCE_AGAIN}, since a message may be lost. Nothing is
  * kept over a restart: a restarted node is told again. A node that is gone stays listed, as the last that was known of
  * it; bounded by {@link #MAX_NODES}.
@@ -99,7 +99,7 @@ final class Roster extends AbstractBehavior<Roster.Command> {
                 .onMessage(Introduce.class, this::onIntroduce)
                 .onMessage(Ask.class, this::onAsk)
                 .onMessage(Listed.class, this::onListed)
-                .onMessage(IntroduceAgain.class, again -> introduce())
+                .onMessage(IntroduceAgain.class, again -> introduceExceptTo(Set.of()))
                 .build();
     }
 
@@ -116,16 +116,17 @@ final class Roster extends AbstractBehavior<Roster.Command> {
     }
 
     private Behavior<Command> onListed(Listed listed) {
+        Set<ActorRef<Command>> before = others;
         others = listed.rosters().stream()
                 .filter(roster -> !roster.equals(getContext().getSelf()))
                 .collect(Collectors.toUnmodifiableSet());
-        return introduce();
+        return introduceExceptTo(before);
     }
 
-    private Behavior<Command> introduce() {
+    private Behavior<Command> introduceExceptTo(Set<ActorRef<Command>> informed) {
         NodeCard card = own.with(warnings.current());
         cards.put(card.node(), card);
-        others.forEach(roster -> roster.tell(new Introduce(card)));
+        others.stream().filter(roster -> !informed.contains(roster)).forEach(roster -> roster.tell(new Introduce(card)));
         return this;
     }
 }

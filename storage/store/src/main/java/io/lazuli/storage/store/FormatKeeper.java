@@ -1,5 +1,7 @@
 package io.lazuli.storage.store;
 
+import io.lazuli.kernel.BroadcastPace;
+import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
@@ -58,6 +60,7 @@ final class FormatKeeper extends AbstractBehavior<FormatKeeper.Command> {
     private final RowStore store;
     private final Supplier<CompletionStage<StoreStatus>> status;
     private final Cluster cluster;
+    private final BroadcastPace pace = new BroadcastPace();
     private Optional<Held> held = Optional.empty();
     /** While something is read, decided or written, and for a moment after a failure. */
     private boolean busy;
@@ -181,7 +184,12 @@ final class FormatKeeper extends AbstractBehavior<FormatKeeper.Command> {
     }
 
     private void tellMembers(int level) {
-        for (Member member : cluster.state().getMembers()) {
+        Set<Member> members = new HashSet<>();
+        cluster.state().getMembers().forEach(members::add);
+        if (!pace.isDue(level, members, Clock.system().nanos())) {
+            return;
+        }
+        for (Member member : members) {
             Adapter.toClassic(getContext().getSystem())
                     .actorSelection(member.address() + "/user/" + FormatWatch.NAME)
                     .tell(new FormatWatch.Reached(level), ActorRef.noSender());
