@@ -38,9 +38,11 @@ final class FaultRun {
      * @param wholeTimeoutMillis after it a cloud counts as one that does not heal
      * @param nodeOptions of the nodes' JVMs
      * @param deadTime a killed node is started again after this, and a few seconds of service without it
+     * @param warmUp of a new cloud under all clients before its first fault: cold JVMs keep a small machine busy
      */
     record Settings(
-            Path launcher, int requestsPerSecond, int groups, long wholeTimeoutMillis, String nodeOptions, Duration deadTime) {}
+            Path launcher, int requestsPerSecond, int groups, long wholeTimeoutMillis, String nodeOptions, Duration deadTime,
+            Duration warmUp) {}
 
     private static final int STORAGE_NODES = 3;
     private static final int FIRST_PORT_OFFSET = 2_700;
@@ -118,6 +120,7 @@ final class FaultRun {
             RegisterTraffic blobs = registers(cloud, "blob", "rated0/%s?" + signature, "number=%d");
             waiting.addAll(List.of(messages, entities, blobs));
             waiting.forEach(Traffic::start);
+            warmUp(cloud, rated);
 
             int here = 0;
             boolean whole = true;
@@ -146,6 +149,19 @@ final class FaultRun {
         }
     }
 
+    private void warmUp(MachineCloud cloud, List<RatedWork> rated) throws InterruptedException {
+        if (settings.warmUp.isPositive()) {
+            try (ConstantRateClient client = new ConstantRateClient(settings.requestsPerSecond, operations(rated, cloud.ids()))) {
+                pass(settings.warmUp);
+                System.out.println("warm-up: " + client.finish());
+            }
+        }
+    }
+
+    private static List<Operation> operations(List<RatedWork> rated, List<String> nodes) {
+        return rated.stream().flatMap(work -> nodes.stream().flatMap(id -> work.operationsAt(id).stream())).toList();
+    }
+
     private MachineCloud newCloud(FaultKind kind) throws IOException {
         List<String> duties = new ArrayList<>(Collections.nCopies(STORAGE_NODES, MachineCloud.STORAGE));
         if (kind == FaultKind.KILL_COMPUTE) {
@@ -171,8 +187,7 @@ final class FaultRun {
         Map<String, Long> startsBefore = starts(cloud);
         String victim = kind.victim(before);
         List<String> others = cloud.ids().stream().filter(id -> kind == FaultKind.POWER || !id.equals(victim)).toList();
-        List<Operation> operations =
-                rated.stream().flatMap(work -> others.stream().flatMap(id -> work.operationsAt(id).stream())).toList();
+        List<Operation> operations = operations(rated, others);
         int successesPerSecond = Math.max(1, settings.requestsPerSecond / operations.size());
         TreeSet<String> ended = new TreeSet<>();
         try (ConstantRateClient client = new ConstantRateClient(settings.requestsPerSecond, operations)) {

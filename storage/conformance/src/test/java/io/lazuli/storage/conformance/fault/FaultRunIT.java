@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
  * <p>Versions are compared with {@code -Dlazuli.fault.run=kill:20,pause:10,partition:10,disk:3,power:10} (see {@link FaultKind})
  * and {@code -Dlazuli.fault.launcher=DIR/bin/lazuli} of another build. More:
  * {@code lazuli.fault.requestsPerSecond} (100; short form: 40), {@code groups} of the store (1), {@code wholeSeconds} until a
- * cloud counts as one that does not heal (120; short form: 30), {@code deadSeconds} of a killed node (10), and
- * {@code nodeOptions} of the nodes' JVMs.
+ * cloud counts as one that does not heal (120; short form: 30), {@code deadSeconds} of a killed node (10),
+ * {@code warmUpSeconds} of each new cloud (30; short form: 0), and {@code nodeOptions} of the nodes' JVMs.
  */
 class FaultRunIT {
 
@@ -40,7 +40,8 @@ class FaultRunIT {
                 launcher, Integer.getInteger("lazuli.fault.requestsPerSecond", plan.isEmpty() ? 40 : 100),
                 Integer.getInteger("lazuli.fault.groups", 1), wholeSeconds * 1_000L,
                 System.getProperty("lazuli.fault.nodeOptions", "-XX:TieredStopAtLevel=1"),
-                Duration.ofSeconds(Integer.getInteger("lazuli.fault.deadSeconds", 10)));
+                Duration.ofSeconds(Integer.getInteger("lazuli.fault.deadSeconds", 10)),
+                Duration.ofSeconds(Integer.getInteger("lazuli.fault.warmUpSeconds", plan.isEmpty() ? 0 : 30)));
         try (Writer requests = Files.newBufferedWriter(Path.of("target", "fault-run.csv"))) {
             FaultRun run = new FaultRun(settings, requests);
             for (Map.Entry<FaultKind, Integer> entry : FaultKind.plan(plan.isEmpty() ? SHORT_FORM : plan).entrySet()) {
