@@ -1,9 +1,8 @@
 package io.lazuli.node.membership;
 
 /**
- * Whether this machine has more to do than it can do at once. The load average of the last minute knows nothing yet of
- * what has just begun, such as many nodes that start together, so the threads that want to run are also counted at each
- * tick. They also tell when the load average only remembers what is over.
+ * Whether this machine has more to do than it can do at once. The threads that want to run are counted at each tick.
+ * The load average serves only where they cannot be: it knows nothing yet of what has just begun, and remembers what is over.
  *
  * <p>Pekko makes the {@link PeerFailureDetector}s by itself, so what they need of it is one for the process.
  */
@@ -13,8 +12,6 @@ final class Crowding {
     private static final int USUAL = 4;
     /** What one tick counts for in the average: it is of the last two seconds or so. */
     private static final double WEIGHT = 0.1;
-    /** The load average counts up to so many times the threads that want to run. */
-    private static final int MAX_LOAD_PER_RUNNING = 2;
 
     private static volatile double current = 1;
 
@@ -31,8 +28,8 @@ final class Crowding {
      */
     void tick(int runningThreads, double loadAverage) {
         running += WEIGHT * (runningThreads - running);
-        double load = runningThreads == 0 ? loadAverage : Math.min(loadAverage, MAX_LOAD_PER_RUNNING * running);
-        double crowd = Math.max(1, Math.max(load, running) / (USUAL * cores));
+        double load = runningThreads == 0 ? loadAverage : running;
+        double crowd = Math.max(1, load / (USUAL * cores));
         current = crowd * crowd;
     }
 

@@ -65,6 +65,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     private final long silenceNanos;
     private final DowningPlan plan = new DowningPlan();
     private final Quarantines quarantines = new Quarantines();
+    private final ReplacedLeaders replaced = new ReplacedLeaders();
     private final Lateness lateness;
     /** The silent node may be on this machine, and it may have too much to do. */
     private final Crowding crowding = new Crowding(Runtime.getRuntime().availableProcessors());
@@ -139,6 +140,9 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
         lateness.tick(clock.nanos());
         crowding.tick(MachineLoad.runningThreads(), ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
         endIfRemoved();
+        for (int group : board.groups()) {
+            board.leaderOf(group).ifPresent(leader -> replaced.observe(group, leader.member(), clock.nanos()));
+        }
         Set<String> overdue = OverduePeers.drain();
         if (!broken.isEmpty() || !overdue.isEmpty()) {
             probe(overdue);
@@ -212,6 +216,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
                 voters.map(LeaderBoard.Replicas::majority).orElse(0),
                 leadsStore.getAsBoolean(),
                 members.keySet().stream().filter(member -> hasEnded(member.address(), nowNanos)).collect(Collectors.toSet()),
+                replaced.members(),
                 Math.min(Math.round(silenceNanos * Crowding.current()) + lateness.excuseNanos(),
                         DowningPlan.MAX_SILENCE_NANOS));
     }

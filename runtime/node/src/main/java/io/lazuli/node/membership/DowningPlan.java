@@ -34,6 +34,8 @@ final class DowningPlan {
     /** So much later than the one before it a node acts. */
     static final long TURN_NANOS = 400_000_000L;
     static final long MAX_SILENCE_NANOS = 30_000_000_000L;
+    /** An election counts as so much silence: by default, voters miss their leader for so long before they hold one. */
+    static final long ELECTION_NANOS = 1_000_000_000L;
 
     private static final Comparator<UniqueAddress> BY_ADDRESS = Comparator.comparing(UniqueAddress::toString);
 
@@ -47,11 +49,12 @@ final class DowningPlan {
      * @param majority how many voters are one
      * @param leadsStore whether this node leads group 0
      * @param ended members whose ports are closed
+     * @param replaced members that have just lost a leadership, see {@link ReplacedLeaders}
      * @param silenceNanos for so long a member that is only silent may be unreachable, and two for twice as long
      */
     record View(
             UniqueAddress self, Map<UniqueAddress, NodeId> members, boolean removalWaits, Set<Broken> broken, Set<NodeId> voters,
-            int majority, boolean leadsStore, Set<UniqueAddress> ended, long silenceNanos) {}
+            int majority, boolean leadsStore, Set<UniqueAddress> ended, Set<UniqueAddress> replaced, long silenceNanos) {}
 
     private final Map<UniqueAddress, Long> goneSinceNanos = new HashMap<>();
     private final Map<Broken, Long> brokenSinceNanos = new HashMap<>();
@@ -80,13 +83,17 @@ final class DowningPlan {
         return due;
     }
 
-    /** The time counts from when the first voter missed the member, but the majority must agree for half of it. */
+    /**
+     * The time counts from when the first voter missed the member, but the majority must agree for half of it. A leader that was
+     * replaced has been missed by a majority before.
+     */
     private long headStartNanos(View view, UniqueAddress member, long silenceNanos) {
         long earlierNanos = view.broken().stream()
                 .filter(pair -> pair.subject().equals(member) && isVoter(view, pair.observer()))
                 .mapToLong(pair -> goneSinceNanos.get(member) - brokenSinceNanos.get(pair))
                 .max().orElse(0);
-        return Math.clamp(earlierNanos, 0, silenceNanos / 2);
+        long electionNanos = view.replaced().contains(member) ? Math.min(ELECTION_NANOS, silenceNanos) : 0;
+        return Math.max(electionNanos, Math.min(earlierNanos, silenceNanos / 2));
     }
 
     private static Set<UniqueAddress> gone(View view) {

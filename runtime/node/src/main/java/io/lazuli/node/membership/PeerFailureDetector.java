@@ -10,8 +10,8 @@ import org.apache.pekko.remote.PhiAccrualFailureDetector;
 /**
  * Says whether one member of the cluster answers: not since its ports were found closed, which is known at once, nor
  * after a silence that is long compared with its usual heartbeats. On a crowded machine it has to be long beyond that: if
- * many nodes took each other for silent for a moment, telling everybody would crowd it more. A heartbeat after either
- * means that it answers. Made by Pekko, by the name in {@code lazuli-pekko.conf}.
+ * many nodes took each other for silent for a moment, telling everybody would crowd it more. Only a heartbeat after
+ * either means that it answers. Made by Pekko, by the name in {@code lazuli-pekko.conf}.
  */
 public final class PeerFailureDetector implements FailureDetector, FailureDetectorWithAddress {
 
@@ -25,20 +25,21 @@ public final class PeerFailureDetector implements FailureDetector, FailureDetect
     private final long acceptablePauseNanos;
     private final long overdueNanos;
     private final LongSupplier nanos;
-    private volatile boolean overdue;
+    private boolean overdue;
+    private boolean silent;
     private volatile String address = "";
-    private volatile long lastHeartbeatNanos;
+    private long lastHeartbeatNanos;
 
     /** @param config {@code pekko.cluster.failure-detector} */
     public PeerFailureDetector(Config config, EventStream events) {
-        this(config, events, System::nanoTime);
+        this(config, new PhiAccrualFailureDetector(config, events), System::nanoTime);
     }
 
-    PeerFailureDetector(Config config, EventStream events, LongSupplier nanos) {
+    PeerFailureDetector(Config config, PhiAccrualFailureDetector silence, LongSupplier nanos) {
         this.nanos = nanos;
         this.lastHeartbeatNanos = nanos.getAsLong();
         this.overdueNanos = OVERDUE_INTERVALS * config.getDuration("heartbeat-interval").toNanos();
-        this.silence = new PhiAccrualFailureDetector(config, events);
+        this.silence = silence;
         this.acceptablePauseNanos = config.getDuration("acceptable-heartbeat-pause").toNanos();
     }
 
@@ -49,12 +50,14 @@ public final class PeerFailureDetector implements FailureDetector, FailureDetect
     }
 
     @Override
-    public boolean isAvailable() {
+    public synchronized boolean isAvailable() {
         if (!overdue && nanos.getAsLong() - lastHeartbeatNanos > overdueNanos) {
             overdue = true;
             OverduePeers.add(address);
         }
-        return !EndedPeers.foundSince(address, lastHeartbeatNanos) && (silence.isAvailable() || isExcused());
+        // A crowd that comes later excuses nothing: the member would seem to be back, and its removal would begin anew.
+        silent = silent || !(silence.isAvailable() || isExcused());
+        return !silent && !EndedPeers.foundSince(address, lastHeartbeatNanos);
     }
 
     private boolean isExcused() {
@@ -69,9 +72,10 @@ public final class PeerFailureDetector implements FailureDetector, FailureDetect
     }
 
     @Override
-    public void heartbeat() {
+    public synchronized void heartbeat() {
         lastHeartbeatNanos = nanos.getAsLong();
         overdue = false;
+        silent = false;
         silence.heartbeat();
     }
 }

@@ -34,9 +34,9 @@ class CrowdingTest {
     @Test
     void aCrowdThatIsOverCountsNoMoreThoughTheLoadAverageRemembersIt() {
         for (int tick = 0; tick < 50; tick++) {
-            crowding.tick(18, 24);
+            crowding.tick(24, 24);
         }
-        assertEquals(9, Crowding.current());
+        assertEquals(9, Crowding.current(), 0.5);
         for (int tick = 0; tick < 25; tick++) {
             crowding.tick(CORES, 24);
         }

@@ -26,6 +26,8 @@ class DowningPlanTest {
     private final Set<Broken> broken = new HashSet<>();
     private final Set<UniqueAddress> ended = new HashSet<>();
     private List<UniqueAddress> voters = List.of(A, B, C);
+    private final ReplacedLeaders replaced = new ReplacedLeaders();
+    private long silenceNanos = SILENCE_NANOS;
     private boolean leadsStore;
     private boolean removalWaits;
 
@@ -159,6 +161,38 @@ class DowningPlanTest {
     }
 
     @Test
+    void aLeaderThatWasJustReplacedGoesAsSoonAsAMajorityMissesIt() {
+        replaced.observe(0, C, -1);
+        replaced.observe(0, B, 0);
+        cannotReach(A, C);
+        assertEquals(Set.of(), removedBy(A, 0));
+        cannotReach(B, C);
+        assertEquals(Set.of(C), removedBy(A, 0));
+    }
+
+    @Test
+    void aReplacedLeaderKeepsTheTimeThatABusyMachineAdds() {
+        silenceNanos = 3 * SILENCE_NANOS;
+        replaced.observe(0, C, -1);
+        replaced.observe(0, B, 0);
+        cannotReach(A, C);
+        cannotReach(B, C);
+        assertEquals(Set.of(), removedBy(A, 0));
+        assertEquals(Set.of(), removedBy(A, silenceNanos - DowningPlan.ELECTION_NANOS - 1));
+        assertEquals(Set.of(C), removedBy(A, silenceNanos - DowningPlan.ELECTION_NANOS));
+    }
+
+    @Test
+    void anEarlierElectionIsNoEvidence() {
+        replaced.observe(0, C, -ReplacedLeaders.RECENT_NANOS - 2);
+        replaced.observe(0, B, -ReplacedLeaders.RECENT_NANOS - 1);
+        replaced.observe(0, B, 0);
+        cannotReach(A, C);
+        cannotReach(B, C);
+        assertEquals(Set.of(), removedBy(A, 0));
+    }
+
+    @Test
     void whoHoldsUpARemovalGoesSooner() {
         leadsStore = true;
         removalWaits = true;
@@ -199,7 +233,8 @@ class DowningPlanTest {
         int majority = voters.isEmpty() ? 0 : voters.size() / 2 + 1;
         Set<NodeId> voting = voters.stream().map(DowningPlanTest::node).collect(Collectors.toUnmodifiableSet());
         return plan.toRemove(new DowningPlan.View(
-                self, members, removalWaits, Set.copyOf(broken), voting, majority, leadsStore, ended, SILENCE_NANOS), nowNanos);
+                self, members, removalWaits, Set.copyOf(broken), voting, majority, leadsStore, ended, replaced.members(),
+                silenceNanos), nowNanos);
     }
 
     private static NodeId node(UniqueAddress member) {
