@@ -1,9 +1,8 @@
 package io.lazuli.node.membership;
 
 /**
- * Whether this machine has more to do than it can do at once. The load average of the last minute knows nothing yet of
- * what has just begun, such as many nodes that start together, so the threads that want to run are also counted at each
- * tick.
+ * Whether this machine has more to do than it can do at once. The threads that want to run are counted at each tick.
+ * The load average serves only where they cannot be: it knows nothing yet of what has just begun, and remembers what is over.
  *
  * <p>Pekko makes the {@link PeerFailureDetector}s by itself, so what they need of it is one for the process.
  */
@@ -24,12 +23,13 @@ final class Crowding {
     }
 
     /**
-     * @param runningThreads that run or wait for a core now
+     * @param runningThreads that run or wait for a core now; 0 if not known
      * @param loadAverage of the last minute
      */
     void tick(int runningThreads, double loadAverage) {
         running += WEIGHT * (runningThreads - running);
-        double crowd = Math.max(1, Math.max(loadAverage, running) / (USUAL * cores));
+        double load = runningThreads == 0 ? loadAverage : running;
+        double crowd = Math.max(1, load / (USUAL * cores));
         current = crowd * crowd;
     }
 

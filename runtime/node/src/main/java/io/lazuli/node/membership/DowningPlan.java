@@ -34,6 +34,8 @@ final class DowningPlan {
     /** So much later than the one before it a node acts. */
     static final long TURN_NANOS = 400_000_000L;
     static final long MAX_SILENCE_NANOS = 30_000_000_000L;
+    /** An election counts as so much silence: by default, voters miss their leader for so long before they hold one. */
+    static final long ELECTION_NANOS = 1_000_000_000L;
 
     private static final Comparator<UniqueAddress> BY_ADDRESS = Comparator.comparing(UniqueAddress::toString);
 
@@ -47,11 +49,12 @@ final class DowningPlan {
      * @param majority how many voters are one
      * @param leadsStore whether this node leads group 0
      * @param ended members whose ports are closed
+     * @param replaced members that have just lost a leadership, see {@link ReplacedLeaders}
      * @param silenceNanos for so long a member that is only silent may be unreachable, and two for twice as long
      */
     record View(
             UniqueAddress self, Map<UniqueAddress, NodeId> members, boolean removalWaits, Set<Broken> broken, Set<NodeId> voters,
-            int majority, boolean leadsStore, Set<UniqueAddress> ended, long silenceNanos) {}
+            int majority, boolean leadsStore, Set<UniqueAddress> ended, Set<UniqueAddress> replaced, long silenceNanos) {}
 
     private final Map<UniqueAddress, Long> goneSinceNanos = new HashMap<>();
     private final Map<Broken, Long> brokenSinceNanos = new HashMap<>();
@@ -67,9 +70,10 @@ final class DowningPlan {
         Set<UniqueAddress> due = new HashSet<>();
         long silent = gone.stream().filter(member -> !view.ended().contains(member)).count();
         long silenceNanos = Math.min(silent * view.silenceNanos(), MAX_SILENCE_NANOS);
+        long turnNanos = turn(view, gone) * TURN_NANOS;
         for (UniqueAddress member : gone) {
-            long waitNanos = (view.ended().contains(member) ? 0 : silenceNanos) + turn(view, gone) * TURN_NANOS;
-            if (nowNanos - goneSinceNanos.get(member) >= waitNanos) {
+            long waitNanos = view.ended().contains(member) ? 0 : silenceNanos - headStartNanos(view, member, silenceNanos);
+            if (nowNanos - goneSinceNanos.get(member) >= waitNanos + turnNanos) {
                 due.add(member);
             }
         }
@@ -79,26 +83,40 @@ final class DowningPlan {
         return due;
     }
 
+    /**
+     * The time counts from when the first voter missed the member, but the majority must agree for half of it. A leader that was
+     * replaced has been missed by a majority before.
+     */
+    private long headStartNanos(View view, UniqueAddress member, long silenceNanos) {
+        long earlierNanos = view.broken().stream()
+                .filter(pair -> pair.subject().equals(member) && isVoter(view, pair.observer()))
+                .mapToLong(pair -> goneSinceNanos.get(member) - brokenSinceNanos.get(pair))
+                .max().orElse(0);
+        long electionNanos = view.replaced().contains(member) ? Math.min(ELECTION_NANOS, silenceNanos) : 0;
+        return Math.max(electionNanos, Math.min(earlierNanos, silenceNanos / 2));
+    }
+
     private static Set<UniqueAddress> gone(View view) {
-        Set<UniqueAddress> gone = new HashSet<>();
-        for (UniqueAddress member : view.members().keySet()) {
-            long witnesses = view.broken().stream()
-                    .filter(pair -> pair.subject().equals(member))
-                    .map(pair -> view.members().get(pair.observer()))
-                    // What a member that is being removed has said stays until it is gone.
-                    .filter(node -> node != null && view.voters().contains(node))
-                    .distinct()
-                    .count();
-            if (!member.equals(view.self()) && view.majority() > 0 && witnesses >= view.majority()) {
-                gone.add(member);
+        Map<UniqueAddress, Set<NodeId>> witnesses = new HashMap<>();
+        for (Broken pair : view.broken()) {
+            if (isVoter(view, pair.observer()) && view.members().containsKey(pair.subject())) {
+                witnesses.computeIfAbsent(pair.subject(), subject -> new HashSet<>()).add(view.members().get(pair.observer()));
             }
         }
-        return gone;
+        witnesses.remove(view.self());
+        witnesses.values().removeIf(nodes -> view.majority() == 0 || nodes.size() < view.majority());
+        return witnesses.keySet();
+    }
+
+    /** Not a member that is being removed: what it has said stays until it is gone. */
+    private static boolean isVoter(View view, UniqueAddress member) {
+        NodeId node = view.members().get(member);
+        return node != null && view.voters().contains(node);
     }
 
     private static int turn(View view, Set<UniqueAddress> gone) {
         List<UniqueAddress> acting = view.members().keySet().stream()
-                .filter(member -> !gone.contains(member) && view.voters().contains(view.members().get(member)))
+                .filter(member -> !gone.contains(member) && isVoter(view, member))
                 .sorted(BY_ADDRESS)
                 .toList();
         int own = acting.indexOf(view.self());
@@ -106,18 +124,24 @@ final class DowningPlan {
     }
 
     /**
-     * Of two that cannot reach each other the one that is not this node; among others the one with the greater address,
-     * which is the same seen from both.
+     * Of those that cannot reach each other never this node. First one that has ended, then the one that is in most such pairs:
+     * an overloaded member misses many healthy ones. Then the greater address, which is the same seen from all.
      */
     private Optional<UniqueAddress> disturber(View view, long nowNanos) {
         long limitNanos = Math.max(view.removalWaits() ? BLOCKING_NANOS : DISAGREEMENT_NANOS, view.silenceNanos());
-        return brokenSinceNanos.entrySet().stream()
-                .filter(pair -> nowNanos - pair.getValue() >= limitNanos)
-                .map(Map.Entry::getKey)
-                .filter(pair -> view.members().containsKey(pair.observer()) && view.members().containsKey(pair.subject()))
-                .map(pair -> pair.subject().equals(view.self()) ? pair.observer()
-                        : pair.observer().equals(view.self()) ? pair.subject()
-                        : BY_ADDRESS.compare(pair.observer(), pair.subject()) > 0 ? pair.observer() : pair.subject())
-                .max(BY_ADDRESS);
+        Map<UniqueAddress, Integer> pairs = new HashMap<>();
+        Set<UniqueAddress> due = new HashSet<>();
+        brokenSinceNanos.forEach((pair, sinceNanos) -> {
+            List<UniqueAddress> both = List.of(pair.observer(), pair.subject());
+            if (view.members().keySet().containsAll(both)) {
+                both.forEach(member -> pairs.merge(member, 1, Integer::sum));
+                if (nowNanos - sinceNanos >= limitNanos) {
+                    due.addAll(both);
+                }
+            }
+        });
+        due.remove(view.self());
+        return due.stream().max(Comparator.<UniqueAddress, Boolean>comparing(view.ended()::contains)
+                .thenComparingInt(pairs::get).thenComparing(BY_ADDRESS));
     }
 }
