@@ -1,5 +1,6 @@
 package io.lazuli.node.membership;
 
+import com.typesafe.config.Config;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
@@ -45,6 +46,8 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Downing.class);
     private static final Duration TICK = Duration.ofMillis(200);
+    /** Less than a node needs to start again. An older closed port may be that of its former life. */
+    private static final long MAX_LATE_EVIDENCE_NANOS = 2_000_000_000L;
 
     /** What this actor is told. */
     public sealed interface Command {}
@@ -63,7 +66,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     private final Clock clock;
     private final Cluster cluster;
     private final long silenceNanos;
-    private final DowningPlan plan = new DowningPlan();
+    private final DowningPlan plan;
     private final Quarantines quarantines = new Quarantines();
     private final ReplacedLeaders replaced = new ReplacedLeaders();
     private final Lateness lateness;
@@ -95,6 +98,9 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
         this.clock = clock;
         this.cluster = Cluster.get(context.getSystem());
         this.silenceNanos = silenceMillis * 1_000_000;
+        Config detector = context.getSystem().settings().config().getConfig("pekko.cluster.failure-detector");
+        this.plan = new DowningPlan(
+                detector.getDuration("heartbeat-interval").plus(detector.getDuration("acceptable-heartbeat-pause")).toNanos());
         this.lateness = new Lateness(TICK.toNanos(), clock.nanos());
         cluster.subscriptions().tell(Subscribe.create(
                 context.messageAdapter(ReachabilityChanged.class, change -> new Reachable(broken(change.reachability()))),
@@ -221,9 +227,10 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
                         DowningPlan.MAX_SILENCE_NANOS));
     }
 
-    /** Within two ticks, however late they are, since it is looked for at each of them. */
+    /** Within two ticks, also late ones, since it is looked for at each of them. */
     private boolean hasEnded(Address address, long nowNanos) {
-        return EndedPeers.foundSince(address.toString(), nowNanos - 2 * TICK.toNanos() - lateness.worstNanos());
+        long lateNanos = Math.min(lateness.worstNanos(), MAX_LATE_EVIDENCE_NANOS);
+        return EndedPeers.foundSince(address.toString(), nowNanos - 2 * TICK.toNanos() - lateNanos);
     }
 
     private void down(Address address) {

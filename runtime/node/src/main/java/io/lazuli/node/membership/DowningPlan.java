@@ -58,6 +58,12 @@ final class DowningPlan {
 
     private final Map<UniqueAddress, Long> goneSinceNanos = new HashMap<>();
     private final Map<Broken, Long> brokenSinceNanos = new HashMap<>();
+    private final long detectionNanos;
+
+    /** @param detectionNanos how long this node needs to miss a member; one that misses it sooner is no disturber */
+    DowningPlan(long detectionNanos) {
+        this.detectionNanos = detectionNanos;
+    }
 
     /** The members that this node should remove now. */
     Set<UniqueAddress> toRemove(View view, long nowNanos) {
@@ -128,7 +134,8 @@ final class DowningPlan {
      * an overloaded member misses many healthy ones. Then the greater address, which is the same seen from all.
      */
     private Optional<UniqueAddress> disturber(View view, long nowNanos) {
-        long limitNanos = Math.max(view.removalWaits() ? BLOCKING_NANOS : DISAGREEMENT_NANOS, view.silenceNanos());
+        long limitNanos = Math.max(view.removalWaits() ? BLOCKING_NANOS : DISAGREEMENT_NANOS,
+                detectionNanos + view.silenceNanos());
         Map<UniqueAddress, Integer> pairs = new HashMap<>();
         Set<UniqueAddress> due = new HashSet<>();
         brokenSinceNanos.forEach((pair, sinceNanos) -> {

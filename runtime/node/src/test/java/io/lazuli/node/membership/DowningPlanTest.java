@@ -22,7 +22,7 @@ class DowningPlanTest {
     private static final UniqueAddress C = member(3);
     private static final UniqueAddress COMPUTE = member(4);
 
-    private final DowningPlan plan = new DowningPlan();
+    private final DowningPlan plan = new DowningPlan(0);
     private final Set<Broken> broken = new HashSet<>();
     private final Set<UniqueAddress> ended = new HashSet<>();
     private List<UniqueAddress> voters = List.of(A, B, C);
