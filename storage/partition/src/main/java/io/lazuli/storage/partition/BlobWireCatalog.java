@@ -14,6 +14,7 @@ import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.partition.blob.BlockRef;
 import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState;
+import io.lazuli.storage.partition.blob.CopiedContent;
 import io.lazuli.storage.partition.blob.CopyAttempt;
 import io.lazuli.storage.partition.blob.CopyOrigin;
 import io.lazuli.storage.partition.blob.ImmutabilityPolicy;
@@ -103,6 +104,7 @@ public final class BlobWireCatalog implements WireCatalog {
                 .message(1668, CopyOrigin.Elsewhere.class)
                 .message(1669, CopyAttempt.class)
                 .message(1678, BlobCommand.TakeUpCopy.class)
+                .message(1679, CopiedContent.class)
                 .message(1690, BlobUpkeep.GetStatus.class)
                 .message(1691, BlobUpkeep.Status.class)
                 .message(1692, UpkeepReport.class)

@@ -2,6 +2,7 @@ package io.lazuli.storage.partition;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,6 +28,7 @@ import io.lazuli.storage.partition.blob.BlobService.BlobQuery;
 import io.lazuli.storage.partition.blob.BlobService.BlockChoice;
 import io.lazuli.storage.partition.blob.BlobService.Include;
 import io.lazuli.storage.partition.blob.BlobService.OpenBlob;
+import io.lazuli.storage.partition.blob.BlobSource;
 import io.lazuli.storage.partition.blob.BlobState;
 import io.lazuli.storage.partition.blob.BlobState.CopyStatus;
 import io.lazuli.storage.partition.blob.BlobTarget;
@@ -243,6 +245,25 @@ class BlobUpkeepTest {
         ContainerState deleted = now(blobs.listContainers(ACCOUNT, "kept", null, 10, true)).containers().getFirst();
         now(blobs.restoreContainer(ACCOUNT, "kept", deleted.version(), "again"));
         assertArrayEquals(content, read(now(blobs.open(ACCOUNT, "again", new BlobTarget("b"))).orElseThrow()));
+    }
+
+    @Test
+    void copyKeepsSharedBytesWhenItsSourceIsGoneAndGivesThemUpWhenItGoes() {
+        container("copied");
+        ChunkRun run = stored(ACCOUNT, "copied", 50_000);
+        BlobTarget source = new BlobTarget("shared");
+        now(blobs.change(ACCOUNT, "copied", new BlobCommand.PutBlockBlob(
+                "shared", DRAFT, new NewContent.Stored(run), BlobConditions.NONE, AccountRules.NONE)));
+        byte[] expected = content("shared");
+        attempt(run, blobs.beginCopy(ACCOUNT, "copied", "heir", DRAFT, new BlobSource(ACCOUNT, "copied", source), "https://x/y",
+                BlobConditions.NONE, AccountRules.NONE));
+        now(blobs.delete(ACCOUNT, "copied", source, DeleteSnapshots.NONE, false, BlobConditions.NONE, AccountRules.NONE));
+        afterSweeps(4);
+        assertArrayEquals(expected, content("heir"));
+        now(blobs.delete(
+                ACCOUNT, "copied", new BlobTarget("heir"), DeleteSnapshots.NONE, false, BlobConditions.NONE, AccountRules.NONE));
+        afterSweeps(4);
+        assertFalse(CHUNKS.runs.containsKey(run.nonce()));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.lazuli.storage.partition;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,7 @@ import io.lazuli.storage.partition.blob.AccountRules;
 import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobCommand.Delete.DeleteSnapshots;
 import io.lazuli.storage.partition.blob.BlobConditions;
+import io.lazuli.storage.partition.blob.BlobContent;
 import io.lazuli.storage.partition.blob.BlobDraft;
 import io.lazuli.storage.partition.blob.BlobHeaders;
 import io.lazuli.storage.partition.blob.BlobReply;
@@ -72,6 +74,8 @@ class BlobsTest {
     private static BlobService blobs;
     /** As another node's: with routes of its own. */
     private static BlobService elsewhere;
+    /** By its clock all runs are too old to be shared, and just young enough to be named. */
+    private static BlobService later;
 
     @BeforeAll
     static void start() {
@@ -86,6 +90,17 @@ class BlobsTest {
         chunks = new MemoryChunks();
         blobs = cluster.services(store, chunks, Clock.system()).blobs();
         elsewhere = cluster.services(store, chunks, Clock.system()).blobs();
+        later = cluster.services(store, chunks, new Clock() {
+            @Override
+            public long epochMillis() {
+                return Clock.system().epochMillis() + Duration.ofHours(11).plusMinutes(30).toMillis();
+            }
+
+            @Override
+            public long nanos() {
+                return Clock.system().nanos();
+            }
+        }).blobs();
     }
 
     @AfterAll
@@ -258,7 +273,7 @@ class BlobsTest {
     }
 
     @Test
-    void copiesHaveTheirSourcesBytesAndShareNone() {
+    void copiesHaveTheirSourcesBytes() {
         container("copies");
         container("target");
         byte[] large = bytes(2_500_000);
@@ -277,7 +292,7 @@ class BlobsTest {
         for (String name : List.of("blocks", "inline", "empty", "appended", "p")) {
             BlobReply.Done begun = now(blobs.beginCopy(ACCOUNT, "target", name, DRAFT,
                     new BlobSource(ACCOUNT, "copies", new BlobTarget(name)), "https://x/" + name, BlobConditions.NONE, AccountRules.NONE));
-            assertEquals(CopyStatus.PENDING, begun.state().copy().status());
+            assertEquals(CopyStatus.SUCCESS, begun.state().copy().status(), name);
             BlobState copied = waiting.awaitAssert(() -> {
                 BlobState state = now(elsewhere.find(ACCOUNT, "target", new BlobTarget(name))).orElseThrow();
                 assertEquals(CopyStatus.SUCCESS, state.copy().status(), name + ": " + state.copy().description());
@@ -289,6 +304,59 @@ class BlobsTest {
         assertEquals(2, now(elsewhere.blocks(ACCOUNT, "target", new BlobTarget("blocks"))).committed().size());
         assertRefused(StorageErrorCode.COPY_SOURCE_NOT_FOUND, blobs.beginCopy(ACCOUNT, "target", "x", DRAFT,
                 new BlobSource(ACCOUNT, "copies", new BlobTarget("none")), "https://x/none", BlobConditions.NONE, AccountRules.NONE));
+    }
+
+    @Test
+    void largeCopyNamesTheYoungChunksOfItsSourceAndSucceedsAtOnce() {
+        container("young");
+        put("young", "source", bytes(17 << 20));
+        assertEquals(CopyStatus.SUCCESS, copy(blobs, "young", "source", "copy").copy().status());
+        assertEquals(firstRun("young", "source"), firstRun("young", "copy"));
+    }
+
+    @Test
+    void chunksThatTheCollectorCouldMissAreCopiedAndOnlyALargeCopyIsPending() {
+        container("aged");
+        byte[] small = bytes(100_000);
+        put("aged", "small", small);
+        put("aged", "large", bytes(17 << 20));
+        BlobState copied = copy(later, "aged", "small", "small-copy");
+        assertEquals(CopyStatus.SUCCESS, copied.copy().status());
+        assertEquals(now(blobs.find(ACCOUNT, "aged", new BlobTarget("small-copy"))).orElseThrow().etag(), copied.etag());
+        assertNotEquals(firstRun("aged", "small"), firstRun("aged", "small-copy"));
+        assertArrayEquals(small, read(blobs, "aged", new BlobTarget("small-copy")));
+        assertEquals(CopyStatus.PENDING, copy(later, "aged", "large", "large-copy").copy().status());
+        assertNotEquals(firstRun("aged", "large"), waiting.awaitAssert(() -> firstRun("aged", "large-copy")));
+    }
+
+    @Test
+    void copyOfALongAppendBlobGrowsApartFromItsSource() {
+        container("apart");
+        now(blobs.change(ACCOUNT, "apart", new BlobCommand.PutAppendBlob("log", DRAFT, BlobConditions.NONE, AccountRules.NONE)));
+        byte[] first = appendBytewise("apart", "log");
+        copy(blobs, "apart", "log", "copy");
+        byte[] second = appendBytewise("apart", "copy");
+        assertArrayEquals(first, read(blobs, "apart", new BlobTarget("log")));
+        assertArrayEquals(concat(first, second), read(blobs, "apart", new BlobTarget("copy")));
+    }
+
+    private static byte[] appendBytewise(String container, String blob) {
+        byte[] content = bytes(100);
+        for (byte each : content) {
+            ChunkRun run = stored(container, new byte[] {each});
+            now(blobs.change(ACCOUNT, container, new BlobCommand.AppendBlock(blob, run, null, null, BlobConditions.NONE)));
+        }
+        return content;
+    }
+
+    private static BlobState copy(BlobService service, String container, String from, String to) {
+        return now(service.beginCopy(ACCOUNT, container, to, DRAFT, new BlobSource(ACCOUNT, container, new BlobTarget(from)),
+                "https://x/" + from, BlobConditions.NONE, AccountRules.NONE)).state();
+    }
+
+    private static ChunkRun firstRun(String container, String blob) {
+        BlobState state = now(blobs.find(ACCOUNT, container, new BlobTarget(blob))).orElseThrow();
+        return ((BlobContent.Blocks) state.content()).blocks().getFirst().run();
     }
 
     @Test

@@ -178,9 +178,19 @@ public sealed interface BlobCommand extends RangeChange {
 
     // Copies made in the background
 
-    /** The destination becomes an empty blob with a pending copy, whose id is the reply's. */
-    record BeginCopy(String blob, BlobDraft draft, BlobKind kind, CopySource source, BlobConditions conditions, AccountRules rules)
-            implements BlobCommand {}
+    /**
+     * The destination becomes an empty blob with a pending copy, whose id is the reply's.
+     *
+     * @param content if not null, the copy succeeds in the same commit. An older node skips it and answers with a pending copy
+     */
+    record BeginCopy(String blob, BlobDraft draft, BlobKind kind, CopySource source, BlobConditions conditions,
+            AccountRules rules, CopiedContent content) implements BlobCommand {
+
+        public BeginCopy(
+                String blob, BlobDraft draft, BlobKind kind, CopySource source, BlobConditions conditions, AccountRules rules) {
+            this(blob, draft, kind, source, conditions, rules, null);
+        }
+    }
 
     /**
      * Ends the attempt and begins the next, whose number the reply's state has.

@@ -51,6 +51,9 @@ public final class BlobDecisions implements RangeLogic<BlobCommand> {
             case BlobCommand.PutBlockBlob put -> put.content().lengthBytes() <= NewContent.MAX_INLINE_BYTES ? put.content().lengthBytes() : 0;
             case BlobCommand.CommitBlocks commit -> (long) commit.blocks().size() * BYTES_PER_BLOCK;
             case BlobCommand.EndCopy end -> (long) end.blocks().size() * BYTES_PER_BLOCK;
+            case BlobCommand.BeginCopy begin when begin.content() != null -> begin.content().inline() != null
+                    ? begin.content().inline().lengthBytes()
+                    : (long) begin.content().blocks().size() * BYTES_PER_BLOCK;
             default -> 0;
         };
     }

@@ -103,7 +103,7 @@ public interface BlobService {
 
     /**
      * Begins to copy in the background from a blob of this cloud, and answers when the destination's pending copy is durable. A copy that a crash
-     * interrupts goes on.
+     * interrupts goes on. A small copy, and one that shares its source's chunks, has usually succeeded by then.
      *
      * @param draft complete: what it does not say is not taken from the source
      * @param sourceUrl as it was given, without its signature's value; answers name it

@@ -22,12 +22,25 @@ final class CopyDecisions {
         BlobState visible = edit.visible();
         WholeBlobDecisions.demandReplaceable(edit, command.conditions(), command.rules());
         BlobEdit.demand(visible == null || visible.kind() == command.kind(), INVALID_BLOB_TYPE);
+        if (command.content() != null) {
+            return atOnce(edit, command, randomIds.get().toString());
+        }
         BlobContent content = command.kind() == BlobKind.PAGE
                 ? WholeBlobDecisions.pages(edit, command.source().lengthBytes())
                 : WholeBlobDecisions.blocks(edit, List.of());
         CopyState copy = new CopyState(randomIds.get().toString(), command.source().url(), CopyStatus.PENDING, 0,
                 command.source().lengthBytes(), 0, null, command.source().origin(), 0);
         BlobStateBuilder state = WholeBlobDecisions.fresh(edit, command.kind(), command.draft(), content).copy(copy);
+        return edit.done(WholeBlobDecisions.replace(edit, state, command.rules()));
+    }
+
+    private static Outcome atOnce(BlobEdit edit, BlobCommand.BeginCopy command, String id) {
+        BlobContent content = command.content().inline() != null
+                ? WholeBlobDecisions.inline(edit, command.content().inline())
+                : WholeBlobDecisions.blocks(edit, command.content().blocks());
+        long bytes = content.lengthBytes();
+        BlobStateBuilder state = WholeBlobDecisions.fresh(edit, command.kind(), command.draft(), content)
+                .copy(new CopyState(id, command.source().url(), CopyStatus.SUCCESS, bytes, bytes, edit.nowMillis(), null));
         return edit.done(WholeBlobDecisions.replace(edit, state, command.rules()));
     }
 

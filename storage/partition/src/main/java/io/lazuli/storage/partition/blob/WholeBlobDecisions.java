@@ -20,10 +20,7 @@ final class WholeBlobDecisions {
     static Outcome put(BlobEdit edit, BlobCommand.PutBlockBlob command) {
         demandReplaceable(edit, command.conditions(), command.rules());
         BlobContent content = switch (command.content()) {
-            case NewContent.Inline inline -> {
-                edit.put(BlobRows.inlineKey(edit.blob(), edit.ticks()), BlobRows.inlineValue(inline.bytes()));
-                yield new BlobContent.Inline(edit.ticks(), inline.lengthBytes());
-            }
+            case NewContent.Inline inline -> inline(edit, inline);
             case NewContent.Stored stored -> new BlobContent.Blocks(
                     edit.ticks(), stored.lengthBytes(), 1, List.of(new BlockRef(NO_ID, stored.run())), List.of());
         };
@@ -88,6 +85,11 @@ final class WholeBlobDecisions {
         }
         return new BlobContent.Blocks(edit.ticks(), BlockSegments.lengthOf(blocks), blocks.size(),
                 segments.isEmpty() ? List.copyOf(blocks) : List.of(), segments.stream().map(BlockSegments.Segment::offset).toList());
+    }
+
+    static BlobContent.Inline inline(BlobEdit edit, NewContent.Inline inline) {
+        edit.put(BlobRows.inlineKey(edit.blob(), edit.ticks()), BlobRows.inlineValue(inline.bytes()));
+        return new BlobContent.Inline(edit.ticks(), inline.lengthBytes());
     }
 
     static BlobContent.Pages pages(BlobEdit edit, long sizeBytes) {

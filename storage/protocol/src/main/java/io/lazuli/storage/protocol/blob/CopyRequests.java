@@ -91,11 +91,11 @@ final class CopyRequests {
         }));
     }
 
-    /** A copy that is not pending was one of a blob onto itself, of whose bytes none had to be copied. */
+    /** A blob that was copied onto itself tells of no copy, or of a former one. */
     private static Reply begun(BlobReply.Done done) {
         BlobState.CopyState copy = done.state().copy();
         Reply reply = StateHeaders.version(done, StateHeaders.tag(done.state(), Reply.empty(202)));
-        if (copy == null || copy.status() != BlobState.CopyStatus.PENDING) {
+        if (copy == null || copy.status() == BlobState.CopyStatus.FAILED || copy.status() == BlobState.CopyStatus.ABORTED) {
             return reply.header("x-ms-copy-id", UUID.randomUUID().toString()).header("x-ms-copy-status", "success");
         }
         return reply

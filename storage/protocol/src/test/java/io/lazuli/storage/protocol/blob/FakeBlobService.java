@@ -315,8 +315,7 @@ public final class FakeBlobService extends FakeService implements BlobService {
             BlobReply.Done begun = all.change(new BlobCommand.BeginCopy(
                     blob, draft, state.kind(), new BlobCommand.CopySource(sourceUrl, state.lengthBytes(),
                             new CopyOrigin.Here(source.account(), source.container(), source.target(), state.etag())), conditions, rules));
-            contents.copy(from, state, all, blob, begun.state().copy().id(), clock.epochMillis());
-            return begun;
+            return contents.copy(from, state, all, blob, begun.state().copy().id(), clock.epochMillis());
         });
     }
 

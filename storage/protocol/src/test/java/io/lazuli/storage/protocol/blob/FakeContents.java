@@ -6,6 +6,7 @@ import io.lazuli.storage.model.StorageCrc64;
 import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobContent;
+import io.lazuli.storage.partition.blob.BlobReply;
 import io.lazuli.storage.partition.blob.BlobRowKey;
 import io.lazuli.storage.partition.blob.BlobRows;
 import io.lazuli.storage.partition.blob.BlobService.Download;
@@ -129,7 +130,7 @@ final class FakeContents {
     }
 
     /** Does what is left to do of a copy that has begun. */
-    void copy(FakeBlobRows from, BlobState source, FakeBlobRows to, String blob, String copyId, long nowMillis) {
+    BlobReply.Done copy(FakeBlobRows from, BlobState source, FakeBlobRows to, String blob, String copyId, long nowMillis) {
         byte[] bytes = bytes(from, source);
         List<BlockRef> blocks = new ArrayList<>();
         if (bytes.length > 0) {
@@ -141,7 +142,7 @@ final class FakeContents {
                 blocks.add(new BlockRef(new byte[0], run));
             }
         }
-        to.change(new BlobCommand.EndCopy(blob, new CopyAttempt(copyId, 0), blocks, null));
+        return to.change(new BlobCommand.EndCopy(blob, new CopyAttempt(copyId, 0), blocks, null));
     }
 
     /** @param bytes 1 or more */

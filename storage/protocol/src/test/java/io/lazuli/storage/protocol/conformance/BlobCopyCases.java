@@ -103,6 +103,12 @@ final class BlobCopyCases {
                     BlobFixture.await("copy", () -> f.head(copy).header("x-ms-copy-status").equals("success"));
                     f.get(copy).is(200).says("0123456789").has("x-ms-copy-id", id).has("x-ms-copy-progress", "10/10").tells("x-ms-copy-completion-time").has("Content-Type", "text/css").has("x-ms-meta-a", "b");
                 }),
+                new Case("a small copy has succeeded when it is answered", f -> {
+                    String copy = f.free();
+                    RawAnswer answer = f.put(copy, "", from(f, rich(f))).is(202).has("x-ms-copy-status", "success");
+                    f.get(copy).says("0123456789").has("ETag", answer.header("ETag"))
+                            .has("x-ms-copy-id", answer.header("x-ms-copy-id"));
+                }),
                 new Case("a copy in the background of an empty blob", f -> background(f, f.block(""), "")),
                 new Case("a copy in the background of more than a chunk", f -> background(f, f.block("0123456789abcdef-".repeat(80_000)), "0123456789abcdef-".repeat(80_000))),
                 new Case("a copy in the background of an append blob", f -> {

@@ -108,6 +108,7 @@ final class BlobChanges {
             case BlobCommand.AppendBlock append -> Stream.of(append.run());
             case BlobCommand.WritePages write -> Stream.ofNullable(write.run());
             case BlobCommand.EndCopy end -> end.blocks().stream().map(BlockRef::run);
+            case BlobCommand.BeginCopy begin when begin.content() != null -> begin.content().blocks().stream().map(BlockRef::run);
             case BlobCommand.PutBlockBlob none -> Stream.empty();
             case BlobCommand.PutAppendBlob none -> Stream.empty();
             case BlobCommand.PutPageBlob none -> Stream.empty();

@@ -9,7 +9,6 @@ import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobDraft;
 import io.lazuli.storage.partition.blob.BlobReply;
-import io.lazuli.storage.partition.blob.BlobService.OpenBlob;
 import io.lazuli.storage.partition.blob.BlobSource;
 import io.lazuli.storage.partition.blob.BlobState;
 import io.lazuli.storage.partition.blob.BlobTarget;
@@ -32,7 +31,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The background copies that this node makes. The destination says durably that it is being copied to, and from where,
  * before anybody is told; so when this node dies, whoever looks after blobs ({@link CopyWatch}) finds a copy that does not
- * get on, and its node takes it up, from the first byte. Bytes are always copied: no two blobs share any.
+ * get on, and its node takes it up, from the first byte.
+ *
+ * <p>A copy that can take over its source's content ({@link SharedContents}) is one commit and never pending. Any other small
+ * copy within the cloud passes those that wait, and its client is answered at its end.
  *
  * <pre>
  * begun here, or taken up ({@link BlobCommand.TakeUpCopy}: nobody else can change it any more)
@@ -44,12 +46,16 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>Bounded: {@link BlobServiceSettings#maxCopies} at a time and {@value #MAX_WAITING} that wait; further ones are left to the
- * watch, which comes again. Any thread.
+ * watch, which comes again. Besides, {@value #MAX_SMALL_COPIES} small ones. Any thread.
  */
 final class BlobCopies {
 
     private static final Logger LOG = LoggerFactory.getLogger(BlobCopies.class);
     private static final int MAX_WAITING = 1_000;
+    private static final long MAX_SMALL_BYTES = 16L << 20;
+    private static final int MAX_SMALL_COPIES = 64;
+    /** Then the client of a small copy is told that it is pending. */
+    private static final long MAX_ANSWER_DELAY_MILLIS = 10_000;
     private static final int MAX_TRIES = 8;
     /** Pauses double up to so many of the first. */
     private static final int MAX_PAUSE_FACTOR = 16;
@@ -62,6 +68,7 @@ final class BlobCopies {
     private record Waiting(Destination destination, CopyOrigin origin, CopyAttempt attempt, BlobCommand.TakeUpCopy takeUp) {}
 
     private final PartitionedBlobService service;
+    private final SharedContents shared;
     private final OutsideSources outside;
     private final BlobServiceSettings settings;
     private final Executor working;
@@ -69,9 +76,12 @@ final class BlobCopies {
     private final Set<String> known = new HashSet<>();
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private int underWay;
+    private int smallUnderWay;
 
-    BlobCopies(PartitionedBlobService service, OutsideSources outside, BlobServiceSettings settings, Executor working, Clock clock) {
+    BlobCopies(PartitionedBlobService service, SharedContents shared, OutsideSources outside, BlobServiceSettings settings,
+            Executor working, Clock clock) {
         this.service = service;
+        this.shared = shared;
         this.outside = outside;
         this.settings = settings;
         this.working = working;
@@ -81,9 +91,8 @@ final class BlobCopies {
     /** A blob that is copied onto itself has its bytes already, and would lose them if it became an empty destination: its metadata is replaced. */
     CompletionStage<BlobReply.Done> begin(String account, String container, String blob, BlobDraft draft, BlobSource source,
             String sourceUrl, BlobConditions conditions, AccountRules rules) {
-        return service.open(source.account(), source.container(), source.target()).thenCompose(found -> {
-            OpenBlob opened = found.orElseThrow(() -> new StorageException(StorageErrorCode.COPY_SOURCE_NOT_FOUND));
-            BlobState from = opened.state();
+        return shared.read(source).thenCompose(found -> {
+            BlobState from = found.state();
             if (from.tier() == AccessTier.ARCHIVE) {
                 throw new StorageException(StorageErrorCode.BLOB_ARCHIVED);
             }
@@ -92,7 +101,8 @@ final class BlobCopies {
             }
             CopyOrigin origin = new CopyOrigin.Here(source.account(), source.container(), source.target(), from.etag());
             BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, from.lengthBytes(), origin);
-            return begin(account, container, new BlobCommand.BeginCopy(blob, draft, from.kind(), copied, conditions, rules));
+            return begin(account, container,
+                    new BlobCommand.BeginCopy(blob, draft, from.kind(), copied, conditions, rules, found.content()));
         });
     }
 
@@ -104,12 +114,39 @@ final class BlobCopies {
     }
 
     private CompletionStage<BlobReply.Done> begin(String account, String container, BlobCommand.BeginCopy begin) {
-        return service.change(account, container, begin).thenApply(done -> {
+        return service.change(account, container, begin).thenCompose(done -> {
             BlobState.CopyState copy = done.state().copy();
+            if (copy.status() != BlobState.CopyStatus.PENDING) {
+                return CompletableFuture.completedStage(done);
+            }
             Destination destination = new Destination(account, container, begin.blob(), copy.id());
-            enqueue(new Waiting(destination, copy.origin(), new CopyAttempt(copy.id(), copy.attempt()), null));
-            return done;
+            Waiting begun = new Waiting(destination, begin.source().origin(), new CopyAttempt(copy.id(), copy.attempt()), null);
+            if (begun.origin instanceof CopyOrigin.Here && copy.totalBytes() <= MAX_SMALL_BYTES && admitSmall(copy.id())) {
+                return makeSmall(begun, done);
+            }
+            enqueue(begun);
+            return CompletableFuture.completedStage(done);
         });
+    }
+
+    private synchronized boolean admitSmall(String copyId) {
+        if (smallUnderWay == MAX_SMALL_COPIES || !known.add(copyId)) {
+            return false;
+        }
+        smallUnderWay++;
+        return true;
+    }
+
+    /** Answers {@code pending} unless the copy succeeds in time; the client then learns its end from the destination. */
+    private CompletionStage<BlobReply.Done> makeSmall(Waiting copy, BlobReply.Done pending) {
+        CompletableFuture<BlobReply.Done> answer = new CompletableFuture<>();
+        run(copy).thenAccept(success -> {
+            synchronized (this) {
+                smallUnderWay--;
+            }
+            answer.complete(success == null ? pending : success);
+        });
+        return answer.completeOnTimeout(pending, MAX_ANSWER_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -141,16 +178,25 @@ final class BlobCopies {
             next = waiting.remove();
             underWay++;
         }
-        mine(next).thenCompose(attempt -> make(next, attempt)).whenComplete((ended, failure) -> {
+        run(next).thenRun(() -> {
+            synchronized (this) {
+                underWay--;
+            }
+            working.execute(this::beginNext);
+        });
+    }
+
+    /** Never fails. Completes with null unless the copy has succeeded here. */
+    private CompletionStage<BlobReply.Done> run(Waiting next) {
+        return mine(next).thenCompose(attempt -> make(next, attempt)).handle((success, failure) -> {
             if (failure != null && !hasEnded(failure)) {
                 LOG.warn("the copy {} to {}/{} could not be ended", next.destination.copyId(), next.destination.container(),
                         next.destination.blob(), failure);
             }
             synchronized (this) {
-                underWay--;
                 known.remove(next.destination.copyId());
             }
-            working.execute(this::beginNext);
+            return success;
         });
     }
 
@@ -161,13 +207,13 @@ final class BlobCopies {
                         .thenApply(done -> new CopyAttempt(copy.attempt.copyId(), done.state().copy().attempt()));
     }
 
-    private CompletionStage<Void> make(Waiting copy, CopyAttempt attempt) {
+    private CompletionStage<BlobReply.Done> make(Waiting copy, CopyAttempt attempt) {
         CopyTarget target = new CopyTarget(service, copy.destination, attempt, settings.copyReportMillis(), clock);
         CopyWork work = switch (copy.origin) {
             case CopyOrigin.Here here -> new BlobCopy(service, here, target, working);
             case CopyOrigin.Elsewhere elsewhere -> new OutsideCopy(outside, elsewhere, target);
         };
-        return attempt(copy.destination, work, target, 1);
+        return attempt(copy.destination, work, target, 1).thenApply(ended -> target.success());
     }
 
     private CompletionStage<Void> attempt(Destination destination, CopyWork work, CopyTarget target, int tries) {

@@ -30,7 +30,14 @@ final class BlobStates {
     private static final int SEGMENTS_OF_READ = 16;
 
     /** A state, and the bytes of an inline content. @param bytes null unless the content is inline */
-    record Found(BlobState state, ByteBuffer bytes) {}
+    record Found(BlobState state, ByteBuffer bytes) {
+
+        byte[] copyOfBytes() {
+            byte[] copy = new byte[bytes.remaining()];
+            bytes.duplicate().get(copy);
+            return copy;
+        }
+    }
 
     /**
      * @param state null if there are neither bytes nor a row; else whatever is in the row, be it deleted

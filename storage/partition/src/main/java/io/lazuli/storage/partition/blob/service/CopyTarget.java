@@ -4,6 +4,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobConditions;
+import io.lazuli.storage.partition.blob.BlobReply;
 import io.lazuli.storage.partition.blob.BlobService.Upload;
 import io.lazuli.storage.partition.blob.BlockRef;
 import io.lazuli.storage.partition.blob.CopyAttempt;
@@ -20,6 +21,7 @@ final class CopyTarget {
     private final long reportMillis;
     private final Clock clock;
     private long reportedNanos;
+    private BlobReply.Done success;
 
     CopyTarget(PartitionedBlobService service, BlobCopies.Destination destination, CopyAttempt attempt, long reportMillis, Clock clock) {
         this.service = service;
@@ -51,7 +53,13 @@ final class CopyTarget {
 
     /** @param blocks empty of a page blob */
     CompletionStage<Void> end(List<BlockRef> blocks) {
-        return change(new BlobCommand.EndCopy(destination.blob(), attempt, List.copyOf(blocks), null));
+        BlobCommand end = new BlobCommand.EndCopy(destination.blob(), attempt, List.copyOf(blocks), null);
+        return service.change(destination.account(), destination.container(), end).thenAccept(done -> success = done);
+    }
+
+    /** The answer to {@link #end}; null before it. */
+    BlobReply.Done success() {
+        return success;
     }
 
     CompletionStage<Void> fail(String failure) {

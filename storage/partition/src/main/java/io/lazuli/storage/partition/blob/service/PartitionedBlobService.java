@@ -79,7 +79,8 @@ public final class PartitionedBlobService implements BlobService {
         this.changes = new BlobChanges(states, needs.sender, settings.maxUnnamedMillis(), needs.clock);
         this.rules = new AccountRulesCache(needs.directory::properties, settings.rulesMaxAgeMillis(), needs.clock);
         this.garbageGraceMillis = settings.garbageGraceMillis();
-        this.copies = new BlobCopies(this, needs.outside, settings, needs.working, needs.clock);
+        SharedContents shared = new SharedContents(states, needs.ranges, settings.maxUnnamedMillis(), needs.clock);
+        this.copies = new BlobCopies(this, shared, needs.outside, settings, needs.working, needs.clock);
     }
 
     /** The job that looks after all blobs, to run once in the cloud. */
@@ -209,18 +210,12 @@ public final class PartitionedBlobService implements BlobService {
     private static ContentSource source(AddressedBlob blob, BlobStates.Found found) {
         return switch (found.state().content()) {
             case BlobContent.Inline inline -> (offset, end) -> CompletableFuture.completedStage(
-                    List.of(ContentSource.behind(new ContentPiece.Held(bytes(found)), offset)));
+                    List.of(ContentSource.behind(new ContentPiece.Held(found.copyOfBytes()), offset)));
             case BlobContent.Blocks blocks -> new BlockContent(blob, blocks);
             case BlobContent.Pages pages -> new PageContent(blob, found.state());
             case BlobContent.Uncommitted none -> throw new IllegalStateException("what exists has content");
             case BlobContent.Absent none -> throw new IllegalStateException("what exists has content");
         };
-    }
-
-    private static byte[] bytes(BlobStates.Found found) {
-        byte[] bytes = new byte[found.bytes().remaining()];
-        found.bytes().duplicate().get(bytes);
-        return bytes;
     }
 
     private class Opened implements OpenBlob {
