@@ -100,9 +100,11 @@ final class EdgeLoop extends VerticleBase {
         String kind = cause == null ? "" : cause.getClass().getSimpleName();
         Exchange exchange = new Exchange(this, http, requestIds.next());
         switch (kind) {
-            case "TooLongHttpLineException" -> exchange.refuse(414, StorageErrorCode.INVALID_URI);
-            case "TooLongHttpHeaderException" -> exchange.refuse(431, StorageErrorCode.INVALID_HEADER_VALUE);
-            default -> exchange.refuse(400, StorageErrorCode.INVALID_INPUT);
+            case "TooLongHttpLineException" -> exchange.refuse(414, StorageErrorCode.INVALID_URI,
+                    "The request line is longer than " + settings().maxUriBytes() + " bytes (lazuli.http.max-uri).");
+            case "TooLongHttpHeaderException" -> exchange.refuse(431, StorageErrorCode.INVALID_HEADER_VALUE,
+                    "The headers are longer than " + settings().maxHeaderBytes() + " bytes (lazuli.http.max-headers).");
+            default -> exchange.refuse(400, StorageErrorCode.INVALID_INPUT, "The request is not valid HTTP.");
         }
     }
 

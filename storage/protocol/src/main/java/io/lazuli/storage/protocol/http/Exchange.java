@@ -112,9 +112,9 @@ final class Exchange {
     }
 
     /** Answers a request that could not even be parsed, and closes its connection. */
-    void refuse(int status, StorageErrorCode error) {
+    void refuse(int status, StorageErrorCode error, String reason) {
         writer.closeAfterwards();
-        Reply reply = writer.errorReply(new StorageException(error));
+        Reply reply = writer.errorReply(new StorageException(error, Map.of("Reason", reason)));
         write(Reply.of(status, reply.contentType(), reply.body()).header("x-ms-error-code", error.code()));
     }
 

@@ -70,6 +70,20 @@ class HttpEdgeTest extends EchoEdgeTest {
     }
 
     @Test
+    void headsMayHave64KibAndTheErrorNamesWhatIsLonger() throws Exception {
+        String text = "x".repeat(65_000);
+        try (WireClient client = start("")) {
+            assertEquals(200, client.send(head("GET", "/acc/q?" + text, "x-long: " + text)).answer().status());
+            String body = client.send(head("GET", "/acc/q?" + "x".repeat(65_536))).answer().body();
+            assertTrue(body.contains("request line is longer than 65536 bytes"), body);
+        }
+        try (WireClient client = new WireClient(edge.port())) {
+            String body = client.send(head("GET", "/acc/q", "x-long: " + "x".repeat(65_536))).answer().body();
+            assertTrue(body.contains("headers are longer than 65536 bytes"), body);
+        }
+    }
+
+    @Test
     void longUriAndLongHeadersAreRefused() throws Exception {
         try (WireClient client = start("max-uri = 2 KiB, max-headers = 2 KiB")) {
             assertEquals(414, client.send(head("GET", "/acc/" + "x".repeat(3000))).answer().status());
