@@ -26,7 +26,7 @@ public enum BlobOperation {
     SET_SERVICE_PROPERTIES(SERVICE, true, "w"),
     GET_SERVICE_STATS(SERVICE, false, "r"),
     LIST_CONTAINERS(SERVICE, false, "l"),
-    FIND_BLOBS_BY_TAGS(SERVICE, false, "f"),
+    FIND_BLOBS_BY_TAGS(OBJECT, false, "f"),
     GET_USER_DELEGATION_KEY(SERVICE, false),
     /** What it may is asked for each of its operations. */
     BATCH(SERVICE, false, ""),
@@ -39,7 +39,7 @@ public enum BlobOperation {
     SET_CONTAINER_METADATA(CONTAINER, true, "w"),
     GET_CONTAINER_ACL(CONTAINER, false),
     SET_CONTAINER_ACL(CONTAINER, true),
-    LEASE_CONTAINER(CONTAINER, true, "w", "d"),
+    LEASE_CONTAINER(CONTAINER, true, "w"),
     DELETE_CONTAINER(CONTAINER, true, "d"),
     RESTORE_CONTAINER(CONTAINER, true, "w"),
     LIST_BLOBS(CONTAINER, false, "l"),
@@ -60,7 +60,7 @@ public enum BlobOperation {
     DELETE_VERSION(OBJECT, true, "x"),
     DELETE_PERMANENTLY(OBJECT, true, "y"),
     UNDELETE_BLOB(OBJECT, true, "w", "d"),
-    LEASE_BLOB(OBJECT, true, "w", "d"),
+    LEASE_BLOB(OBJECT, true, "w"),
 
     // Of their parts
     PUT_BLOCK(OBJECT, true, "w"),
@@ -90,6 +90,8 @@ public enum BlobOperation {
     private static final char TAGS = 't';
     private static final Set<String> NOT_FOR_EVERYBODY = Set.of("deleted", "deletedwithversions", "tags", "uncommittedblobs");
     private static final Permission OVERWRITE = Permission.of("w");
+    private static final Permission BREAK_LEASE = Permission.of("w", "d");
+    private static final Permission BREAK_LEASE_WITH_TAGS = Permission.of("wt", "dt");
 
     private final ResourceType resourceType;
     private final boolean write;
@@ -112,6 +114,9 @@ public enum BlobOperation {
     /** The same of a request that sets tags beside its operation, or makes them its condition, which takes their letter too. */
     public Requirement requirement(BlobResource resource, SignableRequest request) {
         boolean tags = request.header("x-ms-tags") != null || request.header("x-ms-if-tags") != null;
+        if ((this == LEASE_BLOB || this == LEASE_CONTAINER) && "break".equalsIgnoreCase(request.header("x-ms-lease-action"))) {
+            return requirement(resource, tags && this == LEASE_BLOB ? BREAK_LEASE_WITH_TAGS : BREAK_LEASE, PublicAccess.NONE);
+        }
         return tags && resourceType == OBJECT
                 ? requirementWithTags(resource) : requirement(resource, permission, isForAccountOnly(request) ? PublicAccess.NONE : publicAccess());
     }
@@ -145,6 +150,7 @@ public enum BlobOperation {
     private boolean isOfServiceSignatures() {
         return switch (this) {
             case LIST_BLOBS, FIND_IN_CONTAINER, BATCH_IN_CONTAINER, GET_ACCOUNT_INFORMATION -> true;
+            case FIND_BLOBS_BY_TAGS -> false;
             default -> resourceType == OBJECT;
         };
     }
