@@ -2,6 +2,8 @@ package io.lazuli.security;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 
 /**
  * A request's query parameters, decoded once, in the order in which they came. Names are compared without regard to
@@ -11,15 +13,26 @@ public final class QueryString {
 
     public static final int MAX_PARAMETERS = 100;
 
+    /** Parameters with free text: names in lists, and the response headers of a SAS. */
+    private static final Set<String> FORM_ENCODED =
+            Set.of("prefix", "marker", "delimiter", "rscc", "rscd", "rsce", "rscl", "rsct");
+
     private static final QueryString EMPTY = new QueryString(List.of());
 
     /** @param rawValue as it was sent, still escaped */
     public record Parameter(String name, String value, String rawValue) {}
 
     private final List<Parameter> parameters;
+    private final QueryString literal;
 
     private QueryString(List<Parameter> parameters) {
         this.parameters = parameters;
+        this.literal = this;
+    }
+
+    private QueryString(List<Parameter> parameters, QueryString literal) {
+        this.parameters = parameters;
+        this.literal = literal;
     }
 
     public static QueryString empty() {
@@ -58,6 +71,32 @@ public final class QueryString {
             start = end + 1;
         }
         return new QueryString(List.copyOf(parameters));
+    }
+
+    /** With {@code +} read as {@code %20} in the parameters that some clients encode as HTML forms do. */
+    public QueryString withPlusAsSpace() {
+        List<Parameter> changed = null;
+        for (int i = 0; i < parameters.size(); i++) {
+            Parameter parameter = parameters.get(i);
+            if (parameter.rawValue.indexOf('+') >= 0 && isFormEncoded(parameter)) {
+                changed = changed == null ? new ArrayList<>(parameters) : changed;
+                String raw = parameter.rawValue.replace("+", "%20");
+                changed.set(i, new Parameter(parameter.name, PercentCoding.decode(raw), raw));
+            }
+        }
+        return changed == null ? this : new QueryString(List.copyOf(changed), this);
+    }
+
+    /** A comparison needs spaces, so a table's filter shows how its client encodes them. */
+    private static boolean isFormEncoded(Parameter parameter) {
+        String name = parameter.name.toLowerCase(Locale.ROOT);
+        return FORM_ENCODED.contains(name)
+                || ((name.equals("$filter") || name.equals("$select")) && parameter.value.indexOf(' ') < 0);
+    }
+
+    /** Undoes {@link #withPlusAsSpace}. The same object if that changed nothing. */
+    public QueryString literal() {
+        return literal;
     }
 
     /** The first value of that name, or null. */

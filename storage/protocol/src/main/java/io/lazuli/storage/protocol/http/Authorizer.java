@@ -2,12 +2,16 @@ package io.lazuli.storage.protocol.http;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.AccountKeys;
+import io.lazuli.security.QueryString;
+import io.lazuli.security.RefusedException;
 import io.lazuli.security.SasGrant;
 import io.lazuli.security.SasVerifier;
 import io.lazuli.security.SharedKeyVerifier;
 import io.lazuli.security.SigningKey;
 import io.lazuli.security.StorageService;
 import io.lazuli.storage.partition.blob.ContainerState.PublicAccess;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Finds out who sends a request and whether he may: by the {@code Authorization} header (SharedKey, SharedKeyLite), else by a shared access
@@ -41,6 +45,29 @@ public final class Authorizer {
      * @throws io.lazuli.security.RefusedException if they are not genuine or do not
      */
     public Access authorize(ServiceRequest request, Requirement requirement) {
+        return inEitherReading(request.isAmbiguous(), () -> authorizeAsRead(request, requirement), () -> {
+            request.readLiterally();
+            return authorizeAsRead(request, requirement);
+        });
+    }
+
+    /** The signature decides what an ambiguous request means. If it fits neither reading, the error is that of the usual one. */
+    private static <T> T inEitherReading(boolean ambiguous, Supplier<T> usual, Supplier<T> literal) {
+        try {
+            return usual.get();
+        } catch (RefusedException first) {
+            if (!ambiguous || first.reason() != RefusedException.Reason.AUTHENTICATION_FAILED) {
+                throw first;
+            }
+            try {
+                return literal.get();
+            } catch (RefusedException second) {
+                throw second.reason() == first.reason() ? first : second;
+            }
+        }
+    }
+
+    private Access authorizeAsRead(ServiceRequest request, Requirement requirement) {
         if (request.header("Authorization") == null && SasVerifier.isSigned(request.query())) {
             SasGrant grant = signatures.verify(
                     request.query(), request.account(), requirement.resource(), requirement.blob(), request::remoteAddress, request.isHttps());
@@ -60,8 +87,10 @@ public final class Authorizer {
      * @throws io.lazuli.security.RefusedException if it is not genuine or does not cover the requirement
      */
     public Access authorizeSource(ServiceRequest request, RequestTarget source, Requirement requirement) {
-        SasGrant grant = signatures.verify(
-                source.query(), source.account(), requirement.resource(), requirement.blob(), request::remoteAddress, request.isHttps());
+        Function<QueryString, SasGrant> verify = query -> signatures.verify(
+                query, source.account(), requirement.resource(), requirement.blob(), request::remoteAddress, request.isHttps());
+        QueryString usual = source.query();
+        SasGrant grant = inEitherReading(usual != usual.literal(), () -> verify.apply(usual), () -> verify.apply(usual.literal()));
         return Access.of(grant, requirement, clock, () -> isKey(source.account(), grant.signer()));
     }
 

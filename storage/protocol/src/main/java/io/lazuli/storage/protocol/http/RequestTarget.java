@@ -45,7 +45,7 @@ public record RequestTarget(
         int start = pathStart(uri);
         int question = uri.indexOf('?', start);
         String rawPath = uri.substring(start, question < 0 ? uri.length() : question);
-        QueryString query = question < 0 ? QueryString.empty() : QueryString.parse(uri.substring(question + 1));
+        QueryString query = question < 0 ? QueryString.empty() : QueryString.parse(uri.substring(question + 1)).withPlusAsSpace();
         String authority = start > 0 ? uri.substring(uri.indexOf("://") + 3, start) : host == null ? "" : host;
         String ofHost = accountOfHost(authority, service);
         if (ofHost != null) {

@@ -25,6 +25,7 @@ public final class ServiceRequest implements SignableRequest {
     private final String requestId;
     private final RequestTarget target;
     private final ServiceVersion version;
+    private boolean literal;
 
     /** @throws StorageException if the request line or a header that every operation has is wrong */
     ServiceRequest(HttpServerRequest http, String requestId, StorageService service) {
@@ -118,6 +119,16 @@ public final class ServiceRequest implements SignableRequest {
         return visible;
     }
 
+    /** Whether clients differ in what they mean by this request, and so in the text that they sign. */
+    boolean isAmbiguous() {
+        return target.query() != target.query().literal();
+    }
+
+    /** From now on a plus sign in the query is a plus sign. */
+    void readLiterally() {
+        literal = true;
+    }
+
     public String requestId() {
         return requestId;
     }
@@ -197,7 +208,7 @@ public final class ServiceRequest implements SignableRequest {
 
     @Override
     public QueryString query() {
-        return target.query();
+        return literal ? target.query().literal() : target.query();
     }
 
     @Override

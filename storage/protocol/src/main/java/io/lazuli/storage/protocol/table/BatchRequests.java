@@ -228,7 +228,7 @@ final class BatchRequests {
             try {
                 return new Target(
                         TableResource.parse(List.of(PercentCoding.decode(path.substring(slash + 1)))),
-                        QueryString.parse(question < 0 ? null : uri.substring(question + 1)));
+                        QueryString.parse(question < 0 ? null : uri.substring(question + 1)).withPlusAsSpace());
             } catch (IllegalArgumentException e) {
                 throw new StorageException(StorageErrorCode.INVALID_URI);
             }
