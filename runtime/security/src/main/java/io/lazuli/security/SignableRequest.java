@@ -16,6 +16,11 @@ public interface SignableRequest {
     /** The header's value without surrounding blanks, several of one name joined by commas; null if absent. Names ignore case. */
     String header(String name);
 
+    /** The version whose rules make the signed text, null for the oldest. */
+    default String signingVersion() {
+        return header("x-ms-version");
+    }
+
     /** All headers, each line for itself. */
     Iterable<Map.Entry<String, String>> headers();
 }

@@ -190,7 +190,7 @@ final class StringToSign {
     }
 
     private static boolean isVersionSince(SignableRequest request, String version) {
-        String own = request.header("x-ms-version");
+        String own = request.signingVersion();
         return own != null && own.compareTo(version) >= 0;
     }
 

@@ -1,7 +1,6 @@
 package io.lazuli.storage.protocol.blob;
 
 import io.lazuli.kernel.Clock;
-import io.lazuli.security.StorageService;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.properties.AccessPolicy;
@@ -100,7 +99,7 @@ final class BatchRequests {
     private Part plan(ServiceRequest batch, String container, HttpPart http) {
         BlobOperation operation = null;
         try {
-            ServiceRequest request = batch.part(http.method(), http.uri(), http.headers(), StorageService.BLOB);
+            ServiceRequest request = batch.part(http.method(), http.uri(), http.headers(), container);
             BlobResource resource = BlobResource.parse(request.rawBelowAccount(), request.query().first("restype"));
             if (!request.account().equals(batch.account()) || container != null && !container.equals(resource.container())) {
                 throw new StorageException(StorageErrorCode.INVALID_URI);

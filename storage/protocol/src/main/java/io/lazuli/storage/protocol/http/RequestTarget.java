@@ -45,7 +45,7 @@ public record RequestTarget(
         int start = pathStart(uri);
         int question = uri.indexOf('?', start);
         String rawPath = uri.substring(start, question < 0 ? uri.length() : question);
-        QueryString query = question < 0 ? QueryString.empty() : QueryString.parse(uri.substring(question + 1)).withPlusAsSpace();
+        QueryString query = query(uri, question);
         String authority = start > 0 ? uri.substring(uri.indexOf("://") + 3, start) : host == null ? "" : host;
         String ofHost = accountOfHost(authority, service);
         if (ofHost != null) {
@@ -58,6 +58,35 @@ public record RequestTarget(
         int accountEnd = rawPath.indexOf('/', 1);
         String ofPath = PercentCoding.decode(rawPath.substring(1, accountEnd < 0 ? rawPath.length() : accountEnd));
         return of(rawPath, ofPath, false, false, authority, accountEnd < 0 ? rawPath.length() : accountEnd + 1, query);
+    }
+
+    private static QueryString query(String uri, int question) {
+        return question < 0 ? QueryString.empty() : QueryString.parse(uri.substring(question + 1)).withPlusAsSpace();
+    }
+
+    static boolean isAbsolute(String uri) {
+        int slash = uri.indexOf('/');
+        return slash > 0 && uri.startsWith("://", slash - 1);
+    }
+
+    /**
+     * A part of the batch that this is. Clients leave out the first slash, or the account although the batch has it in its path.
+     *
+     * @param container that the batch is for, null if it is for the account
+     */
+    RequestTarget part(String uri, String container) {
+        int question = uri.indexOf('?');
+        String path = (uri.startsWith("/") ? "" : "/") + (question < 0 ? uri : uri.substring(0, question));
+        String named = account + (secondary ? SECONDARY : "");
+        int below = 1;
+        for (String label : List.of(account, account + SECONDARY)) {
+            // In the batch of a container that is named as its account, the name alone is the container.
+            if (!hostStyle && path.startsWith("/" + label + "/" + (label.equals(container) ? container + "/" : ""))) {
+                named = label;
+                below = label.length() + 2;
+            }
+        }
+        return of(path, named, hostStyle, false, authority, below, query(uri, question));
     }
 
     private static RequestTarget of(

@@ -10,6 +10,7 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** The head of a request to a storage service, parsed once: where it goes, in which version, under which id. Event loop only. */
 public final class ServiceRequest implements SignableRequest {
@@ -25,6 +26,8 @@ public final class ServiceRequest implements SignableRequest {
     private final String requestId;
     private final RequestTarget target;
     private final ServiceVersion version;
+    /** Whether it has its version from another request. */
+    private final boolean inherits;
     private boolean literal;
 
     /** @throws StorageException if the request line or a header that every operation has is wrong */
@@ -33,7 +36,8 @@ public final class ServiceRequest implements SignableRequest {
         this.method = http.method().name();
         this.headers = http.headers();
         this.requestId = requestId;
-        this.target = target(http.uri(), headers.get("Host"), service);
+        this.target = parsed(() -> RequestTarget.parse(http.uri(), headers.get("Host"), service));
+        this.inherits = false;
         this.version = versionOf(target.query());
         String clientRequestId = headers.get("x-ms-client-request-id");
         if (clientRequestId != null && !isClientRequestId(clientRequestId)) {
@@ -41,18 +45,9 @@ public final class ServiceRequest implements SignableRequest {
         }
     }
 
-    private ServiceRequest(ServiceRequest batch, String method, String uri, MultiMap headers, StorageService service) {
-        this.http = batch.http;
-        this.method = method;
-        this.headers = headers;
-        this.requestId = batch.requestId;
-        this.target = target(uri, batch.headers.get("Host"), service);
-        this.version = batch.version;
-    }
-
-    private static RequestTarget target(String uri, String host, StorageService service) {
+    private static RequestTarget parsed(Supplier<RequestTarget> parser) {
         try {
-            return RequestTarget.parse(uri, host, service);
+            return parser.get();
         } catch (IllegalArgumentException e) {
             throw new StorageException(StorageErrorCode.REQUEST_URL_FAILED_TO_PARSE);
         }
@@ -61,15 +56,18 @@ public final class ServiceRequest implements SignableRequest {
     /**
      * A request inside of this one's body: with a line and headers of its own, of the same client and in the same version.
      *
+     * @param container that the batch is for, null if it is for the account
      * @throws StorageException RequestUrlFailedToParse
      */
-    public ServiceRequest part(String partMethod, String uri, Map<String, String> partHeaders, StorageService service) {
-        return new ServiceRequest(this, partMethod, uri, MultiMap.caseInsensitiveMultiMap().addAll(partHeaders), service);
+    public ServiceRequest part(String partMethod, String uri, Map<String, String> partHeaders, String container) {
+        return new ServiceRequest(this, partMethod, MultiMap.caseInsensitiveMultiMap().addAll(partHeaders), parsed(
+                () -> RequestTarget.isAbsolute(uri) ? RequestTarget.parse(uri, null, StorageService.BLOB) : target.part(uri, container)));
     }
 
-    private ServiceRequest(ServiceRequest whole, MultiMap headers, RequestTarget target) {
+    private ServiceRequest(ServiceRequest whole, String method, MultiMap headers, RequestTarget target) {
         this.http = whole.http;
-        this.method = whole.method;
+        this.method = method;
+        this.inherits = true;
         this.headers = headers;
         this.requestId = whole.requestId;
         this.target = target;
@@ -78,12 +76,12 @@ public final class ServiceRequest implements SignableRequest {
 
     /** For the same path of the same account. */
     public ServiceRequest withoutQuery() {
-        return new ServiceRequest(this, headers, target.withoutQuery());
+        return new ServiceRequest(this, method, headers, target.withoutQuery());
     }
 
     /** The same, that says nothing but its path. */
     public ServiceRequest withoutQueryAndHeaders() {
-        return new ServiceRequest(this, MultiMap.caseInsensitiveMultiMap(), target.withoutQuery());
+        return new ServiceRequest(this, method, MultiMap.caseInsensitiveMultiMap(), target.withoutQuery());
     }
 
     /** Of the version that executes the request: {@code api-version}, else the header, else the signature's. */
@@ -121,10 +119,10 @@ public final class ServiceRequest implements SignableRequest {
 
     /** Whether clients differ in what they mean by this request, and so in the text that they sign. */
     boolean isAmbiguous() {
-        return target.query() != target.query().literal();
+        return inherits || target.query() != target.query().literal();
     }
 
-    /** From now on a plus sign in the query is a plus sign. */
+    /** From now on a plus sign in the query is a plus sign, and a part is signed without the version of its batch. */
     void readLiterally() {
         literal = true;
     }
@@ -199,6 +197,11 @@ public final class ServiceRequest implements SignableRequest {
     @Override
     public String method() {
         return method;
+    }
+
+    @Override
+    public String signingVersion() {
+        return inherits && !literal ? version.date() : header("x-ms-version");
     }
 
     @Override
