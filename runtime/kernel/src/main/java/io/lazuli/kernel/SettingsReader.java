@@ -2,7 +2,10 @@ package io.lazuli.kernel;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigUtil;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -86,6 +89,17 @@ public final class SettingsReader {
 
     public List<String> strings(String key) {
         return List.copyOf(read(key, "a list of strings", config::getStringList));
+    }
+
+    /** An object of strings. Its names may have dots, with or without quotation marks. */
+    public Map<String, String> stringsByName(String key) {
+        return read(key, "an object of strings", path -> {
+            Config object = config.getConfig(path);
+            Map<String, String> strings = new TreeMap<>();
+            object.entrySet().forEach(entry ->
+                    strings.put(String.join(".", ConfigUtil.splitPath(entry.getKey())), object.getString(entry.getKey())));
+            return strings;
+        });
     }
 
     /** For checks of a caller's own: an exception that names {@code key} in full. */

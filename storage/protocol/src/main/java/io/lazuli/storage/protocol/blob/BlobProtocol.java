@@ -54,6 +54,11 @@ final class BlobProtocol implements StorageProtocol {
     }
 
     @Override
+    public boolean isAccount(String account) {
+        return authorizer.isAccount(account);
+    }
+
+    @Override
     public String serverName() {
         return "Lazuli-Blob/1.0";
     }

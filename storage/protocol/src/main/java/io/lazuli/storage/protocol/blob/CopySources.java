@@ -3,7 +3,6 @@ package io.lazuli.storage.protocol.blob;
 import io.lazuli.kernel.Failures;
 import io.lazuli.security.RefusedException;
 import io.lazuli.security.SasVerifier;
-import io.lazuli.security.StorageService;
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
@@ -80,24 +79,16 @@ final class CopySources {
             throw Heads.invalid("x-ms-copy-source", url);
         }
         BlobConditions conditions = Conditions.ofSource(call.head(), call.nowMillis());
-        RequestTarget target;
+        Optional<RequestTarget> target;
         try {
-            target = RequestTarget.parse(url, null, StorageService.BLOB);
+            target = call.head() instanceof ServiceRequest request ? request.localTarget(url) : Optional.empty();
         } catch (IllegalArgumentException e) {
             throw Heads.invalid("x-ms-copy-source", url);
         }
-        if (!isHere(call, target)) {
+        if (target.isEmpty()) {
             return remote.open(call, url, range, maxBytes);
         }
-        return openHere(call, url, target, range, conditions, maxBytes);
-    }
-
-    private static boolean isHere(BlobCall call, RequestTarget source) {
-        String own = call.accountEndpoint().substring(call.accountEndpoint().indexOf("://") + 3);
-        int path = own.indexOf('/');
-        String ownHost = path < 0 ? own.substring(own.indexOf('.') + 1) : own.substring(0, path);
-        String host = source.hostStyle() ? source.authority().substring(source.authority().indexOf('.') + 1) : source.authority();
-        return host.equalsIgnoreCase(ownHost);
+        return openHere(call, url, target.get(), range, conditions, maxBytes);
     }
 
     private CompletionStage<OpenSource> openHere(

@@ -37,6 +37,7 @@ final class EdgeLoop extends VerticleBase {
 
     private final HttpEdge edge;
     private final StorageProtocol protocol;
+    private final AccountHosts hosts;
     private final int listenPort;
     private final RequestIds requestIds = new RequestIds(ThreadLocalRandom.current().nextLong());
     private final Set<Exchange> underWay = new LinkedHashSet<>();
@@ -49,6 +50,7 @@ final class EdgeLoop extends VerticleBase {
     EdgeLoop(HttpEdge edge, StorageProtocol protocol, int listenPort) {
         this.edge = edge;
         this.protocol = protocol;
+        this.hosts = new AccountHosts(protocol.service(), edge.settings().customDomains(), protocol::isAccount);
         this.listenPort = listenPort;
         this.buffers = new BufferBudget(edge.settings().maxBufferedBytes() / edge.settings().eventLoops());
     }
@@ -185,6 +187,10 @@ final class EdgeLoop extends VerticleBase {
 
     StorageProtocol protocol() {
         return protocol;
+    }
+
+    AccountHosts hosts() {
+        return hosts;
     }
 
     Clock clock() {

@@ -98,7 +98,7 @@ final class Exchange {
             times.awaitBody();
             loop.opened(this);
             http.exceptionHandler(failure -> lost());
-            request = new ServiceRequest(http, requestId, loop.protocol().service());
+            request = new ServiceRequest(http, requestId, loop.hosts());
             times.headRead(request);
             writer.headRead(request);
             if (body.framing().isLengthMissing()) {

@@ -2,6 +2,7 @@ package io.lazuli.storage.protocol.http;
 
 import com.typesafe.config.Config;
 import io.lazuli.kernel.SettingsReader;
+import java.util.Map;
 
 /**
  * The limits of one HTTP front end; read from {@code lazuli.http}, explained in this module's {@code reference.conf}.
@@ -11,7 +12,7 @@ import io.lazuli.kernel.SettingsReader;
 public record HttpEdgeSettings(
         int eventLoops, int maxInFlight, long retryAfterMillis, int maxConnections, int maxUriBytes, int maxHeaderBytes,
         long maxBufferedBytes, long idleTimeoutMillis, long headTimeoutMillis, long bodyTimeoutMillis, long requestTimeoutMillis, long writeMillisPerMib,
-        long readMillisPerMib, long slowMillis, long stopTimeoutMillis) {
+        long readMillisPerMib, long slowMillis, long stopTimeoutMillis, Map<String, HostAccount> customDomains) {
 
     private static final int MAX_EVENT_LOOPS = 256;
     private static final long SECOND_MILLIS = 1_000;
@@ -36,7 +37,8 @@ public record HttpEdgeSettings(
                 reader.millisIn("write-time-per-mib", 100, HOUR_MILLIS),
                 reader.millisIn("read-time-per-mib", 100, HOUR_MILLIS),
                 reader.millisIn("slow-after", 10, HOUR_MILLIS),
-                reader.millisIn("stop-timeout", 0, HOUR_MILLIS));
+                reader.millisIn("stop-timeout", 0, HOUR_MILLIS),
+                HostAccount.customDomains(reader));
         if (settings.idleTimeoutMillis <= settings.requestTimeoutMillis) {
             throw reader.wrong("idle-timeout", "must be longer than request-timeout");
         }

@@ -1,20 +1,14 @@
 package io.lazuli.storage.protocol.http;
 
-import io.lazuli.security.AccountName;
 import io.lazuli.security.PercentCoding;
 import io.lazuli.security.QueryString;
-import io.lazuli.security.StorageService;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * What a request's line and {@code Host} ask for. Host-style, {@code account.queue.host} names the account and the whole path is
- * below it; with any other host, an IP address for instance, the path begins with the account: {@code /account/segment/segment}.
- * {@code account-secondary} is the account's secondary location in both. {@code account.web.host}, also {@code account.z1.web.host} as addresses
- * of web sites have a zone, is the account's static web site.
+ * What a request's line and {@code Host} ask for. If the host names the account ({@link AccountHosts}), the whole path is below it.
+ * With any other host the path begins with the account: {@code /account/segment/segment}. {@code account-secondary} is the account's
+ * secondary location in both.
  *
  * @param rawPath as sent, still escaped
  * @param account without {@code -secondary}
@@ -31,32 +25,31 @@ public record RequestTarget(
     static final int MAX_SEGMENTS = 256;
 
     private static final String SECONDARY = "-secondary";
-    private static final String ACCOUNT_LABEL_REGEX = AccountName.REGEX + "(" + SECONDARY + ")?";
-    private static final Pattern ACCOUNT_LABEL = Pattern.compile(ACCOUNT_LABEL_REGEX);
-    private static final Pattern WEBSITE_HOST = Pattern.compile("(" + ACCOUNT_LABEL_REGEX + ")(\\.z[0-9]{1,3})?\\.web\\..+");
+
+    @FunctionalInterface
+    interface Hosts {
+
+        /** What the host names; null if the first segment of the path names the account. */
+        HostAccount accountOf(String authority, String firstSegment);
+    }
 
     /**
      * @param uri of the request line, in origin form or absolute
      * @param host the {@code Host} header, or null; an absolute URI has its own
-     * @param service which host names must name to name an account
      * @throws IllegalArgumentException if the URI is neither, or has a broken escape
      */
-    public static RequestTarget parse(String uri, String host, StorageService service) {
+    static RequestTarget parse(String uri, String host, Hosts hosts) {
         int start = pathStart(uri);
         int question = uri.indexOf('?', start);
         String rawPath = uri.substring(start, question < 0 ? uri.length() : question);
         QueryString query = query(uri, question);
         String authority = start > 0 ? uri.substring(uri.indexOf("://") + 3, start) : host == null ? "" : host;
-        String ofHost = accountOfHost(authority, service);
-        if (ofHost != null) {
-            return of(rawPath, ofHost, true, false, authority, 1, query);
-        }
-        Matcher website = WEBSITE_HOST.matcher(authority.toLowerCase(Locale.ROOT));
-        if (service == StorageService.BLOB && website.matches()) {
-            return of(rawPath, website.group(1), true, true, authority, 1, query);
-        }
         int accountEnd = rawPath.indexOf('/', 1);
         String ofPath = PercentCoding.decode(rawPath.substring(1, accountEnd < 0 ? rawPath.length() : accountEnd));
+        HostAccount ofHost = hosts.accountOf(authority, ofPath);
+        if (ofHost != null) {
+            return of(rawPath, ofHost.label(), true, ofHost.website(), authority, 1, query);
+        }
         return of(rawPath, ofPath, false, false, authority, accountEnd < 0 ? rawPath.length() : accountEnd + 1, query);
     }
 
@@ -92,7 +85,7 @@ public record RequestTarget(
     private static RequestTarget of(
             String rawPath, String named, boolean hostStyle, boolean website, String authority, int below, QueryString query) {
         boolean secondary = named.endsWith(SECONDARY);
-        String account = secondary ? named.substring(0, named.length() - SECONDARY.length()) : named;
+        String account = accountOfLabel(named);
         return new RequestTarget(
                 rawPath, account, secondary, hostStyle, website, authority, rawPath.substring(Math.min(below, rawPath.length())),
                 segments(rawPath, below), query);
@@ -102,17 +95,8 @@ public record RequestTarget(
         return new RequestTarget(rawPath, account, secondary, hostStyle, website, authority, rawBelowAccount, segments, QueryString.empty());
     }
 
-    /** The account that {@code account.service.…} names, perhaps with {@code -secondary}; null if the host is of another form. */
-    private static String accountOfHost(String authority, StorageService service) {
-        int first = authority.indexOf('.');
-        int second = authority.indexOf('.', first + 1);
-        if (first < 0 || second < 0 || second == authority.length() - 1
-                || !authority.regionMatches(true, first + 1, service.label(), 0, second - first - 1)
-                || second - first - 1 != service.label().length()) {
-            return null;
-        }
-        String label = authority.substring(0, first).toLowerCase(Locale.ROOT);
-        return ACCOUNT_LABEL.matcher(label).matches() ? label : null;
+    static String accountOfLabel(String label) {
+        return label.endsWith(SECONDARY) ? label.substring(0, label.length() - SECONDARY.length()) : label;
     }
 
     /** The account's address as the client sees it, without a slash at the end. */

@@ -3,13 +3,13 @@ package io.lazuli.storage.protocol.http;
 import io.lazuli.security.QueryString;
 import io.lazuli.security.SasVerifier;
 import io.lazuli.security.SignableRequest;
-import io.lazuli.security.StorageService;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The head of a request to a storage service, parsed once: where it goes, in which version, under which id. Event loop only. */
@@ -21,6 +21,7 @@ public final class ServiceRequest implements SignableRequest {
     private static final int MAX_TIMEOUT_DIGITS = 6;
 
     private final HttpServerRequest http;
+    private final AccountHosts hosts;
     private final String method;
     private final MultiMap headers;
     private final String requestId;
@@ -31,12 +32,13 @@ public final class ServiceRequest implements SignableRequest {
     private boolean literal;
 
     /** @throws StorageException if the request line or a header that every operation has is wrong */
-    ServiceRequest(HttpServerRequest http, String requestId, StorageService service) {
+    ServiceRequest(HttpServerRequest http, String requestId, AccountHosts hosts) {
+        this.hosts = hosts;
         this.http = http;
         this.method = http.method().name();
         this.headers = http.headers();
         this.requestId = requestId;
-        this.target = parsed(() -> RequestTarget.parse(http.uri(), headers.get("Host"), service));
+        this.target = parsed(() -> RequestTarget.parse(http.uri(), headers.get("Host"), hosts));
         this.inherits = false;
         this.version = versionOf(target.query());
         String clientRequestId = headers.get("x-ms-client-request-id");
@@ -61,17 +63,31 @@ public final class ServiceRequest implements SignableRequest {
      */
     public ServiceRequest part(String partMethod, String uri, Map<String, String> partHeaders, String container) {
         return new ServiceRequest(this, partMethod, MultiMap.caseInsensitiveMultiMap().addAll(partHeaders), parsed(
-                () -> RequestTarget.isAbsolute(uri) ? RequestTarget.parse(uri, null, StorageService.BLOB) : target.part(uri, container)));
+                () -> RequestTarget.isAbsolute(uri) ? resolve(uri) : target.part(uri, container)));
     }
 
     private ServiceRequest(ServiceRequest whole, String method, MultiMap headers, RequestTarget target) {
         this.http = whole.http;
+        this.hosts = whole.hosts;
         this.method = method;
         this.inherits = true;
         this.headers = headers;
         this.requestId = whole.requestId;
         this.target = target;
         this.version = whole.version;
+    }
+
+    /**
+     * What an address that this request names asks of this service; empty if it leads elsewhere.
+     *
+     * @throws IllegalArgumentException if it is no URI
+     */
+    public Optional<RequestTarget> localTarget(String url) {
+        return Optional.of(resolve(url)).filter(other -> hosts.isSameService(target, other));
+    }
+
+    private RequestTarget resolve(String url) {
+        return RequestTarget.parse(url, null, hosts);
     }
 
     /** For the same path of the same account. */

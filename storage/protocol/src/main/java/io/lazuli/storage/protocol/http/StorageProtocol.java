@@ -17,6 +17,9 @@ public interface StorageProtocol {
 
     StorageService service();
 
+    /** @throws io.lazuli.security.KeysUnknownException while this node cannot know whether the account exists */
+    boolean isAccount(String account);
+
     /** The {@code Server} header, e.g. {@code Lazuli-Queue/1.0}. */
     String serverName();
 

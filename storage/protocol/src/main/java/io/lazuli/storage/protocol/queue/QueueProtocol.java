@@ -46,6 +46,11 @@ final class QueueProtocol implements StorageProtocol {
     }
 
     @Override
+    public boolean isAccount(String account) {
+        return authorizer.isAccount(account);
+    }
+
+    @Override
     public String serverName() {
         return "Lazuli-Queue/1.0";
     }

@@ -50,6 +50,11 @@ final class TableProtocol implements StorageProtocol {
     }
 
     @Override
+    public boolean isAccount(String account) {
+        return authorizer.isAccount(account);
+    }
+
+    @Override
     public String serverName() {
         return "Lazuli-Table/1.0";
     }

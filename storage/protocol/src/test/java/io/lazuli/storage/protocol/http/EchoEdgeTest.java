@@ -77,6 +77,11 @@ abstract class EchoEdgeTest {
         }
 
         @Override
+        public boolean isAccount(String account) {
+            return account.equals("acc");
+        }
+
+        @Override
         public String serverName() {
             return "Echo/1.0";
         }

@@ -7,12 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.security.StorageService;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestTargetTest {
+
+    private static final AccountHosts QUEUES = new AccountHosts(StorageService.QUEUE, Map.of(), name -> name.startsWith("acc"));
+    private static final AccountHosts BLOBS = new AccountHosts(StorageService.BLOB, Map.of(), name -> name.startsWith("acc"));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "absent", textBlock = """
@@ -35,7 +39,7 @@ class RequestTargetTest {
             /                | acc2.queue.localhost           | acc2 | false | absent          | http://acc2.queue.localhost
             """)
     void hostOrPathNamesTheAccount(String path, String host, String account, boolean secondary, String segments, String endpoint) {
-        RequestTarget target = RequestTarget.parse(path + "?comp=list", host, StorageService.QUEUE);
+        RequestTarget target = RequestTarget.parse(path + "?comp=list", host, QUEUES);
         assertEquals(account, target.account());
         assertEquals(secondary, target.secondary());
         assertEquals(segments == null ? List.of() : List.of(segments.split(",")), target.segments());
@@ -46,38 +50,38 @@ class RequestTargetTest {
 
     @Test
     void absoluteUriHasItsOwnHost() {
-        RequestTarget target = RequestTarget.parse("http://acc2.queue.localhost:1/q", "acc3.queue.localhost", StorageService.QUEUE);
+        RequestTarget target = RequestTarget.parse("http://acc2.queue.localhost:1/q", "acc3.queue.localhost", QUEUES);
         assertEquals("acc2", target.account());
         assertEquals("http://acc2.queue.localhost:1", target.accountEndpoint(false));
     }
 
     @Test
     void segmentsAreSplitBeforeTheyAreUnescaped() {
-        assertEquals(List.of("a/b", "c d", "", "e"), RequestTarget.parse("/acc1/a%2Fb/c%20d//e/", null, StorageService.QUEUE).segments());
+        assertEquals(List.of("a/b", "c d", "", "e"), RequestTarget.parse("/acc1/a%2Fb/c%20d//e/", null, QUEUES).segments());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"acc1/q", "http://host", "*", "", "/acc1/%zz", "/acc1/%C3"})
     void whatIsNoUriIsRefused(String uri) {
-        assertThrows(IllegalArgumentException.class, () -> RequestTarget.parse(uri, null, StorageService.QUEUE));
+        assertThrows(IllegalArgumentException.class, () -> RequestTarget.parse(uri, null, QUEUES));
     }
 
     @Test
     void tooManySegmentsAreRefused() {
-        RequestTarget.parse("/acc1" + "/s".repeat(RequestTarget.MAX_SEGMENTS), null, StorageService.QUEUE);
+        RequestTarget.parse("/acc1" + "/s".repeat(RequestTarget.MAX_SEGMENTS), null, QUEUES);
         assertThrows(IllegalArgumentException.class,
-                () -> RequestTarget.parse("/acc1" + "/s".repeat(RequestTarget.MAX_SEGMENTS + 1), null, StorageService.QUEUE));
+                () -> RequestTarget.parse("/acc1" + "/s".repeat(RequestTarget.MAX_SEGMENTS + 1), null, QUEUES));
     }
 
     @Test
     void webSitesHaveHostsOfTheirOwn() {
         for (String host : List.of("acc1.web.localhost:10000", "acc1.z1.web.localhost", "ACC1.Web.example.com")) {
-            RequestTarget target = RequestTarget.parse("/a/b%20c?d", host, StorageService.BLOB);
+            RequestTarget target = RequestTarget.parse("/a/b%20c?d", host, BLOBS);
             assertTrue(target.website(), host);
             assertEquals("acc1", target.account());
             assertEquals("a/b%20c", target.rawBelowAccount());
         }
-        assertFalse(RequestTarget.parse("/acc1/a", "acc1.web.localhost", StorageService.QUEUE).website());
-        assertFalse(RequestTarget.parse("/acc1/a", "acc1.blob.localhost", StorageService.BLOB).website());
+        assertFalse(RequestTarget.parse("/acc1/a", "acc1.web.localhost", QUEUES).website());
+        assertFalse(RequestTarget.parse("/acc1/a", "acc1.blob.localhost", BLOBS).website());
     }
 }
