@@ -1,7 +1,7 @@
 package io.lazuli.gateway;
 
 import com.typesafe.config.Config;
-import io.lazuli.gateway.http.AddressRange;
+import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.SettingsReader;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +25,7 @@ public record GatewaySettings(int eventLoops, List<AddressRange> trustedProxies,
         int loops = keys.intIn("event-loops", 0, 256);
         return new GatewaySettings(
                 loops > 0 ? loops : Math.min(Runtime.getRuntime().availableProcessors(), MAX_DEFAULT_EVENT_LOOPS),
-                keys.strings("trusted-proxies").stream().map(text -> range(keys, text)).toList(),
+                AddressRange.listOf(keys, "trusted-proxies"),
                 new Limits(
                         keys.intIn("max-connections", 1, MAX_COUNT),
                         (int) keys.bytesIn("max-head-size", 1 << 10, 1 << 20),
@@ -45,11 +45,6 @@ public record GatewaySettings(int eventLoops, List<AddressRange> trustedProxies,
                         nanos(keys, "stream-silence-timeout"),
                         nanos(keys, "stream-grace"),
                         nanos(keys, "upstream-idle-timeout")));
-    }
-
-    private static AddressRange range(SettingsReader keys, String text) {
-        return AddressRange.parse(text).orElseThrow(
-                () -> keys.wrong("trusted-proxies", "must list IP addresses or ranges such as 10.0.0.0/8, not '" + text + "'"));
     }
 
     private static long nanos(SettingsReader keys, String key) {

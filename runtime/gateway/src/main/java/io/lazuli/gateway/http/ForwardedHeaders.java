@@ -1,5 +1,6 @@
 package io.lazuli.gateway.http;
 
+import io.lazuli.kernel.AddressRange;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import io.netty.util.NetUtil;

@@ -3,6 +3,7 @@ package io.lazuli.gateway.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.kernel.AddressRange;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;

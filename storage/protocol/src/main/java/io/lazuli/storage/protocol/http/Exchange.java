@@ -98,7 +98,7 @@ final class Exchange {
             times.awaitBody();
             loop.opened(this);
             http.exceptionHandler(failure -> lost());
-            request = new ServiceRequest(http, requestId, loop.hosts());
+            request = new ServiceRequest(http, requestId, loop.hosts(), loop.settings().trustedProxies());
             times.headRead(request);
             writer.headRead(request);
             if (body.framing().isLengthMissing()) {

@@ -1,7 +1,9 @@
 package io.lazuli.storage.protocol.http;
 
 import com.typesafe.config.Config;
+import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.SettingsReader;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -12,7 +14,8 @@ import java.util.Map;
 public record HttpEdgeSettings(
         int eventLoops, int maxInFlight, long retryAfterMillis, int maxConnections, int maxUriBytes, int maxHeaderBytes,
         long maxBufferedBytes, long idleTimeoutMillis, long headTimeoutMillis, long bodyTimeoutMillis, long requestTimeoutMillis, long writeMillisPerMib,
-        long readMillisPerMib, long slowMillis, long stopTimeoutMillis, Map<String, HostAccount> customDomains) {
+        long readMillisPerMib, long slowMillis, long stopTimeoutMillis, Map<String, HostAccount> customDomains,
+        List<AddressRange> trustedProxies) {
 
     private static final int MAX_EVENT_LOOPS = 256;
     private static final long SECOND_MILLIS = 1_000;
@@ -38,7 +41,8 @@ public record HttpEdgeSettings(
                 reader.millisIn("read-time-per-mib", 100, HOUR_MILLIS),
                 reader.millisIn("slow-after", 10, HOUR_MILLIS),
                 reader.millisIn("stop-timeout", 0, HOUR_MILLIS),
-                HostAccount.customDomains(reader));
+                HostAccount.customDomains(reader),
+                AddressRange.listOf(reader, "trusted-proxies"));
         if (settings.idleTimeoutMillis <= settings.requestTimeoutMillis) {
             throw reader.wrong("idle-timeout", "must be longer than request-timeout");
         }

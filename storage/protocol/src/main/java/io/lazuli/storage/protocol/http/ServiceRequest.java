@@ -1,5 +1,6 @@
 package io.lazuli.storage.protocol.http;
 
+import io.lazuli.kernel.AddressRange;
 import io.lazuli.security.QueryString;
 import io.lazuli.security.SasVerifier;
 import io.lazuli.security.SignableRequest;
@@ -22,6 +23,7 @@ public final class ServiceRequest implements SignableRequest {
 
     private final HttpServerRequest http;
     private final AccountHosts hosts;
+    private final Forwarded forwarded;
     private final String method;
     private final MultiMap headers;
     private final String requestId;
@@ -32,13 +34,15 @@ public final class ServiceRequest implements SignableRequest {
     private boolean literal;
 
     /** @throws StorageException if the request line or a header that every operation has is wrong */
-    ServiceRequest(HttpServerRequest http, String requestId, AccountHosts hosts) {
+    ServiceRequest(HttpServerRequest http, String requestId, AccountHosts hosts, List<AddressRange> proxies) {
         this.hosts = hosts;
         this.http = http;
         this.method = http.method().name();
         this.headers = http.headers();
         this.requestId = requestId;
-        this.target = parsed(() -> RequestTarget.parse(http.uri(), headers.get("Host"), hosts));
+        this.forwarded = proxies.isEmpty() ? Forwarded.NOTHING : Forwarded.of(http.remoteAddress().hostAddress(), headers, proxies);
+        String host = forwarded.authority() == null ? headers.get("Host") : forwarded.authority();
+        this.target = parsed(() -> RequestTarget.parse(http.uri(), host, this::accountOfHost));
         this.inherits = false;
         this.version = versionOf(target.query());
         String clientRequestId = headers.get("x-ms-client-request-id");
@@ -69,6 +73,7 @@ public final class ServiceRequest implements SignableRequest {
     private ServiceRequest(ServiceRequest whole, String method, MultiMap headers, RequestTarget target) {
         this.http = whole.http;
         this.hosts = whole.hosts;
+        this.forwarded = whole.forwarded;
         this.method = method;
         this.inherits = true;
         this.headers = headers;
@@ -87,7 +92,17 @@ public final class ServiceRequest implements SignableRequest {
     }
 
     private RequestTarget resolve(String url) {
-        return RequestTarget.parse(url, null, hosts);
+        return RequestTarget.parse(url, null, this::accountOfHost);
+    }
+
+    /** A proxy may give a public name its account by the {@code Host} that it sends. */
+    private HostAccount accountOfHost(String authority, String firstSegment) {
+        HostAccount named = hosts.accountOf(authority, firstSegment);
+        if (named != null || forwarded.authority() == null || !AccountHosts.isSame(authority, forwarded.authority())) {
+            return named;
+        }
+        String host = http.getHeader("Host");
+        return host == null ? null : hosts.accountOf(host, firstSegment);
     }
 
     /** For the same path of the same account. */
@@ -183,13 +198,13 @@ public final class ServiceRequest implements SignableRequest {
         return target.rawBelowAccount();
     }
 
-    /** Of the client's end of the connection. */
+    /** Of the client, also behind a trusted proxy. */
     public String remoteAddress() {
-        return http.remoteAddress().hostAddress();
+        return forwarded.address() == null ? http.remoteAddress().hostAddress() : forwarded.address();
     }
 
     public boolean isHttps() {
-        return http.isSSL();
+        return http.isSSL() || forwarded.https();
     }
 
     /**
