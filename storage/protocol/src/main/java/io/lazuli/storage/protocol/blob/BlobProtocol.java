@@ -15,6 +15,7 @@ import io.lazuli.storage.protocol.http.ErrorReplies;
 import io.lazuli.storage.protocol.http.Reply;
 import io.lazuli.storage.protocol.http.ServiceRequest;
 import io.lazuli.storage.protocol.http.StorageProtocol;
+import io.lazuli.storage.protocol.service.RecentProperties;
 import io.lazuli.storage.protocol.service.ServiceRequests;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -35,11 +36,11 @@ final class BlobProtocol implements StorageProtocol {
     private final WebsiteRequests websiteRequests;
 
     /** @param remote shared by all event loops */
-    BlobProtocol(BlobService blobs, AccountKeys accounts, RemoteSources remote, Clock clock) {
+    BlobProtocol(BlobService blobs, AccountKeys accounts, RemoteSources remote, RecentProperties recent, Clock clock) {
         this.blobs = blobs;
         this.clock = clock;
         this.authorizer = new Authorizer(StorageService.BLOB, accounts, clock);
-        this.serviceRequests = new ServiceRequests(StorageService.BLOB, blobs::getServiceProperties, blobs::changeServiceProperties, clock);
+        this.serviceRequests = new ServiceRequests(StorageService.BLOB, blobs::getServiceProperties, blobs::changeServiceProperties, recent, clock);
         this.blobRequests = new BlobRequests(blobs, authorizer, remote, clock);
         BlobListRequests listRequests = new BlobListRequests(blobs, clock);
         BatchRequests batchRequests = new BatchRequests(this::planService, this::policies, clock);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Cross-origin resource sharing by an account's rules: the first rule that matches a request decides. Pure functions.
+ * Cross-origin resource sharing by an account's rules: the first rule that matches origin and method decides. Pure functions.
  * Source: "Cross-Origin Resource Sharing (CORS) support for Azure Storage".
  */
 public final class Cors {
@@ -26,7 +26,7 @@ public final class Cors {
             int maxAgeSeconds) {
 
         private boolean allowsOrigin(String origin) {
-            return allowedOrigins.contains(ANY) || allowedOrigins.contains(origin);
+            return allowedOrigins.contains(ANY) || (origin != null && allowedOrigins.contains(origin));
         }
 
         private boolean allowsMethod(String method) {
@@ -49,7 +49,10 @@ public final class Cors {
         String headers = request.header("Access-Control-Request-Headers");
         List<String> names = headers == null ? List.of() : split(headers);
         for (Rule rule : rules) {
-            if (rule.allowsOrigin(origin) && rule.allowsMethod(method) && rule.allowsHeaders(names)) {
+            if (rule.allowsOrigin(origin) && rule.allowsMethod(method)) {
+                if (!rule.allowsHeaders(names)) {
+                    break;
+                }
                 Reply reply = Reply.empty(200);
                 allowOrigin(rule, origin, reply);
                 reply.header("Access-Control-Allow-Methods", method);
@@ -62,7 +65,16 @@ public final class Cors {
         throw new StorageException(StorageErrorCode.CORS_PREFLIGHT_FAILURE);
     }
 
-    /** The answer to any other request from another origin, with what its browser needs to let the page see it. */
+    /** Reads get CORS headers also without {@code Origin}: a cache may give their answers to a page of any origin. */
+    static boolean appliesTo(ServiceRequest request) {
+        return switch (request.method()) {
+            case "GET", "HEAD" -> true;
+            case "OPTIONS" -> false;
+            default -> request.header("Origin") != null;
+        };
+    }
+
+    /** The answer to any other request, with what a browser needs to let a page of another origin see it. */
     public static Reply decorate(List<Rule> rules, ServiceRequest request, Reply reply) {
         String origin = request.header("Origin");
         for (Rule rule : rules) {

@@ -341,8 +341,7 @@ final class Exchange {
     }
 
     private void decorate(Reply reply) {
-        boolean ofOtherOrigin = plan != null && http.method() != HttpMethod.OPTIONS && request.header("Origin") != null;
-        if (ofOtherOrigin && state == State.RUNNING) {
+        if (state == State.RUNNING && Cors.appliesTo(request)) {
             loop.protocol().withCors(request, reply)
                     .whenComplete((decorated, failure) -> onLoop(() -> write(failure == null ? decorated : reply)));
         } else {

@@ -35,7 +35,7 @@ public interface StorageProtocol {
         return false;
     }
 
-    /** Adds what browsers of other origins need to the answer of a planned request that has an {@code Origin} header. */
+    /** Adds what browsers of other origins need to the answer of a planned request. It must not throw. */
     CompletionStage<Reply> withCors(ServiceRequest request, Reply reply);
 
     /**

@@ -13,6 +13,7 @@ import io.lazuli.storage.protocol.http.Reply;
 import io.lazuli.storage.protocol.http.ServiceRequest;
 import io.lazuli.storage.protocol.http.StorageProtocol;
 import io.lazuli.storage.protocol.service.AclRequests;
+import io.lazuli.storage.protocol.service.RecentProperties;
 import io.lazuli.storage.protocol.service.ServiceRequests;
 import java.util.concurrent.CompletionStage;
 
@@ -31,10 +32,10 @@ final class QueueProtocol implements StorageProtocol {
     private final QueueRequests queueRequests;
     private final MessageRequests messageRequests;
 
-    QueueProtocol(QueueService queues, AccountKeys accounts, Clock clock) {
+    QueueProtocol(QueueService queues, AccountKeys accounts, RecentProperties recent, Clock clock) {
         this.queues = queues;
         this.authorizer = new Authorizer(StorageService.QUEUE, accounts, clock);
-        this.serviceRequests = new ServiceRequests(StorageService.QUEUE, queues::getServiceProperties, queues::changeServiceProperties, clock);
+        this.serviceRequests = new ServiceRequests(StorageService.QUEUE, queues::getServiceProperties, queues::changeServiceProperties, recent, clock);
         this.aclRequests = new AclRequests(queues::getAccessPolicies, queues::setAccessPolicies, POLICY_LETTERS);
         this.queueRequests = new QueueRequests(queues);
         this.messageRequests = new MessageRequests(queues);

@@ -27,6 +27,7 @@ public final class ServiceRequests {
     private final StorageService service;
     private final Function<String, CompletionStage<ServiceProperties>> getProperties;
     private final BiFunction<String, UnaryOperator<ServiceProperties>, CompletionStage<ServiceProperties>> changeProperties;
+    private final RecentProperties recent;
     private final Clock clock;
 
     /**
@@ -37,10 +38,12 @@ public final class ServiceRequests {
             StorageService service,
             Function<String, CompletionStage<ServiceProperties>> getProperties,
             BiFunction<String, UnaryOperator<ServiceProperties>, CompletionStage<ServiceProperties>> changeProperties,
+            RecentProperties recent,
             Clock clock) {
         this.service = service;
         this.getProperties = getProperties;
         this.changeProperties = changeProperties;
+        this.recent = recent;
         this.clock = clock;
     }
 
@@ -59,7 +62,8 @@ public final class ServiceRequests {
 
     /** Adds what browsers of other origins need. */
     public CompletionStage<Reply> withCors(ServiceRequest request, Reply reply) {
-        return getProperties.apply(request.account()).thenApply(properties -> Cors.decorate(rules(properties), request, reply));
+        return (request.header("Origin") == null ? recent.of(request.account()) : getProperties.apply(request.account()))
+                .thenApply(found -> found.corsRules().isEmpty() ? reply : Cors.decorate(rules(found), request, reply));
     }
 
     private static List<Cors.Rule> rules(ServiceProperties properties) {
@@ -78,7 +82,10 @@ public final class ServiceRequests {
         return new PlannedRequest(ServicePropertiesBodies.MAX_BODY_BYTES, body -> {
             ServicePropertiesBodies.Change change = ServicePropertiesBodies.read(body, request.version(), service);
             UnaryOperator<ServiceProperties> applied = change.isWhole() ? present -> change.applyTo(null) : change::applyTo;
-            return changeProperties.apply(request.account(), applied).thenApply(done -> Reply.empty(202));
+            return changeProperties.apply(request.account(), applied).thenApply(changed -> {
+                recent.changed(request.account(), changed);
+                return Reply.empty(202);
+            });
         });
     }
 

@@ -5,6 +5,7 @@ import io.lazuli.security.AccountKeys;
 import io.lazuli.storage.partition.table.TableService;
 import io.lazuli.storage.protocol.http.HttpEdge;
 import io.lazuli.storage.protocol.http.HttpEdgeSettings;
+import io.lazuli.storage.protocol.service.RecentProperties;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletionStage;
 
@@ -21,6 +22,7 @@ public final class TableFrontEnd {
      */
     public static CompletionStage<HttpEdge> start(
             Vertx vertx, HttpEdgeSettings settings, String host, int port, TableService tables, AccountKeys accounts, Clock clock) {
-        return HttpEdge.start(vertx, settings, host, port, () -> new TableProtocol(tables, accounts, clock), clock);
+        RecentProperties recent = new RecentProperties(tables::getServiceProperties, accounts, clock);
+        return HttpEdge.start(vertx, settings, host, port, () -> new TableProtocol(tables, accounts, recent, clock), clock);
     }
 }

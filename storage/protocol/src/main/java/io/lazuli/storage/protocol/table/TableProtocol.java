@@ -12,6 +12,7 @@ import io.lazuli.storage.protocol.http.Reply;
 import io.lazuli.storage.protocol.http.ServiceRequest;
 import io.lazuli.storage.protocol.http.StorageProtocol;
 import io.lazuli.storage.protocol.service.AclRequests;
+import io.lazuli.storage.protocol.service.RecentProperties;
 import io.lazuli.storage.protocol.service.ServiceRequests;
 import io.lazuli.storage.protocol.table.json.ErrorBodies;
 import java.util.concurrent.CompletionStage;
@@ -33,10 +34,10 @@ final class TableProtocol implements StorageProtocol {
     private final QueryRequests queryRequests;
     private final BatchRequests batchRequests;
 
-    TableProtocol(TableService tables, AccountKeys accounts, Clock clock) {
+    TableProtocol(TableService tables, AccountKeys accounts, RecentProperties recent, Clock clock) {
         this.tables = tables;
         this.authorizer = new Authorizer(StorageService.TABLE, accounts, clock);
-        this.serviceRequests = new ServiceRequests(StorageService.TABLE, tables::getServiceProperties, tables::changeServiceProperties, clock);
+        this.serviceRequests = new ServiceRequests(StorageService.TABLE, tables::getServiceProperties, tables::changeServiceProperties, recent, clock);
         this.aclRequests = new AclRequests(tables::getAccessPolicies, tables::setAccessPolicies, POLICY_LETTERS);
         this.tableRequests = new TableRequests(tables, clock);
         this.entityRequests = new EntityRequests(tables);

@@ -230,7 +230,8 @@ class HttpEdgeTest extends EchoEdgeTest {
             assertEquals("yes", client.send(head("GET", "/acc/q", "Origin: http://o")).answer().header("x-cors"));
             assertEquals("yes", client.send(head("GET", "/acc/fail", "Origin: http://o")).answer().header("x-cors"));
             assertEquals("", client.send(head("GET", "/acc/refuse", "Origin: http://o")).answer().header("x-cors"));
-            assertEquals("", client.send(head("GET", "/acc/q")).answer().header("x-cors"));
+            assertEquals("yes", client.send(head("GET", "/acc/q")).answer().header("x-cors"));
+            assertEquals("", client.send(head("DELETE", "/acc/q")).answer().header("x-cors"));
         }
     }
 
