@@ -12,6 +12,7 @@ import java.util.Optional;
 public final class LifecycleRules {
 
     private static final long MILLIS_OF_DAY = 86_400_000;
+    private static final String SYSTEM_CONTAINER_PREFIX = "$";
 
     /** In the order in which they win. */
     public enum Action {
@@ -26,6 +27,9 @@ public final class LifecycleRules {
     /** Empty if there is nothing to do, or if it would be refused anyway. */
     public static Optional<Action> due(List<LifecycleRule> rules, String container, BlobState state, long nowMillis) {
         if (!state.exists() || state.copy() != null && state.copy().status() == BlobState.CopyStatus.PENDING) {
+            return Optional.empty();
+        }
+        if (container.startsWith(SYSTEM_CONTAINER_PREFIX)) {
             return Optional.empty();
         }
         Action due = null;

@@ -42,6 +42,14 @@ class LifecycleRulesTest {
     }
 
     @Test
+    void containersOfTheSystemAreExempt() {
+        for (String container : List.of("$web", "$root", "$logs")) {
+            List<LifecycleRule> rules = List.of(rule(List.of(), ALL, ALL, ALL), rule(List.of(container), ALL, ALL, ALL));
+            assertEquals(Optional.empty(), LifecycleRules.due(rules, container, state(9, 0, null, false), NOW), container);
+        }
+    }
+
+    @Test
     void rulesAreForTheirPrefixesAndSortsOfStates() {
         assertEquals(Optional.empty(), due(List.of(rule(List.of("c/x", "d"), ALL, ALL, ALL)), state(9, 0, null, false)));
         assertEquals(Optional.of(Action.DELETE), due(List.of(rule(List.of("d", "c/na"), ALL, ALL, ALL)), state(9, 0, null, false)));
