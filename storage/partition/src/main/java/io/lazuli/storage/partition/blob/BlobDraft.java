@@ -16,6 +16,11 @@ public record BlobDraft(
         BlobHeaders headers, Map<String, String> metadata, Map<String, String> tags, AccessTier tier, ImmutabilityPolicy immutability,
         boolean legalHold) implements WireMessage {
 
+    /** Whether a tier is asked for in which blobs can be read. Only such a copy may have an archived source. */
+    public boolean namesOnlineTier() {
+        return tier != null && tier != AccessTier.ARCHIVE;
+    }
+
     /** Whether the blob is to be immutable from the beginning. */
     public boolean protects() {
         return immutability != null || legalHold;

@@ -12,6 +12,7 @@ import io.lazuli.storage.partition.blob.BlobState.CopyStatus;
 import io.lazuli.storage.partition.blob.BlobState.Deleted;
 import io.lazuli.storage.partition.blob.ConditionCheck.LeaseUse;
 import io.lazuli.storage.partition.format.Ticks;
+import io.lazuli.storage.partition.properties.AccessTier;
 import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.partition.range.RangeLogic.Outcome;
 import io.lazuli.storage.partition.range.RangeLogic.Rows;
@@ -224,6 +225,10 @@ final class BlobEdit {
 
     static void demandNoPendingCopy(BlobState state) {
         demand(!isCopying(state), PENDING_COPY_OPERATION);
+    }
+
+    static void demandOnline(BlobState state) {
+        demand(state.tier() != AccessTier.ARCHIVE, StorageErrorCode.BLOB_ARCHIVED);
     }
 
     static boolean isCopying(BlobState state) {

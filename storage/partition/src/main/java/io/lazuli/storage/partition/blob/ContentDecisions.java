@@ -34,6 +34,7 @@ final class ContentDecisions {
         if (visible != null) {
             BlobEdit.demand(visible.kind() == BlobKind.BLOCK, INVALID_BLOB_TYPE);
             BlobEdit.demandNoPendingCopy(visible);
+            BlobEdit.demandOnline(visible);
         }
         byte[] id = command.block().id();
         UncommittedBlocks before = edit.uncommitted();

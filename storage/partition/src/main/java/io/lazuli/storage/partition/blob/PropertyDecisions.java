@@ -1,6 +1,5 @@
 package io.lazuli.storage.partition.blob;
 
-import static io.lazuli.storage.model.StorageErrorCode.BLOB_ARCHIVED;
 import static io.lazuli.storage.model.StorageErrorCode.BLOB_BEING_REHYDRATED;
 import static io.lazuli.storage.model.StorageErrorCode.BLOB_IMMUTABLE_DUE_TO_POLICY;
 
@@ -8,7 +7,6 @@ import io.lazuli.storage.partition.blob.ConditionCheck.LeaseUse;
 import io.lazuli.storage.partition.properties.AccessTier;
 import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.partition.range.RangeLogic.Outcome;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -106,7 +104,7 @@ final class PropertyDecisions {
         BlobState state = edit.existing();
         edit.demandWritable(state, conditions);
         BlobEdit.demandNoPendingCopy(state);
-        BlobEdit.demand(state.tier() != AccessTier.ARCHIVE, BLOB_ARCHIVED);
+        BlobEdit.demandOnline(state);
         return state;
     }
 

@@ -1,6 +1,5 @@
 package io.lazuli.storage.partition.blob;
 
-import static io.lazuli.storage.model.StorageErrorCode.BLOB_ARCHIVED;
 import static io.lazuli.storage.model.StorageErrorCode.BLOB_NOT_FOUND;
 import static io.lazuli.storage.model.StorageErrorCode.OPERATION_NOT_ALLOWED_ON_ROOT_BLOB;
 import static io.lazuli.storage.model.StorageErrorCode.SNAPSHOTS_PRESENT;
@@ -8,7 +7,6 @@ import static io.lazuli.storage.model.StorageErrorCode.SNAPSHOTS_PRESENT;
 import io.lazuli.storage.partition.blob.BlobCommand.Delete.DeleteSnapshots;
 import io.lazuli.storage.partition.blob.BlobState.Deleted;
 import io.lazuli.storage.partition.blob.ConditionCheck.LeaseUse;
-import io.lazuli.storage.partition.properties.AccessTier;
 import io.lazuli.storage.partition.range.RangeLogic.Outcome;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -34,7 +32,7 @@ final class StateDecisions {
         BlobEdit.demand(ConditionCheck.write(command.conditions(), state));
         edit.demandLease(command.conditions(), LeaseUse.READ);
         BlobEdit.demandNoPendingCopy(state);
-        BlobEdit.demand(state.tier() != AccessTier.ARCHIVE, BLOB_ARCHIVED);
+        BlobEdit.demandOnline(state);
         BlobStateBuilder snapshot = new BlobStateBuilder(state).aside(edit.ticks(), 0).immutability(null).legalHold(false).contentShared(true);
         if (command.metadata() != null) {
             snapshot.metadata(command.metadata()).modified(edit.ticks());

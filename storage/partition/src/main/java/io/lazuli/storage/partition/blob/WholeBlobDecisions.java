@@ -103,6 +103,7 @@ final class WholeBlobDecisions {
         edit.demandLease(conditions, LeaseUse.WRITE);
         if (visible != null) {
             BlobEdit.demandNoPendingCopy(visible);
+            BlobEdit.demandOnline(visible);
             if (!FormerStates.stays(visible, rules)) {
                 edit.demandMutable(visible);
             }

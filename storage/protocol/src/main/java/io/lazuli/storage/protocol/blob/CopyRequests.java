@@ -63,7 +63,8 @@ final class CopyRequests {
         boolean tagsOfSource = tagsOfSource(call);
         BlobConditions conditions = Conditions.of(call.head(), call.nowMillis());
         BodyDigests digests = BodyDigests.ofSource(call.head());
-        return PlannedRequest.lasting(progress -> sources.open(call, null, MAX_COPY_FROM_URL_BYTES).thenCompose(source -> {
+        boolean online = asked.namesOnlineTier();
+        return PlannedRequest.lasting(progress -> sources.open(call, null, MAX_COPY_FROM_URL_BYTES, online).thenCompose(source -> {
             BlobDraft draft = complete(asked, merged(BlobHeaders.NONE, source.headers()), source, tagsOfSource);
             return writes.receive(call, progress.of(source.bytes()), true, digests).thenCompose(received -> puts.commit(call, draft, conditions, received)
                     .thenApply(done -> digests.write(received, call.version(), StateHeaders.written(done, Reply.empty(202)))
@@ -79,7 +80,7 @@ final class CopyRequests {
             // Whoever takes the copy up would not have it.
             throw new StorageException(StorageErrorCode.UNSUPPORTED_HEADER, Map.of("HeaderName", "x-ms-copy-source-authorization"));
         }
-        return new PlannedRequest(0, body -> sources.open(call, null, Long.MAX_VALUE).thenCompose(source -> {
+        return new PlannedRequest(0, body -> sources.open(call, null, Long.MAX_VALUE, asked.namesOnlineTier()).thenCompose(source -> {
             source.close();
             BlobDraft draft = complete(asked, source.headers(), source, false);
             return writes.create(call, conditions, (allowed, rules) -> source.elsewhere() == null

@@ -74,6 +74,11 @@ final class CopySources {
      * @return fails with CannotVerifyCopySource, SourceConditionNotMet, InvalidRange, RequestBodyTooLarge
      */
     CompletionStage<OpenSource> open(BlobCall call, ByteRange range, long maxBytes) {
+        return open(call, range, maxBytes, false);
+    }
+
+    /** @param archivedToo whether a source of this cloud may be archived */
+    CompletionStage<OpenSource> open(BlobCall call, ByteRange range, long maxBytes, boolean archivedToo) {
         String url = Heads.required(call.head(), "x-ms-copy-source");
         if (url.length() > MAX_URL_CHARS || !url.chars().allMatch(c -> c > ' ' && c < 0x7F)) {
             throw Heads.invalid("x-ms-copy-source", url);
@@ -88,11 +93,12 @@ final class CopySources {
         if (target.isEmpty()) {
             return remote.open(call, url, range, maxBytes);
         }
-        return openHere(call, url, target.get(), range, conditions, maxBytes);
+        return openHere(call, url, target.get(), range, conditions, maxBytes, archivedToo);
     }
 
     private CompletionStage<OpenSource> openHere(
-            BlobCall call, String url, RequestTarget target, ByteRange range, BlobConditions conditions, long maxBytes) {
+            BlobCall call, String url, RequestTarget target, ByteRange range, BlobConditions conditions, long maxBytes,
+            boolean archivedToo) {
         BlobResource resource = BlobResource.parse(target.rawBelowAccount(), null);
         if (!(resource instanceof BlobResource.Blob named)) {
             throw Heads.invalid("x-ms-copy-source", url);
@@ -110,7 +116,9 @@ final class CopySources {
                     if (ConditionCheck.read(conditions, state, call.nowMillis()) != null) {
                         throw new StorageException(StorageErrorCode.SOURCE_CONDITION_NOT_MET);
                     }
-                    ReadRequests.requireReadable(state, BlobConditions.NONE, call.nowMillis());
+                    if (!archivedToo) {
+                        ReadRequests.requireReadable(state, BlobConditions.NONE, call.nowMillis());
+                    }
                     return new OpenSource(
                             withoutSignature(url), new BlobSource(target.account(), named.container(), blob), null, state, state.headers(),
                             state.metadata(), state.tags() == null ? Map.of() : state.tags(), bytes(open, range, maxBytes));

@@ -138,7 +138,25 @@ final class BlobPropertyCases {
                 new Case("an archived blob is not read", f -> f.get(archived(f)).is(409, "BlobArchived")),
                 new Case("an archived blob tells of itself", f -> f.head(archived(f)).is(200).has("x-ms-access-tier", "Archive")),
                 new Case("an archived blob is put as such", f -> f.get(f.block("a", "x-ms-access-tier: Archive")).is(409, "BlobArchived")),
-                new Case("an archived blob is replaced", f -> f.put(archived(f), "b", BLOCK).is(201)),
+                new Case("an archived blob is not replaced", f -> {
+                    String blob = archived(f);
+                    String source = "x-ms-copy-source: " + f.endpoint() + f.block("b");
+                    f.put(blob, "b", BLOCK).is(409, "BlobArchived");
+                    f.put(blob, "", "x-ms-blob-type: AppendBlob").is(409, "BlobArchived");
+                    f.put(blob + "?comp=block&blockid=YQ==", "b").is(409, "BlobArchived");
+                    f.put(blob + "?comp=blocklist", "<BlockList></BlockList>").is(409, "BlobArchived");
+                    f.put(blob, "", source).is(409, "BlobArchived");
+                    f.put(blob, "", source, "x-ms-requires-sync: true").is(409, "BlobArchived");
+                }),
+                new Case("an archived blob is copied to an online tier only", f -> {
+                    String source = "x-ms-copy-source: " + f.endpoint() + f.block("kept", "x-ms-access-tier: Archive");
+                    String copy = f.free();
+                    f.put(copy, "", source).is(409, "BlobArchived");
+                    f.put(copy, "", source, "x-ms-access-tier: Archive").is(409, "BlobArchived");
+                    f.put(copy, "", source, "x-ms-access-tier: Cool").is(202);
+                    f.get(copy).is(200).says("kept");
+                    f.head(copy).has("x-ms-access-tier", "Cool");
+                }),
                 new Case("an archived blob is deleted", f -> f.delete(archived(f)).is(202)),
                 new Case("an archived blob has no snapshot made", f -> f.put(archived(f) + SNAPSHOT, "").is(409, "BlobArchived")),
                 new Case("an archived blob's metadata are not set", f -> f.put(archived(f) + METADATA, "", "x-ms-meta-a: b").is(409, "BlobArchived")),

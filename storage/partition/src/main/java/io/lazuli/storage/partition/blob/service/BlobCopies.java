@@ -93,7 +93,7 @@ final class BlobCopies {
             String sourceUrl, BlobConditions conditions, AccountRules rules) {
         return shared.read(source).thenCompose(found -> {
             BlobState from = found.state();
-            if (from.tier() == AccessTier.ARCHIVE) {
+            if (from.tier() == AccessTier.ARCHIVE && !draft.namesOnlineTier()) {
                 throw new StorageException(StorageErrorCode.BLOB_ARCHIVED);
             }
             if (source.equals(new BlobSource(account, container, new BlobTarget(blob)))) {

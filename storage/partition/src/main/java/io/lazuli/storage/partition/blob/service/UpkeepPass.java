@@ -258,9 +258,9 @@ final class UpkeepPass {
         BlobConditions unchanged = new BlobConditions(List.of(state.etag()), null, null, null, null, null);
         return switch (aged.action()) {
             case DELETE -> new BlobCommand.Delete(target, DeleteSnapshots.NONE, List.of(), 0, false, unchanged, accountRules);
-            case TO_ARCHIVE -> new BlobCommand.SetTier(target, AccessTier.ARCHIVE, false, BlobConditions.NONE);
-            case TO_COLD -> new BlobCommand.SetTier(target, AccessTier.COLD, false, BlobConditions.NONE);
-            case TO_COOL -> new BlobCommand.SetTier(target, AccessTier.COOL, false, BlobConditions.NONE);
+            case TO_ARCHIVE -> new BlobCommand.SetTier(target, AccessTier.ARCHIVE, false, unchanged);
+            case TO_COLD -> new BlobCommand.SetTier(target, AccessTier.COLD, false, unchanged);
+            case TO_COOL -> new BlobCommand.SetTier(target, AccessTier.COOL, false, unchanged);
         };
     }
 
