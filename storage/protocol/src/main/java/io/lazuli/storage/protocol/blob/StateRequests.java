@@ -1,5 +1,8 @@
 package io.lazuli.storage.protocol.blob;
 
+import io.lazuli.storage.model.StorageErrorCode;
+import io.lazuli.storage.model.StorageException;
+import io.lazuli.storage.partition.blob.AccountRules;
 import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobCommand.Delete.DeleteSnapshots;
 import io.lazuli.storage.partition.blob.BlobConditions;
@@ -11,6 +14,8 @@ import io.lazuli.storage.protocol.http.StorageProtocol.PlannedRequest;
 import io.lazuli.storage.protocol.service.MetadataHeaders;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** States of a blob come, go, and are locked. Source: "Snapshot Blob", "Delete Blob", "Undelete Blob", "Lease Blob". */
 final class StateRequests {
@@ -46,14 +51,39 @@ final class StateRequests {
         }
         String type = call.parameter("deletetype");
         boolean permanent = type != null && type.equalsIgnoreCase("permanent");
-        if (type != null && !permanent || permanent && target.isCurrent()) {
+        if (type != null && !permanent) {
             throw BadRequests.invalidParameter("deletetype", type, "must be permanent, of a snapshot or version");
         }
         BlobConditions conditions = Conditions.of(call.head(), call.nowMillis());
-        return new PlannedRequest(0, body -> blobs.rules(call.account()).thenCompose(rules -> blobs.delete(
+        return new PlannedRequest(0, body -> rulesForDeleting(call, target, permanent).thenCompose(rules -> blobs.delete(
                         call.account(), call.container(), target, snapshots, permanent, conditions, rules)
                 .thenApply(done -> Reply.empty(202).header(
                         "x-ms-delete-type-permanent", Boolean.toString(permanent || rules.deleteRetentionDays() == 0)))));
+    }
+
+    /** A permanent deletion cannot be undone, so the setting that allows it is read anew. */
+    private CompletionStage<AccountRules> rulesForDeleting(BlobCall call, BlobTarget target, boolean permanent) {
+        if (!permanent) {
+            return blobs.rules(call.account());
+        }
+        if (target.isCurrent()) {
+            return CompletableFuture.failedStage(new StorageException(StorageErrorCode.OPERATION_NOT_ALLOWED_ON_ROOT_BLOB));
+        }
+        return blobs.getServiceProperties(call.account()).thenCompose(properties -> {
+            if (!properties.blobs().allowsPermanentDelete()) {
+                throw notPermanently("The account's DeleteRetentionPolicy does not have AllowPermanentDelete.");
+            }
+            return blobs.find(call.account(), call.container(), target).thenApply(live -> {
+                if (live.isPresent()) {
+                    throw notPermanently("Only a soft-deleted snapshot or version can be deleted permanently.");
+                }
+                return AccountRules.of(properties);
+            });
+        });
+    }
+
+    private static StorageException notPermanently(String reason) {
+        return new StorageException(StorageErrorCode.FEATURE_NOT_SUPPORTED_FOR_ACCOUNT, Map.of("Reason", reason));
     }
 
     PlannedRequest undelete(BlobCall call) {
