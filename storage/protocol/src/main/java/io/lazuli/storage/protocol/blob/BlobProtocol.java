@@ -40,7 +40,8 @@ final class BlobProtocol implements StorageProtocol {
         this.blobs = blobs;
         this.clock = clock;
         this.authorizer = new Authorizer(StorageService.BLOB, accounts, clock);
-        this.serviceRequests = new ServiceRequests(StorageService.BLOB, blobs::getServiceProperties, blobs::changeServiceProperties, recent, clock);
+        this.serviceRequests = new ServiceRequests(StorageService.BLOB, blobs::getServiceProperties,
+                new WebsiteContainer(blobs)::changeProperties, recent, clock);
         this.blobRequests = new BlobRequests(blobs, authorizer, remote, clock);
         BlobListRequests listRequests = new BlobListRequests(blobs, clock);
         BatchRequests batchRequests = new BatchRequests(this::planService, this::policies, clock);

@@ -221,7 +221,10 @@ final class BlobAccountCases {
 
     private static void website(BlobFixture f) {
         withProperties(f, () -> {
-            BlobContainerClient site = f.service().createBlobContainerIfNotExists("$web");
+            BlobContainerClient site = f.service().getBlobContainerClient("$web");
+            site.deleteIfExists();
+            f.service().setProperties(f.service().getProperties().setStaticWebsite(new StaticWebsite().setEnabled(true)));
+            assertTrue(site.exists(), "switching the site on creates its container");
             for (String name : List.of("index.html", "dir/index.html", "page.html", "404.html")) {
                 f.put(site, name, "this is " + name);
             }
