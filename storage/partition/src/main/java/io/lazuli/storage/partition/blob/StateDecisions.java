@@ -50,7 +50,26 @@ final class StateDecisions {
         return command.target().isCurrent() ? deleteCurrent(edit, command) : deleteAside(edit, command);
     }
 
+    /** Uncommitted blocks go for good. Former states of the name stay as they are. */
+    private static Outcome deleteUncommitted(BlobEdit edit, BlobConditions conditions) {
+        BlobEdit.demand(ConditionCheck.write(conditions, null));
+        edit.demandLease(conditions, LeaseUse.WRITE);
+        edit.dropUncommitted();
+        BlobState current = edit.current();
+        if (current.hasContent()) {
+            edit.put(new BlobStateBuilder(current));
+        } else if (current.hasFormer() || current.snapshotCount() > 0) {
+            edit.leaveAbsent(current.hasFormer(), current.snapshotCount());
+        } else {
+            edit.deleteCurrent();
+        }
+        return edit.done(null);
+    }
+
     private static Outcome deleteCurrent(BlobEdit edit, BlobCommand.Delete command) {
+        if (edit.visible() == null && edit.uncommitted() != null && command.snapshots() != DeleteSnapshots.ONLY) {
+            return deleteUncommitted(edit, command.conditions());
+        }
         BlobState state = edit.existing();
         if (command.snapshots() != DeleteSnapshots.NONE) {
             edit.demandUnchanged(command.expectedChange());

@@ -34,7 +34,7 @@ class BlobContentDecisionsTest {
         assertFalse(first.state().exists());
         driver.done(new BlobCommand.PutBlock("b", driver.block("02", "y"), NONE));
         driver.refused(StorageErrorCode.INVALID_BLOB_OR_BLOCK, new BlobCommand.PutBlock("b", driver.block("1", "x"), NONE));
-        driver.refused(StorageErrorCode.BLOB_NOT_FOUND, driver.delete("b", DeleteSnapshots.NONE, PLAIN));
+        driver.refused(StorageErrorCode.BLOB_NOT_FOUND, driver.delete("b", DeleteSnapshots.ONLY, PLAIN));
         List<BlockRef> blocks = List.of(driver.block("01", "first"), driver.block("02", "second"));
         assertInstanceOf(BlobReply.Changed.class, driver.send(new BlobCommand.CommitBlocks("b", DRAFT, blocks, 0, NONE, PLAIN)));
         driver.done(new BlobCommand.CommitBlocks("b", DRAFT, blocks, driver.changeOf("b"), NONE, PLAIN));

@@ -247,6 +247,10 @@ class BlobHistoryPropertyTest {
     private void delete() {
         DeleteSnapshots which = DeleteSnapshots.values()[random.nextInt(3)];
         boolean present = snapshots.values().stream().anyMatch(copy -> !copy.deleted());
+        if (!exists() && !uncommitted.isEmpty() && which != DeleteSnapshots.ONLY) {
+            driver.done(driver.delete(BLOB, which, rules));
+            uncommitted = new ArrayList<>();
+        }
         if (!exists() || which == DeleteSnapshots.NONE && present) {
             return;
         }

@@ -113,6 +113,14 @@ final class BlobPutCases {
         return List.of(
                 new Case("a deleted blob is gone", BlobPutCases::deleted),
                 new Case("a blob that is not there cannot be deleted", f -> f.delete(f.free()).is(404, "BlobNotFound")),
+                new Case("a blob of uncommitted blocks is deleted", f -> {
+                    String blob = f.free();
+                    f.put(blob + "?comp=block&blockid=YQ==", "a").is(201);
+                    f.delete(blob).is(202);
+                    f.get(blob + "?comp=blocklist&blocklisttype=all").is(404, "BlobNotFound");
+                    f.delete(blob).is(404, "BlobNotFound");
+                    f.put(blob + "?comp=block&blockid=bG9uZ2Vy", "an id of another length").is(201);
+                }),
                 new Case("a delete tells that it is for good", f -> f.delete(f.block("a")).is(202).has("x-ms-delete-type-permanent", "true")),
                 new Case("a blob can be put again after its deletion", f -> {
                     String blob = f.block("a");
