@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param metadata in the case in which it was given; names compare without it
  * @param tags null if none were said
- * @param tier null for the account's default, which is Hot
+ * @param tier null for that of the blob that is overwritten, or else the account's default, which is Hot
  * @param immutability null if none was said
  */
 public record BlobDraft(

@@ -74,6 +74,10 @@ final class WholeBlobDecisions {
         if (kind != BlobKind.BLOCK) {
             return state;
         }
+        BlobState was = edit.visible();
+        if (draft.tier() == null && was != null && was.tier() != null) {
+            return state.tier(was.tier(), was.tierInferred(), was.tierChangedMillis(), null);
+        }
         return draft.tier() == null ? state.tier(AccessTier.HOT, true, 0, null) : state.tier(draft.tier(), false, edit.nowMillis(), null);
     }
 

@@ -135,6 +135,15 @@ final class BlobPropertyCases {
                 new Case("no tier is refused", f -> f.put(f.block("a") + TIER, "").is(400, "MissingRequiredHeader")),
                 new Case("a tier of no blob answers 404", f -> f.put(f.free() + TIER, "", "x-ms-access-tier: Cool").is(404, "BlobNotFound")),
                 new Case("a tier of a page blob is refused", f -> f.put(f.pages(1) + TIER, "", "x-ms-access-tier: Cool").is(409, "InvalidBlobType")),
+                new Case("overwriting keeps the tier unless another is named", f -> {
+                    String blob = f.block("a", "x-ms-access-tier: Cool");
+                    f.put(blob, "b", BLOCK).is(201);
+                    f.put(blob + "?comp=blocklist", "<BlockList></BlockList>").is(201);
+                    f.put(blob, "", "x-ms-copy-source: " + f.endpoint() + f.block("c")).is(202);
+                    f.head(blob).has("x-ms-access-tier", "Cool");
+                    f.put(blob, "d", BLOCK, "x-ms-access-tier: Hot").is(201);
+                    f.head(blob).has("x-ms-access-tier", "Hot");
+                }),
                 new Case("an archived blob is not read", f -> f.get(archived(f)).is(409, "BlobArchived")),
                 new Case("an archived blob tells of itself", f -> f.head(archived(f)).is(200).has("x-ms-access-tier", "Archive")),
                 new Case("an archived blob is put as such", f -> f.get(f.block("a", "x-ms-access-tier: Archive")).is(409, "BlobArchived")),
