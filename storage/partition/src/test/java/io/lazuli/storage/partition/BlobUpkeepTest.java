@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.ChunkNodeStatus;
 import io.lazuli.storage.chunk.ChunkUpkeep;
@@ -39,6 +40,7 @@ import io.lazuli.storage.partition.blob.ContainerState.PublicAccess;
 import io.lazuli.storage.partition.blob.CopyOrigin;
 import io.lazuli.storage.partition.blob.NewContent;
 import io.lazuli.storage.partition.blob.OutsideSources;
+import io.lazuli.storage.partition.blob.SourceKind;
 import io.lazuli.storage.partition.blob.service.BlobUpkeep;
 import io.lazuli.storage.partition.blob.service.MemoryChunks;
 import io.lazuli.storage.partition.properties.AccessTier;
@@ -46,6 +48,7 @@ import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.partition.properties.LifecycleRule;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -302,7 +305,8 @@ class BlobUpkeepTest {
         container("copied");
         for (String path : List.of("ranges", "whole", "untagged")) {
             BlobReply.Done begun = now(blobs.beginCopy(ACCOUNT, "copied", path, DRAFT,
-                    (CopyOrigin.Elsewhere) OUTSIDE.source(path).origin(), "https://x/y", BlobConditions.NONE, AccountRules.NONE));
+                    (CopyOrigin.Elsewhere) OUTSIDE.source(path).origin(), SourceKind.BLOCK, "https://x/y",
+                    BlobConditions.NONE, AccountRules.NONE));
             assertEquals(CopyStatus.PENDING, begun.state().copy().status());
             assertEquals("https://x/y", begun.state().copy().source());
             BlobState copied = awaitCopy(path, CopyStatus.SUCCESS);
@@ -314,6 +318,25 @@ class BlobUpkeepTest {
     }
 
     @Test
+    void pageBlobFromOutsideIsAPageBlobOnceAllNodesCanMakeOne() {
+        SourceKind pages = new SourceKind(BlobKind.PAGE, 7);
+        assertEquals(SourceKind.BLOCK, pages.atLevel(FormatLevel.WEB_ROLES));
+        FormatLevel.learn(FormatLevel.UPDATES);
+        container("copied");
+        for (String path : List.of("ranges", "whole", "untagged")) {
+            String blob = "disk-" + path;
+            OUTSIDE.offsets.remove(path);
+            now(blobs.beginCopy(ACCOUNT, "copied", blob, DRAFT, (CopyOrigin.Elsewhere) OUTSIDE.source(path).origin(), pages,
+                    "https://x/y", BlobConditions.NONE, AccountRules.NONE));
+            BlobState copied = awaitCopy(blob, CopyStatus.SUCCESS);
+            assertEquals(pages, new SourceKind(copied.kind(), copied.sequenceNumber()));
+            assertArrayEquals(OUTSIDE.bytes, content(blob), path);
+            assertEquals(List.of(), now(blobs.pages(ACCOUNT, "copied", new BlobTarget(blob), 0, 1 << 20, 0)).ranges(), "zeroes");
+            assertTrue(OUTSIDE.offsets.remove(path).size() > 1, "the source broke off");
+        }
+    }
+
+    @Test
     void nodeThatWokeUpDoesNoHarmToACopyThatAnotherHasTakenUp() {
         container("copied");
         DrippingSource sleeping = new DrippingSource();
@@ -322,8 +345,8 @@ class BlobUpkeepTest {
         sleeping.before = wakeUp;
         sleeping.after = ended;
         BlobService sleeper = cluster.services(STORE, CHUNKS, sleeping, Clock.system()).blobs();
-        now(sleeper.beginCopy(ACCOUNT, "copied", "contested", DRAFT, (CopyOrigin.Elsewhere) OUTSIDE.source("other").origin(), "https://x/y",
-                BlobConditions.NONE, AccountRules.NONE));
+        now(sleeper.beginCopy(ACCOUNT, "copied", "contested", DRAFT, (CopyOrigin.Elsewhere) OUTSIDE.source("other").origin(),
+                SourceKind.BLOCK, "https://x/y", BlobConditions.NONE, AccountRules.NONE));
         BlobState taken = awaitCopy("contested", CopyStatus.SUCCESS);
         wakeUp.complete(null);
         assertThrows(CompletionException.class, () -> now(ended), "its reports are refused, or its source breaks off");
@@ -339,13 +362,14 @@ class BlobUpkeepTest {
         private static final int PART_BYTES = 64 << 10;
         private static final int ANSWERED_BYTES = 5 << 20;
 
-        private final byte[] bytes = new byte[12_000_000];
+        private final byte[] bytes = new byte[12_000_256];
         private final ConcurrentHashMap<String, List<Long>> offsets = new ConcurrentHashMap<>();
         private volatile CompletableFuture<Void> before = CompletableFuture.completedFuture(null);
         private volatile CompletableFuture<Void> after = new CompletableFuture<>();
 
         private DrippingSource() {
             new Random(1).nextBytes(bytes);
+            Arrays.fill(bytes, 0, 1 << 20, (byte) 0);
         }
 
         private BlobCommand.CopySource source(String path) {

@@ -257,7 +257,13 @@ public sealed interface BlobCommand extends RangeChange {
     record SequenceCondition(Long atMost, Long less, Long equal) implements WireMessage {}
 
     /** @param url as it was given, without its signature's value */
-    record CopySource(String url, long lengthBytes, CopyOrigin origin) implements WireMessage {}
+    record CopySource(String url, long lengthBytes, CopyOrigin origin, long sequenceNumber) implements WireMessage {
+
+        /** Of a source that is no page blob. */
+        public CopySource(String url, long lengthBytes, CopyOrigin origin) {
+            this(url, lengthBytes, origin, 0);
+        }
+    }
 
     @Override
     default boolean grows() {

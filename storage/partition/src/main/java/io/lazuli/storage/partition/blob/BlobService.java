@@ -112,10 +112,10 @@ public interface BlobService {
             String account, String container, String blob, BlobDraft draft, BlobSource source, String sourceUrl, BlobConditions conditions,
             AccountRules rules);
 
-    /** The same from outside of this cloud; a block blob. @param source with what may be a secret, which is kept while the copy is pending */
+    /** The same from outside of this cloud. @param source with what may be a secret, which is kept while the copy is pending */
     CompletionStage<BlobReply.Done> beginCopy(
-            String account, String container, String blob, BlobDraft draft, CopyOrigin.Elsewhere source, String sourceUrl,
-            BlobConditions conditions, AccountRules rules);
+            String account, String container, String blob, BlobDraft draft, CopyOrigin.Elsewhere source, SourceKind kind,
+            String sourceUrl, BlobConditions conditions, AccountRules rules);
 
     /** Bytes on their way in. Not for several threads at once. */
     interface Upload {

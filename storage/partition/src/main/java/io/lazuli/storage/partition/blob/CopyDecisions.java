@@ -30,7 +30,8 @@ final class CopyDecisions {
                 : WholeBlobDecisions.blocks(edit, List.of());
         CopyState copy = new CopyState(randomIds.get().toString(), command.source().url(), CopyStatus.PENDING, 0,
                 command.source().lengthBytes(), 0, null, command.source().origin(), 0);
-        BlobStateBuilder state = WholeBlobDecisions.fresh(edit, command.kind(), command.draft(), content).copy(copy);
+        BlobStateBuilder state = WholeBlobDecisions.fresh(edit, command.kind(), command.draft(), content).copy(copy)
+                .sequenceNumber(command.source().sequenceNumber());
         return edit.done(WholeBlobDecisions.replace(edit, state, command.rules()));
     }
 

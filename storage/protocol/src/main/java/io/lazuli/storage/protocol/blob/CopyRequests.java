@@ -87,7 +87,8 @@ final class CopyRequests {
                             ? blobs.beginCopy(
                                     call.account(), call.container(), call.name(), draft, source.blob(), source.url(), allowed, rules)
                             : blobs.beginCopy(
-                                    call.account(), call.container(), call.name(), draft, source.elsewhere(), source.url(), allowed, rules))
+                                    call.account(), call.container(), call.name(), draft, source.elsewhere(), source.kind(),
+                                    source.url(), allowed, rules))
                     .thenApply(CopyRequests::begun);
         }));
     }

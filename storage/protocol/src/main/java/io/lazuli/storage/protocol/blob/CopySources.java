@@ -17,6 +17,7 @@ import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.partition.blob.ConditionCheck;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.CopyOrigin;
+import io.lazuli.storage.partition.blob.SourceKind;
 import io.lazuli.storage.protocol.http.Access;
 import io.lazuli.storage.protocol.http.Authorizer;
 import io.lazuli.storage.protocol.http.BodyStream;
@@ -58,7 +59,7 @@ final class CopySources {
      */
     record OpenSource(
             String url, BlobSource blob, CopyOrigin.Elsewhere elsewhere, BlobState state, BlobHeaders headers, Map<String, String> metadata, Map<String, String> tags,
-            BodyStream bytes) {
+            BodyStream bytes, SourceKind kind) {
 
         /** Its bytes are not wanted: somebody else will read it. */
         void close() {
@@ -121,7 +122,8 @@ final class CopySources {
                     }
                     return new OpenSource(
                             withoutSignature(url), new BlobSource(target.account(), named.container(), blob), null, state, state.headers(),
-                            state.metadata(), state.tags() == null ? Map.of() : state.tags(), bytes(open, range, maxBytes));
+                            state.metadata(), state.tags() == null ? Map.of() : state.tags(), bytes(open, range, maxBytes),
+                            new SourceKind(state.kind(), state.sequenceNumber()));
                 });
     }
 

@@ -4,8 +4,11 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.BlobHeaders;
+import io.lazuli.storage.partition.blob.BlobLimits;
 import io.lazuli.storage.partition.blob.CopyOrigin;
 import io.lazuli.storage.partition.blob.OutsideSources;
+import io.lazuli.storage.partition.blob.SourceKind;
+import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.protocol.blob.CopySources.OpenSource;
 import io.lazuli.storage.protocol.http.ByteRange;
 import io.lazuli.storage.protocol.service.MetadataHeaders;
@@ -24,6 +27,7 @@ import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -97,7 +101,7 @@ public final class RemoteSources implements OutsideSources, AutoCloseable {
             MultiMap found = answer.response.headers();
             return new OpenSource(
                     CopySources.withoutSignature(url), null, new CopyOrigin.Elsewhere(url, etag(found), lengthBytes), null, headers(found),
-                    MetadataHeaders.read(found), Map.of(), answer.bytes(0, lengthBytes));
+                    MetadataHeaders.read(found), Map.of(), answer.bytes(0, lengthBytes), kind(found, lengthBytes));
         })).toCompletionStage();
     }
 
@@ -252,7 +256,30 @@ public final class RemoteSources implements OutsideSources, AutoCloseable {
     private static BlobHeaders headers(MultiMap headers) {
         return new BlobHeaders(
                 text(headers, "Content-Type"), text(headers, "Content-Encoding"), text(headers, "Content-Language"),
-                text(headers, "Content-Disposition"), text(headers, "Cache-Control"), null);
+                text(headers, "Content-Disposition"), text(headers, "Cache-Control"), md5(headers));
+    }
+
+    /** Null unless it is 16 bytes in Base64. */
+    private static byte[] md5(MultiMap headers) {
+        String text = headers.get("Content-MD5");
+        return text != null && text.matches("[A-Za-z0-9+/]{22}==") ? Base64.getDecoder().decode(text) : null;
+    }
+
+    /** A block blob, unless the source names another kind and can be of it. */
+    private static SourceKind kind(MultiMap headers, long lengthBytes) {
+        String type = headers.get("x-ms-blob-type");
+        if ("PageBlob".equals(type) && lengthBytes % BlobLimits.PAGE_BYTES == 0 && lengthBytes <= BlobLimits.MAX_PAGE_BLOB_BYTES) {
+            return new SourceKind(BlobKind.PAGE, sequenceNumber(headers));
+        }
+        return "AppendBlob".equals(type) ? new SourceKind(BlobKind.APPEND, 0) : SourceKind.BLOCK;
+    }
+
+    private static long sequenceNumber(MultiMap headers) {
+        try {
+            return Math.max(0, Long.parseLong(headers.get("x-ms-blob-sequence-number")));
+        } catch (NumberFormatException absentOrMalformed) {
+            return 0;
+        }
     }
 
     /** Null also for what our own answers could not repeat. */

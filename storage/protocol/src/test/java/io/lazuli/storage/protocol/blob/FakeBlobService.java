@@ -23,9 +23,9 @@ import io.lazuli.storage.partition.blob.CopyAttempt;
 import io.lazuli.storage.partition.blob.CopyOrigin;
 import io.lazuli.storage.partition.blob.PageMap;
 import io.lazuli.storage.partition.blob.PageWindow;
+import io.lazuli.storage.partition.blob.SourceKind;
 import io.lazuli.storage.partition.blob.TagExpression;
 import io.lazuli.storage.partition.blob.UncommittedBlocks;
-import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.protocol.service.FakeService;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -314,18 +314,20 @@ public final class FakeBlobService extends FakeService implements BlobService {
             FakeBlobRows all = rowsOf(account, container);
             BlobReply.Done begun = all.change(new BlobCommand.BeginCopy(
                     blob, draft, state.kind(), new BlobCommand.CopySource(sourceUrl, state.lengthBytes(),
-                            new CopyOrigin.Here(source.account(), source.container(), source.target(), state.etag())), conditions, rules));
+                            new CopyOrigin.Here(source.account(), source.container(), source.target(), state.etag()),
+                            state.sequenceNumber()), conditions, rules));
             return contents.copy(from, state, all, blob, begun.state().copy().id(), clock.epochMillis());
         });
     }
 
     @Override
     public CompletionStage<BlobReply.Done> beginCopy(
-            String account, String container, String blob, BlobDraft draft, CopyOrigin.Elsewhere source, String sourceUrl,
-            BlobConditions conditions, AccountRules rules) {
+            String account, String container, String blob, BlobDraft draft, CopyOrigin.Elsewhere source, SourceKind kind,
+            String sourceUrl, BlobConditions conditions, AccountRules rules) {
         return answer(() -> {
             BlobReply.Done begun = rowsOf(account, container).change(new BlobCommand.BeginCopy(
-                    blob, draft, BlobKind.BLOCK, new BlobCommand.CopySource(sourceUrl, source.lengthBytes(), source), conditions, rules));
+                    blob, draft, kind.kind(),
+                    new BlobCommand.CopySource(sourceUrl, source.lengthBytes(), source, kind.sequenceNumber()), conditions, rules));
             CopyAttempt attempt = new CopyAttempt(begun.state().copy().id(), 0);
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             remote.open(source.url(), source.etag(), 0).thenCompose(opened -> opened.pipeTo(part -> {

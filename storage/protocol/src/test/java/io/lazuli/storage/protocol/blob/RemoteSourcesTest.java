@@ -233,6 +233,24 @@ class RemoteSourcesTest {
     }
 
     @Test
+    void copyHasTheTypeAndDigestThatItsSourceNames() throws Exception {
+        String md5 = "AAECAwQFBgcICQoLDA0ODw==";
+        String url = answering((head, client) -> send(client, "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 512\r\n"
+                + "Content-Type: text/css\r\nContent-MD5: " + md5 + "\r\nx-ms-blob-sequence-number: 7\r\nx-ms-blob-type: "
+                + head.getFirst().replaceAll(".*type=(\\w+).*", "$1") + "\r\n\r\n" + "x".repeat(512)));
+        try (FakeBlobServer server = new FakeBlobServer(0, Clock.system(), Integer.MAX_VALUE, ANYWHERE)) {
+            BlobWire wire = new BlobWire(server.port());
+            wire.put("/box?restype=container", "").is(201);
+            for (String type : List.of("BlockBlob", "AppendBlob", "PageBlob")) {
+                wire.put("/box/" + type, "", "x-ms-copy-source: " + url + "&type=" + type).is(202);
+                wire.send("HEAD", "/box/" + type, "").has("x-ms-blob-type", type).has("Content-MD5", md5)
+                        .has("Content-Type", "text/css");
+            }
+            wire.send("HEAD", "/box/PageBlob", "").has("x-ms-blob-sequence-number", "7");
+        }
+    }
+
+    @Test
     void backgroundCopyNamesItsSourceWithoutTheSignature() throws Exception {
         String url = answering((head, client) -> send(client, "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 4\r\n\r\nsome"));
         try (FakeBlobServer server = new FakeBlobServer(0, Clock.system(), Integer.MAX_VALUE, ANYWHERE)) {

@@ -118,10 +118,10 @@ final class BlobCopyCases {
                     f.head(background(f, source, "onetwo")).has("x-ms-blob-type", "AppendBlob");
                 }),
                 new Case("a copy in the background of a page blob", f -> {
-                    String source = f.pages(3);
+                    String source = f.pages(3, "x-ms-blob-sequence-number: 7");
                     f.put(source + "?comp=page", "p".repeat(512), "x-ms-page-write: update", "Range: bytes=512-1023").is(201);
                     String copy = background(f, source, "\0".repeat(512) + "p".repeat(512) + "\0".repeat(512));
-                    f.head(copy).has("x-ms-blob-type", "PageBlob");
+                    f.head(copy).has("x-ms-blob-type", "PageBlob").has("x-ms-blob-sequence-number", "7");
                 }),
                 new Case("a copy in the background of nothing answers 404", f -> f.put(f.free(), "", from(f, f.free())).is(404, "CannotVerifyCopySource")),
                 new Case("a copy in the background under a condition that fails", f -> f.put(f.block("a"), "", from(f, rich(f)), "If-None-Match: *").is(409, "BlobAlreadyExists")),

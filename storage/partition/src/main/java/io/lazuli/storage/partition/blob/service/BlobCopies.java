@@ -2,6 +2,7 @@ package io.lazuli.storage.partition.blob.service;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.AccountRules;
@@ -15,6 +16,7 @@ import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.partition.blob.CopyAttempt;
 import io.lazuli.storage.partition.blob.CopyOrigin;
 import io.lazuli.storage.partition.blob.OutsideSources;
+import io.lazuli.storage.partition.blob.SourceKind;
 import io.lazuli.storage.partition.properties.AccessTier;
 import io.lazuli.storage.partition.properties.BlobKind;
 import java.util.ArrayDeque;
@@ -64,8 +66,8 @@ final class BlobCopies {
     /** Where a copy goes. */
     record Destination(String account, String container, String blob, String copyId) {}
 
-    /** @param takeUp what takes it up when its turn comes, null if it was begun here */
-    private record Waiting(Destination destination, CopyOrigin origin, CopyAttempt attempt, BlobCommand.TakeUpCopy takeUp) {}
+    /** Has either the state of a destination whose copy was begun here, or what takes the copy up when its turn comes. */
+    private record Waiting(Destination destination, CopyOrigin origin, BlobState begun, BlobCommand.TakeUpCopy takeUp) {}
 
     private final PartitionedBlobService service;
     private final SharedContents shared;
@@ -100,7 +102,7 @@ final class BlobCopies {
                 return service.change(account, container, new BlobCommand.SetMetadata(blob, draft.metadata(), conditions, rules));
             }
             CopyOrigin origin = new CopyOrigin.Here(source.account(), source.container(), source.target(), from.etag());
-            BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, from.lengthBytes(), origin);
+            BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, from.lengthBytes(), origin, from.sequenceNumber());
             return begin(account, container,
                     new BlobCommand.BeginCopy(blob, draft, from.kind(), copied, conditions, rules, found.content()));
         });
@@ -108,9 +110,10 @@ final class BlobCopies {
 
     /** From outside of this cloud. */
     CompletionStage<BlobReply.Done> begin(String account, String container, String blob, BlobDraft draft, CopyOrigin.Elsewhere source,
-            String sourceUrl, BlobConditions conditions, AccountRules rules) {
-        BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, source.lengthBytes(), source);
-        return begin(account, container, new BlobCommand.BeginCopy(blob, draft, BlobKind.BLOCK, copied, conditions, rules));
+            SourceKind told, String sourceUrl, BlobConditions conditions, AccountRules rules) {
+        SourceKind made = told.atLevel(FormatLevel.current());
+        BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, source.lengthBytes(), source, made.sequenceNumber());
+        return begin(account, container, new BlobCommand.BeginCopy(blob, draft, made.kind(), copied, conditions, rules));
     }
 
     private CompletionStage<BlobReply.Done> begin(String account, String container, BlobCommand.BeginCopy begin) {
@@ -120,7 +123,7 @@ final class BlobCopies {
                 return CompletableFuture.completedStage(done);
             }
             Destination destination = new Destination(account, container, begin.blob(), copy.id());
-            Waiting begun = new Waiting(destination, begin.source().origin(), new CopyAttempt(copy.id(), copy.attempt()), null);
+            Waiting begun = new Waiting(destination, begin.source().origin(), done.state(), null);
             if (begun.origin instanceof CopyOrigin.Here && copy.totalBytes() <= MAX_SMALL_BYTES && admitSmall(copy.id())) {
                 return makeSmall(begun, done);
             }
@@ -156,7 +159,7 @@ final class BlobCopies {
      * @param seenChange of the blob when that was seen
      */
     void takeUp(Destination destination, CopyOrigin origin, CopyAttempt lost, long seenChange) {
-        enqueue(new Waiting(destination, origin, lost, new BlobCommand.TakeUpCopy(destination.blob(), lost, seenChange)));
+        enqueue(new Waiting(destination, origin, null, new BlobCommand.TakeUpCopy(destination.blob(), lost, seenChange)));
     }
 
     private void enqueue(Waiting copy) {
@@ -188,7 +191,7 @@ final class BlobCopies {
 
     /** Never fails. Completes with null unless the copy has succeeded here. */
     private CompletionStage<BlobReply.Done> run(Waiting next) {
-        return mine(next).thenCompose(attempt -> make(next, attempt)).handle((success, failure) -> {
+        return mine(next).thenCompose(state -> make(next, state)).handle((success, failure) -> {
             if (failure != null && !hasEnded(failure)) {
                 LOG.warn("the copy {} to {}/{} could not be ended", next.destination.copyId(), next.destination.container(),
                         next.destination.blob(), failure);
@@ -200,18 +203,21 @@ final class BlobCopies {
         });
     }
 
-    private CompletionStage<CopyAttempt> mine(Waiting copy) {
+    private CompletionStage<BlobState> mine(Waiting copy) {
         return copy.takeUp == null
-                ? CompletableFuture.completedStage(copy.attempt)
+                ? CompletableFuture.completedStage(copy.begun)
                 : service.change(copy.destination.account(), copy.destination.container(), copy.takeUp)
-                        .thenApply(done -> new CopyAttempt(copy.attempt.copyId(), done.state().copy().attempt()));
+                        .thenApply(BlobReply.Done::state);
     }
 
-    private CompletionStage<BlobReply.Done> make(Waiting copy, CopyAttempt attempt) {
+    private CompletionStage<BlobReply.Done> make(Waiting copy, BlobState state) {
+        CopyAttempt attempt = new CopyAttempt(state.copy().id(), state.copy().attempt());
         CopyTarget target = new CopyTarget(service, copy.destination, attempt, settings.copyReportMillis(), clock);
         CopyWork work = switch (copy.origin) {
             case CopyOrigin.Here here -> new BlobCopy(service, here, target, working);
-            case CopyOrigin.Elsewhere elsewhere -> new OutsideCopy(outside, elsewhere, target);
+            case CopyOrigin.Elsewhere elsewhere -> state.kind() == BlobKind.PAGE
+                    ? new OutsidePageCopy(outside, elsewhere, target)
+                    : new OutsideCopy(outside, elsewhere, target);
         };
         return attempt(copy.destination, work, target, 1).thenApply(ended -> target.success());
     }

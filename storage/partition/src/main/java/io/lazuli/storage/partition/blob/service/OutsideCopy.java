@@ -50,15 +50,27 @@ final class OutsideCopy implements CopyWork {
         }
         CompletionStage<Void> read = keptBytes == origin.lengthBytes()
                 ? CompletableFuture.completedStage(null)
-                : sources.open(origin.url(), origin.etag(), keptBytes)
-                        .exceptionallyCompose(failure -> CompletableFuture.failedStage(lostOrNot(Failures.cause(failure))))
-                        .thenCompose(this::read);
+                : open(sources, origin, keptBytes).thenCompose(this::read);
         return read.thenCompose(all -> target.end(kept));
     }
 
     @Override
     public long doneBytes() {
         return keptBytes;
+    }
+
+    /** The source from {@code offset} on, or from its first byte, if it still has its length. */
+    static CompletionStage<Opened> open(OutsideSources sources, CopyOrigin.Elsewhere origin, long offset) {
+        return sources.open(origin.url(), origin.etag(), offset)
+                .exceptionallyCompose(failure -> CompletableFuture.failedStage(lostOrNot(Failures.cause(failure))))
+                .thenApply(opened -> {
+                    boolean beginsRight = opened.offset() == 0 || opened.offset() == offset;
+                    if (!beginsRight || opened.offset() + opened.lengthBytes() != origin.lengthBytes()) {
+                        opened.close();
+                        throw new SourceLostException("412 " + StorageErrorCode.SOURCE_CONDITION_NOT_MET.code());
+                    }
+                    return opened;
+                });
     }
 
     /** Trying again helps only where it is not the source that says no. */
@@ -76,10 +88,6 @@ final class OutsideCopy implements CopyWork {
     private CompletionStage<Void> read(Opened opened) {
         if (opened.offset() == 0) {
             forget();
-        }
-        if (opened.offset() != keptBytes || opened.offset() + opened.lengthBytes() != origin.lengthBytes()) {
-            opened.close();
-            return CompletableFuture.failedStage(new SourceLostException("412 " + StorageErrorCode.SOURCE_CONDITION_NOT_MET.code()));
         }
         return opened.pipeTo(this::write).handle((all, failure) -> failure)
                 .thenCompose(failure -> endPart(failure == null ? 1 : MIN_KEPT_BYTES).thenCompose(ended ->

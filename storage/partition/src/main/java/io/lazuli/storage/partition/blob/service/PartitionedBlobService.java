@@ -22,6 +22,7 @@ import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.CopyOrigin;
 import io.lazuli.storage.partition.blob.OutsideSources;
+import io.lazuli.storage.partition.blob.SourceKind;
 import io.lazuli.storage.partition.blob.TagExpression;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.store.RowStore;
@@ -330,8 +331,9 @@ public final class PartitionedBlobService implements BlobService {
 
     @Override
     public CompletionStage<BlobReply.Done> beginCopy(String account, String container, String blob, BlobDraft draft,
-            CopyOrigin.Elsewhere source, String sourceUrl, BlobConditions conditions, AccountRules accountRules) {
-        return copies.begin(account, container, blob, draft, source, sourceUrl, conditions, accountRules);
+            CopyOrigin.Elsewhere source, SourceKind kind, String sourceUrl, BlobConditions conditions,
+            AccountRules accountRules) {
+        return copies.begin(account, container, blob, draft, source, kind, sourceUrl, conditions, accountRules);
     }
 
     private ContainerRanges ranges(String account, String container) {
