@@ -37,7 +37,10 @@ public final class FormatLevel {
     /** From here on deployments may have web roles, programs and the options of roles, and nodes can be drained. */
     public static final int WEB_ROLES = 4;
 
-    /** From here on deployments can be updated and may have jobs, and packages are stored as blobs. */
+    /**
+     * From here on deployments can be updated and may have jobs, packages are stored as blobs, lifecycle rules may have tags
+     * and creation ages, and page blobs can be copied from outside.
+     */
     public static final int UPDATES = 5;
 
     private static final AtomicInteger CURRENT = new AtomicInteger(UNDERSTOOD.lowest());

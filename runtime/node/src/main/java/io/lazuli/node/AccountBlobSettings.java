@@ -2,6 +2,7 @@ package io.lazuli.node;
 
 import io.lazuli.admin.AdminException;
 import io.lazuli.admin.BlobSettingsOperations;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.partition.properties.LifecycleRule;
@@ -45,10 +46,21 @@ final class AccountBlobSettings implements BlobSettingsOperations {
     @Override
     public CompletionStage<String> setLifecycle(String account, byte[] policy) {
         try {
-            return keepLifecycle(account, LifecyclePolicy.read(policy));
+            return keepLifecycle(account, supported(LifecyclePolicy.read(policy), FormatLevel.current()));
+        } catch (AdminException e) {
+            return CompletableFuture.failedStage(e);
         } catch (LifecyclePolicy.Malformed e) {
             return CompletableFuture.failedStage(new AdminException(400, "InvalidLifecyclePolicy", e.getMessage()));
         }
+    }
+
+    /** The rules, if every node of a cloud at that level follows them in full. */
+    static List<LifecycleRule> supported(List<LifecycleRule> rules, int formatLevel) {
+        if (formatLevel < FormatLevel.UPDATES && rules.stream().anyMatch(LifecycleRule::usesTagsOrCreation)) {
+            throw new AdminException(503, "Unavailable", "not every node of the cloud is known to support blobIndexMatch and "
+                    + "the creation age of base blobs; upgrade and start all nodes first");
+        }
+        return rules;
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.lazuli.storage.partition.properties.LifecycleRule;
 import io.lazuli.storage.partition.properties.LifecycleRule.Ages;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides what an account's rules want done with one state of a blob. Where several are due, the one that costs least to keep wins. */
 public final class LifecycleRules {
@@ -32,36 +34,45 @@ public final class LifecycleRules {
         if (container.startsWith(SYSTEM_CONTAINER_PREFIX)) {
             return Optional.empty();
         }
-        Action due = null;
-        for (LifecycleRule rule : rules) {
-            if (rule.enabled() && rule.kinds().contains(state.kind()) && matches(rule, container + "/" + state.name())) {
-                Optional<Action> action = due(agesOf(rule, state), state, nowMillis);
-                if (action.isPresent() && (due == null || action.get().compareTo(due) < 0)) {
-                    due = action.get();
-                }
-            }
-        }
-        return Optional.ofNullable(due);
+        return rules.stream()
+                .filter(rule -> rule.enabled() && rule.kinds().contains(state.kind()))
+                .filter(rule -> matches(rule, container + "/" + state.name()))
+                .filter(rule -> state.tags().entrySet().containsAll(rule.tags().entrySet()))
+                .flatMap(rule -> dueBy(rule, state, nowMillis))
+                .min(Action::compareTo);
+    }
+
+    /** Hold while a state is as it was judged. Tags are named, too, because they change without the ETag. */
+    public static BlobConditions unchanged(BlobState state) {
+        // Tags cannot contain quotation marks.
+        String tags = state.tags().entrySet().stream()
+                .map(tag -> "\"" + tag.getKey() + "\" = '" + tag.getValue() + "'")
+                .collect(Collectors.joining(" AND "));
+        return new BlobConditions(List.of(state.etag()), null, null, null, tags.isEmpty() ? null : tags, null);
     }
 
     private static boolean matches(LifecycleRule rule, String path) {
         return rule.prefixes().isEmpty() || rule.prefixes().stream().anyMatch(path::startsWith);
     }
 
-    private static Ages agesOf(LifecycleRule rule, BlobState state) {
+    private static Stream<Action> dueBy(LifecycleRule rule, BlobState state, long nowMillis) {
         if (state.snapshotTicks() != 0) {
-            return rule.snapshot();
+            return due(rule.snapshot(), state.snapshotTicks(), state, nowMillis).stream();
         }
-        return isFormerVersion(state) ? rule.version() : rule.baseBlob();
+        if (isFormerVersion(state)) {
+            return due(rule.version(), state.versionTicks(), state, nowMillis).stream();
+        }
+        return Stream.concat(
+                due(rule.baseBlob(), state.modifiedTicks(), state, nowMillis).stream(),
+                due(rule.baseBlobByCreation(), state.createdTicks(), state, nowMillis).stream());
     }
 
     private static boolean isFormerVersion(BlobState state) {
         return state.versionTicks() != 0 && !state.isCurrentVersion();
     }
 
-    private static Optional<Action> due(Ages ages, BlobState state, long nowMillis) {
-        long since = state.snapshotTicks() != 0 ? state.snapshotTicks() : isFormerVersion(state) ? state.versionTicks() : state.modifiedTicks();
-        long age = nowMillis - Ticks.toEpochMillis(since);
+    private static Optional<Action> due(Ages ages, long sinceTicks, BlobState state, long nowMillis) {
+        long age = nowMillis - Ticks.toEpochMillis(sinceTicks);
         if (isOver(ages.deleteDays(), age) && mayBeDeleted(state, nowMillis)) {
             return Optional.of(Action.DELETE);
         }

@@ -11,7 +11,10 @@ import io.lazuli.storage.partition.properties.ServiceProperties.Retention;
 import io.lazuli.storage.partition.properties.ServiceProperties.StaticWebsite;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The stored form of what every service of an account keeps: its properties, and the policies of a queue or a table. Durable format: golden-file tests hold it. */
 public final class ServiceValues {
@@ -21,6 +24,8 @@ public final class ServiceValues {
     private static final byte BLOB_VERSION = 2;
     /** With rules for blobs' ages behind that, where there are any. */
     private static final byte LIFECYCLE_VERSION = 3;
+    /** With tags and ages by creation behind each rule, where a rule has any. */
+    private static final byte LIFECYCLE_TAGS_VERSION = 4;
     private static final int NO_DAYS = -1;
 
     private ServiceValues() {}
@@ -40,7 +45,8 @@ public final class ServiceValues {
     public static byte[] propertiesValue(ServiceProperties properties) {
         boolean ofBlobs = !properties.blobs().equals(BlobSettings.INITIAL);
         boolean ofAges = !properties.blobs().lifecycle().isEmpty();
-        RowWriter writer = new RowWriter(ofAges ? LIFECYCLE_VERSION : ofBlobs ? BLOB_VERSION : VERSION);
+        boolean ofTags = properties.blobs().lifecycle().stream().anyMatch(LifecycleRule::usesTagsOrCreation);
+        RowWriter writer = new RowWriter(ofTags ? LIFECYCLE_TAGS_VERSION : ofAges ? LIFECYCLE_VERSION : ofBlobs ? BLOB_VERSION : VERSION);
         Logging logging = properties.logging();
         writer.text(logging.version()).flag(logging.delete()).flag(logging.read()).flag(logging.write());
         write(writer, logging.retention());
@@ -58,7 +64,7 @@ public final class ServiceValues {
         }
         if (ofAges) {
             writer.number(properties.blobs().lifecycle().size());
-            properties.blobs().lifecycle().forEach(rule -> write(writer, rule));
+            properties.blobs().lifecycle().forEach(rule -> write(writer, rule, ofTags));
         }
         return writer.bytes();
     }
@@ -73,22 +79,31 @@ public final class ServiceValues {
                 .flag(blobs.versioning()).number(blobs.containerRetentionDays());
     }
 
-    private static void write(RowWriter writer, LifecycleRule rule) {
+    private static void write(RowWriter writer, LifecycleRule rule, boolean ofTags) {
         writer.text(rule.name()).flag(rule.enabled()).texts(rule.prefixes());
         for (BlobKind kind : BlobKind.values()) {
             writer.flag(rule.kinds().contains(kind));
         }
         for (Ages ages : List.of(rule.baseBlob(), rule.snapshot(), rule.version())) {
-            writer.number(days(ages.toCoolDays())).number(days(ages.toColdDays())).number(days(ages.toArchiveDays()))
-                    .number(days(ages.deleteDays()));
+            write(writer, ages);
         }
+        if (ofTags) {
+            writer.number(rule.tags().size());
+            new TreeMap<>(rule.tags()).forEach((key, value) -> writer.text(key).text(value));
+            write(writer, rule.baseBlobByCreation());
+        }
+    }
+
+    private static void write(RowWriter writer, Ages ages) {
+        writer.number(days(ages.toCoolDays())).number(days(ages.toColdDays())).number(days(ages.toArchiveDays()))
+                .number(days(ages.deleteDays()));
     }
 
     private static int days(Integer days) {
         return days == null ? NO_DAYS : days;
     }
 
-    private static LifecycleRule lifecycleRule(RowScanner in) {
+    private static LifecycleRule lifecycleRule(RowScanner in, boolean ofTags) {
         String name = in.text();
         boolean enabled = in.flag();
         List<String> prefixes = in.texts();
@@ -98,7 +113,13 @@ public final class ServiceValues {
                 kinds.add(kind);
             }
         }
-        return new LifecycleRule(name, enabled, prefixes, kinds, ages(in), ages(in), ages(in));
+        return new LifecycleRule(name, enabled, prefixes, kinds, ages(in), ages(in), ages(in),
+                ofTags ? tags(in) : Map.of(), ofTags ? ages(in) : Ages.NEVER);
+    }
+
+    private static Map<String, String> tags(RowScanner in) {
+        return in.list(tag -> Map.entry(tag.text(), tag.text())).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     private static Ages ages(RowScanner in) {
@@ -115,16 +136,17 @@ public final class ServiceValues {
     }
 
     public static ServiceProperties properties(byte[] value) {
-        boolean ofAges = value[0] == LIFECYCLE_VERSION;
+        boolean ofTags = value[0] == LIFECYCLE_TAGS_VERSION;
+        boolean ofAges = ofTags || value[0] == LIFECYCLE_VERSION;
         boolean ofBlobs = ofAges || value[0] == BLOB_VERSION;
-        RowScanner scanner = new RowScanner(value, ofAges ? LIFECYCLE_VERSION : ofBlobs ? BLOB_VERSION : VERSION);
+        RowScanner scanner = new RowScanner(value, ofBlobs ? value[0] : VERSION);
         Logging logging = new Logging(scanner.text(), scanner.flag(), scanner.flag(), scanner.flag(), retention(scanner));
         Metrics hour = metrics(scanner);
         Metrics minute = metrics(scanner);
         List<CorsRule> rules = scanner.list(in -> new CorsRule(in.texts(), in.texts(), in.texts(), in.texts(), in.number()));
         BlobSettings blobs = ofBlobs ? blobSettings(scanner) : BlobSettings.INITIAL;
         return new ServiceProperties(
-                logging, hour, minute, rules, ofAges ? blobs.withLifecycle(scanner.list(ServiceValues::lifecycleRule)) : blobs);
+                logging, hour, minute, rules, ofAges ? blobs.withLifecycle(scanner.list(in -> lifecycleRule(in, ofTags))) : blobs);
     }
 
     private static BlobSettings blobSettings(RowScanner in) {

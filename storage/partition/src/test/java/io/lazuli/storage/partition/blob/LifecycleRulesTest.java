@@ -1,7 +1,9 @@
 package io.lazuli.storage.partition.blob;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.blob.LifecycleRules.Action;
 import io.lazuli.storage.partition.format.Ticks;
 import io.lazuli.storage.partition.properties.AccessTier;
@@ -62,9 +64,34 @@ class LifecycleRulesTest {
     }
 
     @Test
+    void ruleWithTagsIsForBlobsThatHaveThemAllUntilItActs() {
+        Map<String, String> tags = Map.of("a key", "x/y", "empty", "");
+        List<LifecycleRule> rules = List.of(byCreation(tags));
+        BlobState old = state(9, 0, null, false);
+        BlobState tagged = new BlobStateBuilder(old).tags(tags).build();
+        BlobState retagged = new BlobStateBuilder(old).tags(Map.of("a key", "X/y", "empty", "")).build();
+        assertEquals(Optional.of(Action.DELETE), due(rules, tagged));
+        assertEquals(Optional.empty(), due(rules, old));
+        assertEquals(Optional.empty(), due(rules, retagged));
+        assertNull(ConditionCheck.write(LifecycleRules.unchanged(tagged), tagged));
+        assertEquals(StorageErrorCode.CONDITION_NOT_MET, ConditionCheck.write(LifecycleRules.unchanged(tagged), retagged));
+    }
+
+    @Test
+    void creationAgeGoesOnWhenABlobIsModified() {
+        BlobState touched = new BlobStateBuilder(state(0, 0, null, false)).created(Ticks.ofEpochMillis(NOW - 9 * DAY)).build();
+        assertEquals(Optional.of(Action.DELETE), due(List.of(byCreation(Map.of())), touched));
+        assertEquals(Optional.empty(), due(List.of(rule(List.of(), ALL, ALL, ALL)), touched));
+    }
+
+    private static LifecycleRule byCreation(Map<String, String> tags) {
+        return new LifecycleRule("r", true, List.of(), List.of(BlobKind.BLOCK), Ages.NEVER, Ages.NEVER, Ages.NEVER, tags, ALL);
+    }
+
+    @Test
     void rulesAreKeptWithTheAccountsSettings() {
         ServiceProperties properties = ServiceProperties.initial().with(BlobSettings.INITIAL.withLifecycle(List.of(
-                rule(List.of("c/"), ALL, Ages.NEVER, new Ages(null, null, 7, null)))));
+                byCreation(Map.of("a", "b", "c", "")), rule(List.of("c/"), ALL, Ages.NEVER, new Ages(null, null, 7, null)))));
         assertEquals(properties, ServiceValues.properties(ServiceValues.propertiesValue(properties)));
     }
 

@@ -2,6 +2,7 @@ package io.lazuli.storage.protocol.service;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.lazuli.storage.partition.blob.BlobLimits;
 import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.partition.properties.LifecycleRule;
 import io.lazuli.storage.partition.properties.LifecycleRule.Ages;
@@ -29,6 +30,8 @@ public final class LifecyclePolicy {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1," + LifecycleRule.MAX_NAME_CHARS + "}");
     private static final Pattern PREFIX = Pattern.compile("(\\$?[a-z0-9][a-z0-9-]{0,62})(/.*)?", Pattern.DOTALL);
     private static final Map<String, BlobKind> KINDS = new TreeMap<>(Map.of("blockBlob", BlobKind.BLOCK, "appendBlob", BlobKind.APPEND));
+    private static final Pattern TAG_NAME = Pattern.compile("[A-Za-z0-9 +./:=_-]{1,128}");
+    private static final Pattern TAG_VALUE = Pattern.compile("[A-Za-z0-9 +./:=_-]{0,256}");
     private static final String SINCE_CHANGE = "daysAfterModificationGreaterThan";
     private static final String SINCE_CREATION = "daysAfterCreationGreaterThan";
     private static final String COOL = "tierToCool";
@@ -79,11 +82,12 @@ public final class LifecyclePolicy {
         }
         boolean enabled = rule.optional("enabled").map(JsonPart::flag).orElse(true);
         JsonPart definition = rule.required("definition").object("filters", "actions");
-        JsonPart filters = definition.required("filters").object("blobTypes", "prefixMatch");
+        JsonPart filters = definition.required("filters").object("blobTypes", "prefixMatch", "blobIndexMatch");
         JsonPart actions = definition.required("actions").object("baseBlob", "snapshot", "version");
         LifecycleRule read = new LifecycleRule(name, enabled, prefixes(filters), kinds(filters),
-                ages(actions, "baseBlob", SINCE_CHANGE), ages(actions, "snapshot", SINCE_CREATION), ages(actions, "version", SINCE_CREATION));
-        if (List.of(read.baseBlob(), read.snapshot(), read.version()).stream().allMatch(Ages.NEVER::equals)) {
+                ages(actions, "baseBlob", SINCE_CHANGE), ages(actions, "snapshot", SINCE_CREATION), ages(actions, "version", SINCE_CREATION),
+                tags(filters), ages(actions, "baseBlob", SINCE_CREATION));
+        if (List.of(read.baseBlob(), read.baseBlobByCreation(), read.snapshot(), read.version()).stream().allMatch(Ages.NEVER::equals)) {
             throw actions.wrong("must name one action at least");
         }
         return read;
@@ -117,15 +121,48 @@ public final class LifecyclePolicy {
         return prefixes;
     }
 
+    private static Map<String, String> tags(JsonPart filters) {
+        Map<String, String> tags = new TreeMap<>();
+        for (JsonPart tag : filters.optional("blobIndexMatch").map(all -> all.items(BlobLimits.MAX_TAGS)).orElse(List.of())) {
+            tag.object("name", "op", "value");
+            if (!tag.required("op").text().equals("==")) {
+                throw tag.required("op").wrong("must be \"==\"");
+            }
+            String name = tag.required("name").text();
+            String value = tag.required("value").text();
+            if (!TAG_NAME.matcher(name).matches() || !TAG_VALUE.matcher(value).matches()) {
+                throw tag.wrong("a name has 1 to 128, a value up to 256 letters, digits, spaces and + - . / : = _");
+            }
+            if (tags.put(name, value) != null) {
+                throw tag.wrong("the tag '" + name + "' is named twice");
+            }
+        }
+        return tags;
+    }
+
     private static Ages ages(JsonPart actions, String of, String since) {
         return actions.optional(of).map(part -> {
             part.object(COOL, COLD, ARCHIVE, DELETE);
+            for (String action : List.of(COOL, COLD, ARCHIVE, DELETE)) {
+                part.optional(action).ifPresent(conditions -> requireOneAge(conditions, of));
+            }
             return new Ages(days(part, COOL, since), days(part, COLD, since), days(part, ARCHIVE, since), days(part, DELETE, since));
         }).orElse(Ages.NEVER);
     }
 
+    private static void requireOneAge(JsonPart conditions, String of) {
+        if (!of.equals("baseBlob")) {
+            conditions.object(SINCE_CREATION).required(SINCE_CREATION);
+            return;
+        }
+        conditions.object(SINCE_CHANGE, SINCE_CREATION);
+        if (conditions.optional(SINCE_CHANGE).isPresent() == conditions.optional(SINCE_CREATION).isPresent()) {
+            throw conditions.wrong("must have either " + SINCE_CHANGE + " or " + SINCE_CREATION);
+        }
+    }
+
     private static Integer days(JsonPart actions, String action, String since) {
-        return actions.optional(action).map(part -> (int) part.object(since).required(since).number(0, MAX_DAYS)).orElse(null);
+        return actions.optional(action).flatMap(part -> part.optional(since)).map(age -> (int) age.number(0, MAX_DAYS)).orElse(null);
     }
 
     /** What {@link #read} understands; of no rules, an empty list of them. */
@@ -166,26 +203,47 @@ public final class LifecyclePolicy {
             }
             out.writeEndArray();
         }
+        writeTags(out, rule.tags());
         out.writeEndObject();
         out.writeObjectFieldStart("actions");
-        write(out, "baseBlob", SINCE_CHANGE, rule.baseBlob());
-        write(out, "snapshot", SINCE_CREATION, rule.snapshot());
-        write(out, "version", SINCE_CREATION, rule.version());
+        write(out, "baseBlob", rule.baseBlob(), rule.baseBlobByCreation());
+        write(out, "snapshot", Ages.NEVER, rule.snapshot());
+        write(out, "version", Ages.NEVER, rule.version());
         out.writeEndObject();
         out.writeEndObject();
         out.writeEndObject();
     }
 
-    private static void write(JsonGenerator out, String of, String since, Ages ages) throws IOException {
-        if (ages.equals(Ages.NEVER)) {
+    private static void writeTags(JsonGenerator out, Map<String, String> tags) throws IOException {
+        if (tags.isEmpty()) {
+            return;
+        }
+        out.writeArrayFieldStart("blobIndexMatch");
+        for (Map.Entry<String, String> tag : new TreeMap<>(tags).entrySet()) {
+            out.writeStartObject();
+            out.writeStringField("name", tag.getKey());
+            out.writeStringField("op", "==");
+            out.writeStringField("value", tag.getValue());
+            out.writeEndObject();
+        }
+        out.writeEndArray();
+    }
+
+    private static void write(JsonGenerator out, String of, Ages byChange, Ages byCreation) throws IOException {
+        if (byChange.equals(Ages.NEVER) && byCreation.equals(Ages.NEVER)) {
             return;
         }
         out.writeObjectFieldStart(of);
+        write(out, SINCE_CHANGE, byChange);
+        write(out, SINCE_CREATION, byCreation);
+        out.writeEndObject();
+    }
+
+    private static void write(JsonGenerator out, String since, Ages ages) throws IOException {
         write(out, COOL, since, ages.toCoolDays());
         write(out, COLD, since, ages.toColdDays());
         write(out, ARCHIVE, since, ages.toArchiveDays());
         write(out, DELETE, since, ages.deleteDays());
-        out.writeEndObject();
     }
 
     private static void write(JsonGenerator out, String action, String since, Integer days) throws IOException {

@@ -10,6 +10,7 @@ import io.lazuli.storage.protocol.service.LifecyclePolicy.Malformed;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,8 @@ class LifecyclePolicyTest {
             'r'   | ['blockBlob']             | ['/x']     | ACTIONS | definition.filters.prefixMatch[0]: must begin with a container's name, as in "logs/2026"
             'r'   | ['blockBlob']             | 'x'        | ACTIONS | definition.filters.prefixMatch: must be an array
             'r'   | ['blockBlob']             | []         | {}      | definition.actions: must name one action at least
-            'r'   | ['blockBlob']             | []         | {'baseBlob':{'delete':{}}} | definition.actions.baseBlob.delete: 'daysAfterModificationGreaterThan' is missing
+            'r'   | ['blockBlob']             | []         | {'baseBlob':{'delete':{}}} | definition.actions.baseBlob.delete: must have either daysAfterModificationGreaterThan or daysAfterCreationGreaterThan
+            'r'   | ['blockBlob']             | []         | {'baseBlob':{'delete':{'daysAfterModificationGreaterThan':1,'daysAfterCreationGreaterThan':1}}} | definition.actions.baseBlob.delete: must have either daysAfterModificationGreaterThan or daysAfterCreationGreaterThan
             'r'   | ['blockBlob']             | []         | {'baseBlob':{'delete':{'daysAfterModificationGreaterThan':1.5}}} | definition.actions.baseBlob.delete.daysAfterModificationGreaterThan: must be a whole number from 0 to 99999
             'r'   | ['blockBlob']             | []         | {'baseBlob':{'delete':{'daysAfterModificationGreaterThan':-1}}} | definition.actions.baseBlob.delete.daysAfterModificationGreaterThan: must be a whole number from 0 to 99999
             'r'   | ['blockBlob']             | []         | {'snapshot':{'delete':{'daysAfterModificationGreaterThan':1}}} | definition.actions.snapshot.delete: 'daysAfterModificationGreaterThan' is not known here; there can be daysAfterCreationGreaterThan
@@ -92,6 +94,23 @@ class LifecyclePolicyTest {
             """)
     void aRuleThatIsNotUnderstoodIsRefusedAndToldWhere(String name, String types, String prefixes, String actions, String message) {
         refused("rules[0]." + message, "{'rules':[" + rule(name, types, prefixes, actions.replace("ACTIONS", ACTIONS)) + "]}");
+    }
+
+    @Test
+    void tagsAndTheCreationAgeOfBaseBlobsAreReadAndWritten() {
+        String tag = "{'name':'Project','op':'==','value':'a b'}";
+        List<LifecycleRule> rules = read(tagged(tag).replace('\'', '"'));
+        assertEquals(List.of(new LifecycleRule("r", true, List.of(), List.of(BlobKind.BLOCK), new Ages(1, null, null, null),
+                Ages.NEVER, Ages.NEVER, Map.of("Project", "a b"), new Ages(null, null, null, 9))), rules);
+        assertEquals(rules, read(LifecyclePolicy.write(rules)));
+        String at = "rules[0].definition.filters.blobIndexMatch";
+        refused(at + "[0].op: must be \"==\"", tagged(tag.replace("==", "!=")));
+        refused(at + "[1]: the tag 'Project' is named twice", tagged(tag + "," + tag));
+    }
+
+    private static String tagged(String tags) {
+        return "{'rules':[" + rule("'r'", "['blockBlob']", "[],'blobIndexMatch':[" + tags + "]", "{'baseBlob':{"
+                + "'tierToCool':{'daysAfterModificationGreaterThan':1},'delete':{'daysAfterCreationGreaterThan':9}}}") + "]}";
     }
 
     @Test

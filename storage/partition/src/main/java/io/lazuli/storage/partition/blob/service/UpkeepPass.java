@@ -255,7 +255,7 @@ final class UpkeepPass {
         BlobState state = aged.state();
         boolean isFormerVersion = state.versionTicks() != 0 && !state.isCurrentVersion();
         BlobTarget target = new BlobTarget(state.name(), state.snapshotTicks(), isFormerVersion ? state.versionTicks() : 0);
-        BlobConditions unchanged = new BlobConditions(List.of(state.etag()), null, null, null, null, null);
+        BlobConditions unchanged = LifecycleRules.unchanged(state);
         return switch (aged.action()) {
             case DELETE -> new BlobCommand.Delete(target, DeleteSnapshots.NONE, List.of(), 0, false, unchanged, accountRules);
             case TO_ARCHIVE -> new BlobCommand.SetTier(target, AccessTier.ARCHIVE, false, unchanged);

@@ -50,6 +50,9 @@ class AccountRowsTest {
                 .add("answer done", new AccountAnswers().encode(new AccountReply.Done()))
                 .add("answer created", new AccountAnswers().encode(new AccountReply.Created(true)))
                 .add("answer existed", new AccountAnswers().encode(new AccountReply.Created(false)))
+                .add("properties with tagged rule", ServiceValues.propertiesValue(PROPERTIES.with(
+                        BlobSettings.INITIAL.withLifecycle(List.of(new LifecycleRule("t", true, List.of(), List.of(BlobKind.BLOCK),
+                                Ages.NEVER, Ages.NEVER, Ages.NEVER, Map.of("a", "1", "b", ""), new Ages(1, null, null, 9)))))))
                 .add("counter key", DirectoryRows.counterKey())
                 .add("counter", DirectoryRows.counterValue(18))
                 .add("entry key", AccountRows.queueKey("orders"))
