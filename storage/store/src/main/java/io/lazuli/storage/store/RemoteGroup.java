@@ -64,12 +64,13 @@ final class RemoteGroup implements GroupAccess {
 
     @Override
     public CompletionStage<RowsRead> read(PartitionId partition, RowsWanted wanted, ReadPoint at) {
-        if (at.isLatest() && wanted.range().isEmpty()) {
+        if (at.isLatest() && wanted.isPointRead()) {
             return pointReads.read(partition, wanted.keys());
         }
         return ask(
                 replyTo -> new StoreGate.Read(
-                        partition.toString(), wanted.range().map(StoreGate.ReadRange::of), wanted.keys(), at.index(), replyTo),
+                        partition.toString(), wanted.range().map(StoreGate.ReadRange::of), wanted.keys(), at.index(), replyTo,
+                        wanted.snapshot()),
                 answer -> switch (answer) {
                     case StoreGate.ReadRows rows -> rows.read();
                     default -> throw unexpected(answer);

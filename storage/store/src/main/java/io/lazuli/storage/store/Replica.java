@@ -65,10 +65,19 @@ final class Replica implements GroupAccess, AutoCloseable {
 
     @Override
     public CompletionStage<RowsRead> read(PartitionId partition, RowsWanted wanted, ReadPoint at) {
-        if (at.isLatest() && wanted.range().isEmpty()) {
+        if (at.isLatest() && wanted.isPointRead()) {
             return pointReads.read(partition, wanted.keys());
         }
         PartitionPrefix prefix = PartitionPrefix.of(partition);
+        if (wanted.snapshot() <= 0) {
+            return readAnew(prefix, wanted, at);
+        }
+        // No barrier: the read that made the snapshot has passed it.
+        return readPool.read(() -> machine.readKept(prefix, wanted))
+                .thenCompose(kept -> kept.map(CompletableFuture::completedStage).orElseGet(() -> readAnew(prefix, wanted, at)));
+    }
+
+    private CompletionStage<RowsRead> readAnew(PartitionPrefix prefix, RowsWanted wanted, ReadPoint at) {
         return reached(at).thenCompose(reached -> readPool.read(() -> machine.read(prefix, wanted)));
     }
 

@@ -3,11 +3,18 @@ package io.lazuli.storage.store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.CompactRangeOptions;
@@ -41,6 +48,7 @@ final class RowDatabase implements AutoCloseable {
     private static final String FILE_BYTES_PROPERTY = "rocksdb.total-sst-files-size";
     /** To rewrite a database of this size takes seconds. */
     private static final long SMALL_BYTES = 1L << 30;
+    private static final Executor NEXT_SWEEP = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
     private final Path directory;
     private final RocksResources resources;
@@ -51,6 +59,10 @@ final class RowDatabase implements AutoCloseable {
     private final Lock exchange = lock.writeLock();
     private RocksDB rocks;
     private int generation;
+    /** Used under the lock. */
+    private final ReadSnapshots<Snapshot> snapshots = new ReadSnapshots<>(snapshot -> rocks.releaseSnapshot(snapshot));
+    private final AtomicBoolean sweepPlanned = new AtomicBoolean();
+    private long firstSnapshotId = newFirstSnapshotId();
 
     private RowDatabase(Path directory, RocksResources resources, RocksDB rocks, int generation) {
         this.directory = directory;
@@ -116,10 +128,62 @@ final class RowDatabase implements AutoCloseable {
         use.lock();
         try {
             Snapshot moment = opened().getSnapshot();
-            try (ReadOptions options = new ReadOptions().setSnapshot(moment)) {
-                return reading.apply(new MomentView(options));
+            try {
+                return read(moment, reading);
             } finally {
                 rocks.releaseSnapshot(moment);
+            }
+        } finally {
+            use.unlock();
+        }
+    }
+
+    /** As {@link #atOneMoment}, and keeps that moment for {@link #atKeptSnapshot}. The reader is told its id. */
+    <T> T atNewSnapshot(BiFunction<View, Long, T> reading) {
+        use.lock();
+        try {
+            Snapshot now = opened().getSnapshot();
+            long id = firstSnapshotId + now.getSequenceNumber();
+            return snapshots.keepAndRead(id, now, System.nanoTime(), kept -> read(kept, rows -> reading.apply(rows, id)));
+        } finally {
+            use.unlock();
+            planSweep();
+        }
+    }
+
+    /** Empty if that snapshot is not kept here. */
+    <T> Optional<T> atKeptSnapshot(long id, Function<View, T> reading) {
+        use.lock();
+        try {
+            return snapshots.read(id, System.nanoTime(), kept -> read(kept, reading));
+        } finally {
+            use.unlock();
+        }
+    }
+
+    private <T> T read(Snapshot moment, Function<View, T> reading) {
+        try (ReadOptions options = new ReadOptions().setSnapshot(moment)) {
+            return reading.apply(new MomentView(options));
+        }
+    }
+
+    /** Random, because the same sequence number means other rows in another replica, or after a restart. */
+    private static long newFirstSnapshotId() {
+        return new SecureRandom().nextLong(1, Long.MAX_VALUE / 2);
+    }
+
+    private void planSweep() {
+        if (sweepPlanned.compareAndSet(false, true)) {
+            NEXT_SWEEP.execute(this::sweep);
+        }
+    }
+
+    private void sweep() {
+        sweepPlanned.set(false);
+        use.lock();
+        try {
+            if (snapshots.dropIdle(System.nanoTime())) {
+                planSweep();
             }
         } finally {
             use.unlock();
@@ -197,6 +261,8 @@ final class RowDatabase implements AutoCloseable {
         use.lock();
         try (FlushOptions flush = new FlushOptions().setWaitForFlush(true);
                 CompactRangeOptions options = new CompactRangeOptions().setExclusiveManualCompaction(false)) {
+            // They would keep deleted rows on the disk.
+            snapshots.dropAll();
             opened().flush(flush);
             if (opened().getLongProperty(FILE_BYTES_PROPERTY) <= Math.min(SMALL_BYTES, roomBytes)) {
                 opened().compactRange(null, null, null, options);
@@ -228,6 +294,8 @@ final class RowDatabase implements AutoCloseable {
                 throw new IOException("the replica in " + directory + " is closed");
             }
             DurableFiles.replace(directory.resolve(CURRENT), GENERATION + next);
+            snapshots.dropAll();
+            firstSnapshotId = newFirstSnapshotId();
             rocks.close();
             rocks = replacement;
             generation = next;
@@ -242,6 +310,7 @@ final class RowDatabase implements AutoCloseable {
         exchange.lock();
         try {
             if (rocks != null) {
+                snapshots.dropAll();
                 rocks.close();
                 rocks = null;
                 writeOptions.close();

@@ -148,7 +148,14 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
     }
 
     RowsRead read(PartitionPrefix partition, RowsWanted wanted) {
-        return database.atOneMoment(rows -> read(rows, partition, wanted));
+        return wanted.snapshot() == RowsWanted.NO_SNAPSHOT
+                ? database.atOneMoment(rows -> read(rows, partition, wanted))
+                : database.atNewSnapshot((rows, id) -> read(rows, partition, wanted).ofSnapshot(id));
+    }
+
+    /** Empty if the snapshot that is wanted is not kept here. */
+    Optional<RowsRead> readKept(PartitionPrefix partition, RowsWanted wanted) {
+        return database.atKeptSnapshot(wanted.snapshot(), rows -> read(rows, partition, wanted).ofSnapshot(wanted.snapshot()));
     }
 
     /** All as of one moment. As many of the first reads as hold {@link StoreLimits#MAX_READ_BYTES} together, at least one. */

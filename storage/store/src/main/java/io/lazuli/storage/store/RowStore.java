@@ -38,7 +38,7 @@ public interface RowStore {
     CompletionStage<Optional<byte[]>> get(PartitionId partition, byte[] key, ReadPoint at);
 
     /**
-     * A page of rows and single rows, all as of one moment, {@code at} or later.
+     * A page of rows and single rows, all as of one moment, {@code at} or later; or as of the kept snapshot that is wanted.
      */
     CompletionStage<RowsRead> read(PartitionId partition, RowsWanted wanted, ReadPoint at);
 

@@ -38,7 +38,8 @@ final class StoreGate {
 
     record Get(String partition, byte[] key, long index, ActorRef<Answer> replyTo) implements Command {}
 
-    record Read(String partition, Optional<ReadRange> range, List<byte[]> keys, long index, ActorRef<Answer> replyTo) implements Command {}
+    record Read(String partition, Optional<ReadRange> range, List<byte[]> keys, long index, ActorRef<Answer> replyTo, long snapshot)
+            implements Command {}
 
     /** Single rows of several partitions of one group, each read by itself and of the latest state. Answers ReadMany. */
     record ReadKeys(int group, List<KeysWanted> reads, ActorRef<Answer> replyTo) implements Command {}
@@ -79,17 +80,17 @@ final class StoreGate {
     record Found(boolean found, byte[] value) implements Answer {}
 
     /** @param values of the keys that were found, {@code found} says of each key whether it was */
-    record ReadRows(List<Row> rows, boolean more, List<Boolean> found, List<byte[]> values) implements Answer {
+    record ReadRows(List<Row> rows, boolean more, List<Boolean> found, List<byte[]> values, long snapshot) implements Answer {
 
         static ReadRows of(RowsRead read) {
             return new ReadRows(read.page().rows(), read.page().more(), read.values().stream().map(Optional::isPresent).toList(),
-                    read.values().stream().flatMap(Optional::stream).toList());
+                    read.values().stream().flatMap(Optional::stream).toList(), read.snapshot());
         }
 
         RowsRead read() {
             Iterator<byte[]> value = values.iterator();
             return new RowsRead(new RowPage(rows, more),
-                    found.stream().map(present -> present ? Optional.of(value.next()) : Optional.<byte[]>empty()).toList());
+                    found.stream().map(present -> present ? Optional.of(value.next()) : Optional.<byte[]>empty()).toList(), snapshot);
         }
     }
 
@@ -127,7 +128,7 @@ final class StoreGate {
                 }
                 case Read read -> {
                     PartitionId partition = PartitionId.parse(read.partition());
-                    RowsWanted wanted = new RowsWanted(read.range().map(ReadRange::range), read.keys());
+                    RowsWanted wanted = new RowsWanted(read.range().map(ReadRange::range), read.keys(), read.snapshot());
                     serve(node, partition.group(), read.replyTo(), replica ->
                             replica.read(partition, wanted, new ReadPoint(read.index())).thenApply(ReadRows::of));
                 }

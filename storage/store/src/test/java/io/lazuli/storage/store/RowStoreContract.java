@@ -224,6 +224,32 @@ abstract class RowStoreContract {
     }
 
     @Test
+    void aSnapshotShowsItsMomentAndAnUnknownOneThePresent() throws Exception {
+        Claim claim = await(store().claim(partition));
+        RowsRead first;
+        RowsRead again;
+        int tries = 0;
+        // A change of leader, or a long pause, loses the snapshot.
+        do {
+            await(commit(claim, put("a", "old"), new RowOp.Delete(bytes("b"))));
+            first = readSnapshot(RowsWanted.NEW_SNAPSHOT);
+            await(commit(claim, put("a", "new"), put("b", "new")));
+            again = readSnapshot(first.snapshot());
+        } while (again.snapshot() != first.snapshot() && ++tries < 10);
+        assertEquals(List.of("a"), keys(again.page()));
+        assertEquals(List.of("old"), texts(again));
+        long unknown = Long.MAX_VALUE;
+        RowsRead present = readSnapshot(unknown);
+        assertEquals(List.of("new"), texts(present));
+        assertFalse(List.of(RowsWanted.NO_SNAPSHOT, unknown, first.snapshot()).contains(present.snapshot()));
+    }
+
+    private RowsRead readSnapshot(long id) throws Exception {
+        RowsWanted wanted = new RowsWanted(Optional.of(RowRange.ascending(bytes("a"), null, 10)), List.of(bytes("a")), id);
+        return await(store().read(partition, wanted, ReadPoint.latest()));
+    }
+
+    @Test
     void largeRowsAreReadInSeveralCalls() throws Exception {
         Claim claim = await(store().claim(partition));
         ReadPoint at = await(commit(claim, put("a", "x".repeat(StoreLimits.MAX_READ_BYTES - 1)), put("b", "y".repeat(1000)), put("c", "3")));

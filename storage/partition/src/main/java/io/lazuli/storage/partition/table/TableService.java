@@ -13,7 +13,8 @@ import java.util.function.UnaryOperator;
  *
  * <p>Table names ignore case and keep the one they were created with. Fails with {@link io.lazuli.storage.model.StorageException}:
  * TableNotFound, TableAlreadyExists, TableBeingDeleted, ServerBusy, OperationTimedOut, and what {@link EntityWrite.Kind} says. A reply
- * to a change means that the change is durable on a majority; a read is linearizable (a page of a scan for itself).
+ * to a change means that the change is durable on a majority; a read is linearizable (pages of a scan with equal
+ * {@link Snapshot}s together).
  */
 public interface TableService {
 
@@ -59,11 +60,24 @@ public interface TableService {
      * @param fromInclusive in the form of {@link EntityKey#encode} or any bytes in that order, empty for the table's start
      * @param toExclusive null for the table's end
      * @param maxRows 1 to 1000
+     * @param snapshot of an earlier page that has reached the PartitionKey of {@code fromInclusive}, to read on as of its moment; null
+     *     to read the present. The present is read, too, if the snapshot is gone
      */
-    record EntityScan(byte[] fromInclusive, byte[] toExclusive, int maxRows, int maxBytes) {}
+    record EntityScan(byte[] fromInclusive, byte[] toExclusive, int maxRows, int maxBytes, Snapshot snapshot) {
 
-    /** @param next where the next page starts, null behind the last */
-    record EntityPage(List<StoredEntity> entities, byte[] next) {}
+        public EntityScan(byte[] fromInclusive, byte[] toExclusive, int maxRows, int maxBytes) {
+            this(fromInclusive, toExclusive, maxRows, maxBytes, null);
+        }
+    }
+
+    /**
+     * @param next where the next page starts, null behind the last
+     * @param snapshot what the page was read from; null if its node is of a version that keeps none
+     */
+    record EntityPage(List<StoredEntity> entities, byte[] next, Snapshot snapshot) {}
+
+    /** A range as it was at one moment. It is kept for a few seconds after each use, while its group keeps its leader. */
+    record Snapshot(String partition, long id) {}
 
     /**
      * @param low first key, {@code high} first key behind; {@code low} empty is the table's start, {@code high} null its end

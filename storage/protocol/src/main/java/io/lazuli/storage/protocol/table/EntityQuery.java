@@ -9,6 +9,7 @@ import io.lazuli.storage.partition.table.StoredEntity;
 import io.lazuli.storage.partition.table.TableService;
 import io.lazuli.storage.partition.table.TableService.EntityPage;
 import io.lazuli.storage.partition.table.TableService.EntityScan;
+import io.lazuli.storage.partition.table.TableService.Snapshot;
 import io.lazuli.storage.protocol.service.AsyncLoop;
 import io.lazuli.storage.protocol.table.filter.EntityFilter;
 import io.lazuli.storage.protocol.table.filter.Filter;
@@ -28,7 +29,11 @@ import java.util.concurrent.CompletionStage;
  * once, until the answer is full, the time for it is over, or there is no more. One request's; its steps follow one another, on
  * whatever threads the table service answers. Bounded: one page of the table and the answer so far.
  *
- * <p>A range of one key is read as an entity. The first page is as long as the answer may be if conditions on keys are
+ * <p>What the answer shows of one PartitionKey is of one moment: a page that goes on within a PartitionKey is read from the snapshot
+ * of the page before. If that is gone, the answer begins anew.
+ *
+ * <p>The only wanted key of a PartitionKey is read as an entity.
+ * The first page is as long as the answer may be if conditions on keys are
  * all that the filter has, else it is short; each further one is longer, because nobody knows how many will match.
  */
 final class EntityQuery {
@@ -38,6 +43,8 @@ final class EntityQuery {
 
     /** Of an answer that is looked for by properties: it may take long, and holds the room that was made for it meanwhile. */
     static final int MAX_SOUGHT_ANSWER_BYTES = 1 << 20;
+    /** If a snapshot is lost once more, the answer ends there, with a continuation token. */
+    static final int MAX_RESTARTS = 3;
     /** What room is made for; a longer answer must find more when it is ready. */
     private static final int EXPECTED_ENTITY_BYTES = 16 * 1024;
     private static final int FIRST_FILTERED_ROWS = 64;
@@ -54,7 +61,11 @@ final class EntityQuery {
     private final long startNanos;
     private final int maxAnswerBytes;
     private final Deque<KeyRange> ranges = new ArrayDeque<>();
-    private final EntityWriter.Page answer;
+    private final List<KeyRange> allRanges;
+    private EntityWriter.Page answer;
+    /** What the next page must be read from; null if any moment will do. */
+    private Snapshot snapshot;
+    private int restarts;
     private int pageRows;
 
     /**
@@ -71,7 +82,7 @@ final class EntityQuery {
         this.filter = options.filter() == null ? null : FilterParser.parse(options.filter());
         this.clock = clock;
         this.startNanos = clock.nanos();
-        this.answer = new EntityWriter(address, options.level(), options.projection()).page();
+        this.answer = emptyAnswer();
         boolean isFoundByKeys = filter == null || KeySpans.isAboutKeys(filter);
         this.pageRows = isFoundByKeys ? options.top() : FIRST_FILTERED_ROWS;
         this.maxAnswerBytes = isFoundByKeys ? maxAnswerBytes : Math.min(maxAnswerBytes, MAX_SOUGHT_ANSWER_BYTES);
@@ -85,6 +96,11 @@ final class EntityQuery {
         if (ranges.isEmpty()) {
             ranges.add(NOWHERE);
         }
+        this.allRanges = List.copyOf(ranges);
+    }
+
+    private EntityWriter.Page emptyAnswer() {
+        return new EntityWriter(address, options.level(), options.projection()).page();
     }
 
     QueryOptions options() {
@@ -112,11 +128,12 @@ final class EntityQuery {
 
     private CompletionStage<Boolean> step() {
         KeyRange range = ranges.poll();
-        EntityKey only = KeySpans.onlyKey(range);
+        boolean needsSnapshot = snapshot != null || KeySpans.sharePartitionKey(range.toExclusive(), ranges.peek());
+        EntityKey only = needsSnapshot ? null : KeySpans.onlyKey(range);
         return only == null
                 ? tables.scan(address.account(), address.table(), new EntityScan(
-                        range.fromInclusive(), range.toExclusive(), rowsWanted(), Math.min(MAX_PAGE_BYTES, maxAnswerBytes)))
-                        .thenApply(page -> take(range, page))
+                        range.fromInclusive(), range.toExclusive(), rowsWanted(), Math.min(MAX_PAGE_BYTES, maxAnswerBytes), snapshot))
+                        .thenApply(page -> snapshot == null || snapshot.equals(page.snapshot()) ? take(range, page) : restart(range))
                 : tables.get(address.account(), address.table(), only).thenApply(found -> {
                     found.ifPresent(this::offer);
                     return goesOn();
@@ -150,7 +167,23 @@ final class EntityQuery {
                 ranges.push(rest);
             }
         }
+        byte[] reached = page.next() == null ? range.toExclusive() : page.next();
+        snapshot = KeySpans.sharePartitionKey(reached, ranges.peek()) ? page.snapshot() : null;
         return goesOn();
+    }
+
+    /** Returns false if the answer ends before {@code unread} instead. */
+    private boolean restart(KeyRange unread) {
+        if (restarts == MAX_RESTARTS || !hasTime()) {
+            ranges.push(unread);
+            return false;
+        }
+        restarts++;
+        snapshot = null;
+        answer = emptyAnswer();
+        ranges.clear();
+        ranges.addAll(allRanges);
+        return true;
     }
 
     /** Nearly all of them will be in the answer, whose buffer then need not grow step by step. */
@@ -174,6 +207,10 @@ final class EntityQuery {
     }
 
     private boolean goesOn() {
-        return !ranges.isEmpty() && !isFull() && clock.nanos() - startNanos < QueryRequests.MAX_WORK_NANOS;
+        return !ranges.isEmpty() && !isFull() && hasTime();
+    }
+
+    private boolean hasTime() {
+        return clock.nanos() - startNanos < QueryRequests.MAX_WORK_NANOS;
     }
 }

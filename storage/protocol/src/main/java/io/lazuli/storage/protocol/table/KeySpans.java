@@ -51,6 +51,20 @@ final class KeySpans {
         return null;
     }
 
+    /** Whether entities of one PartitionKey can stand both before {@code end} (null: the table's end) and in a later range, if any. */
+    static boolean sharePartitionKey(byte[] end, KeyRange later) {
+        if (end == null || later == null) {
+            return false;
+        }
+        byte[] start = later.fromInclusive();
+        for (int i = 0; i < end.length && i < start.length && end[i] == start[i]; i++) {
+            if (end[i] == 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether key ranges leave little for a filter to do. */
     static boolean isAboutKeys(Filter filter) {
         return switch (filter) {

@@ -15,9 +15,16 @@ import io.lazuli.storage.partition.table.TableService.EntityScan;
 import io.lazuli.storage.protocol.table.json.TableAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A table of 10 partitions p0 to p9 with 100 rows 00 to 99 each; property N is the row's number. */
 class EntityQueryTest {
@@ -73,6 +80,49 @@ class EntityQueryTest {
         return new String(query.answer(), StandardCharsets.UTF_8).split("\"PartitionKey\"", -1).length - 1;
     }
 
+    /** Before each read, a transaction gives all of p3 a new V. Before the first {@code losses} reads, snapshots are lost. */
+    private FakeTableService changing(int losses) {
+        FakeTableService tables = filled(30);
+        AtomicInteger version = new AtomicInteger();
+        tables.beforeEachRead(() -> {
+            byte[] properties = EntityProperties.encode(Map.of("V", new EdmValue.OfInt32(version.incrementAndGet())));
+            tables.write(ACCOUNT, TABLE, IntStream.range(0, 100).mapToObj(row -> new EntityWrite(
+                    EntityWrite.Kind.MERGE, new EntityKey("p3", "%02d".formatted(row)), properties, EntityWrite.ANY_VERSION)).toList());
+            if (version.get() <= losses) {
+                tables.loseSnapshots();
+            }
+        });
+        return tables;
+    }
+
+    private static void assertOneVersion(int entities, EntityQuery query) {
+        List<String> versions = Pattern.compile("\"V\":\\d+").matcher(new String(query.answer(), StandardCharsets.UTF_8))
+                .results().map(MatchResult::group).toList();
+        assertEquals(Collections.nCopies(entities, versions.getFirst()), versions);
+    }
+
+    @ParameterizedTest
+    @CsvSource(quoteCharacter = '"', value = {
+        "\"\", 100", "V ge 1, 100", "PartitionKey eq 'p3', 100", "PartitionKey eq 'p3' and V ge 1, 100",
+        "PartitionKey eq 'p3' and RowKey ne '50', 99",
+        "PartitionKey eq 'p3' and (RowKey eq '01' or RowKey eq '50' or RowKey eq '99'), 3",
+        "PartitionKey lt 'p3' or PartitionKey eq 'p3' and (RowKey lt '02' or RowKey eq '99'), 3"
+    })
+    void answerIsWholeAndShowsAPartitionKeyAsOfOneMoment(String filter, int entities) {
+        for (int losses : new int[] {0, 2, 2 * EntityQuery.MAX_RESTARTS}) {
+            EntityQuery query = query(changing(losses), "$filter=" + filter.replace(" ", "%20"));
+            assertOneVersion(entities, query);
+            assertNull(query.next());
+        }
+    }
+
+    @Test
+    void answerEndsWithATokenIfNoSnapshotLasts() {
+        EntityQuery query = query(changing(Integer.MAX_VALUE), "$filter=PartitionKey%20eq%20'p3'");
+        assertOneVersion(30, query);
+        assertEquals(new EntityKey("p3", "30"), EntityKey.decode(query.next()));
+    }
+
     @Test
     void partitionIsOneScanOfItsRange() {
         FakeTableService tables = filled(Integer.MAX_VALUE);
@@ -88,7 +138,7 @@ class EntityQueryTest {
     void conditionOnBothKeysIsNoScan() {
         FakeTableService tables = filled(Integer.MAX_VALUE);
         assertEquals(1, count(query(tables, "$filter=PartitionKey%20eq%20'p3'%20and%20RowKey%20eq%20'42'")));
-        assertEquals(2, count(query(tables, "$filter=PartitionKey%20eq%20'p3'%20and%20(RowKey%20eq%20'42'%20or%20RowKey%20eq%20'44')")));
+        assertEquals(2, count(query(tables, "$filter=RowKey%20eq%20'42'%20and%20(PartitionKey%20eq%20'p3'%20or%20PartitionKey%20eq%20'p4')")));
         assertEquals(0, count(query(tables, "$filter=PartitionKey%20eq%20'p3'%20and%20RowKey%20eq%20'42'%20and%20N%20eq%201")));
         assertEquals(List.of(), tables.scans());
     }

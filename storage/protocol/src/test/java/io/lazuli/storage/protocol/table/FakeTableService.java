@@ -36,7 +36,9 @@ public final class FakeTableService extends FakeService implements TableService 
         List<AccessPolicy> policies = List.of();
         /** The latest Timestamp of an entity that is gone: what is inserted in its place, perhaps in the same millisecond, has a later one. */
         long lastGoneTicks;
-        final TreeMap<byte[], StoredEntity> entities = new TreeMap<>(Arrays::compareUnsigned);
+        TreeMap<byte[], StoredEntity> entities = new TreeMap<>(Arrays::compareUnsigned);
+        /** Names {@link #entities} if they were scanned: a write then changes a copy. */
+        Snapshot present;
 
         Table(String name) {
             this.name = name;
@@ -47,6 +49,8 @@ public final class FakeTableService extends FakeService implements TableService 
     private final int maxPageRows;
     private final Map<String, TreeMap<String, Table>> accounts = new HashMap<>();
     private final List<EntityScan> scans = new ArrayList<>();
+    private final Map<Snapshot, TreeMap<byte[], StoredEntity>> snapshots = new HashMap<>();
+    private Runnable beforeRead = () -> {};
 
     public FakeTableService(Clock clock, Executor executor) {
         this(clock, executor, Integer.MAX_VALUE);
@@ -57,6 +61,15 @@ public final class FakeTableService extends FakeService implements TableService 
         super(executor);
         this.clock = clock;
         this.maxPageRows = maxPageRows;
+    }
+
+    synchronized void beforeEachRead(Runnable action) {
+        beforeRead = action;
+    }
+
+    /** As at a change of leader. */
+    synchronized void loseSnapshots() {
+        snapshots.clear();
     }
 
     /** What has been scanned so far. */
@@ -115,7 +128,10 @@ public final class FakeTableService extends FakeService implements TableService 
 
     @Override
     public CompletionStage<Optional<StoredEntity>> get(String account, String table, EntityKey key) {
-        return answer(() -> Optional.ofNullable(find(account, table).entities.get(key.encode())));
+        return answer(() -> {
+            beforeRead.run();
+            return Optional.ofNullable(find(account, table).entities.get(key.encode()));
+        });
     }
 
     @Override
@@ -129,6 +145,10 @@ public final class FakeTableService extends FakeService implements TableService 
                 StoredEntity result = decide(i, write, found.entities.get(write.key().encode()), found.lastGoneTicks + 1);
                 changed.put(write.key(), result);
                 ticks.add(result == null ? 0 : result.timestampTicks());
+            }
+            if (found.present != null) {
+                found.entities = new TreeMap<>(found.entities);
+                found.present = null;
             }
             changed.forEach((key, entity) -> {
                 if (entity == null) {
@@ -178,21 +198,31 @@ public final class FakeTableService extends FakeService implements TableService 
     @Override
     public CompletionStage<EntityPage> scan(String account, String table, EntityScan scan) {
         return answer(() -> {
+            beforeRead.run();
             scans.add(scan);
+            Snapshot snapshot = snapshots.containsKey(scan.snapshot()) ? scan.snapshot() : keep(find(account, table));
             List<StoredEntity> page = new ArrayList<>();
             long bytes = 0;
-            for (Map.Entry<byte[], StoredEntity> entry : find(account, table).entities.tailMap(scan.fromInclusive(), true).entrySet()) {
+            for (Map.Entry<byte[], StoredEntity> entry : snapshots.get(snapshot).tailMap(scan.fromInclusive(), true).entrySet()) {
                 if (scan.toExclusive() != null && Arrays.compareUnsigned(entry.getKey(), scan.toExclusive()) >= 0) {
                     break;
                 }
                 if (page.size() == Math.min(maxPageRows, scan.maxRows()) || bytes >= scan.maxBytes()) {
-                    return new EntityPage(page, entry.getKey());
+                    return new EntityPage(page, entry.getKey(), snapshot);
                 }
                 page.add(entry.getValue());
                 bytes += entry.getKey().length + entry.getValue().properties().length;
             }
-            return new EntityPage(page, null);
+            return new EntityPage(page, null, snapshot);
         });
+    }
+
+    private Snapshot keep(Table table) {
+        if (table.present == null) {
+            table.present = new Snapshot(table.name, scans.size());
+        }
+        snapshots.put(table.present, table.entities);
+        return table.present;
     }
 
     @Override

@@ -168,37 +168,56 @@ public final class PartitionedTableService implements TableService {
     @Override
     public CompletionStage<EntityPage> scan(String account, String table, EntityScan scan) {
         if (scan.toExclusive() != null && Arrays.compareUnsigned(scan.fromInclusive(), scan.toExclusive()) >= 0) {
-            return entry(account, table).thenApply(exists -> new EntityPage(List.of(), null));
+            return entry(account, table).thenApply(exists -> new EntityPage(List.of(), null, null));
         }
-        return search.find(named(account, table), scan.fromInclusive(), (range, timeout) -> {
-            byte[] end = earlier(range.high(), scan.toExclusive() == null ? new byte[0] : scan.toExclusive());
-            RowRange rows = new RowRange(RangeRows.entityKey(scan.fromInclusive()), RangeRows.entityEnd(end), scan.maxRows(),
-                    Math.min(scan.maxBytes(), StoreLimits.MAX_PAGE_BYTES), false);
-            RowsWanted wanted = new RowsWanted(Optional.of(rows), List.of(RangeRows.headerKey(range.partition().name())));
-            // What is done with a page takes long, so not on the few threads that read, or that receive from other nodes.
-            return store.read(range.partition(), wanted, ReadPoint.latest()).thenApplyAsync(read -> {
-                readCounts.scanned(range.partition(), read.page().rows().size());
-                return header(read, 0).filter(header -> header.serves(scan.fromInclusive()))
-                        .map(header -> page(read, earlier(end, header.high()), scan));
-            }, system.executionContext());
-        });
+        Snapshot snapshot = scan.snapshot();
+        if (snapshot == null) {
+            return scanPresent(account, table, scan);
+        }
+        // Not by the route: the snapshot has the range with the header and rows of then, also if it has split or moved since.
+        return ServiceFailures.inProtocol(scanRange(PartitionId.parse(snapshot.partition()), new byte[0], scan, snapshot.id()))
+                .thenCompose(page -> page.map(CompletableFuture::completedStage).orElseGet(() -> scanPresent(account, table, scan)));
+    }
+
+    private CompletionStage<EntityPage> scanPresent(String account, String table, EntityScan scan) {
+        return search.find(named(account, table), scan.fromInclusive(),
+                (range, timeout) -> scanRange(range.partition(), range.high(), scan, RowsWanted.NEW_SNAPSHOT));
+    }
+
+    /**
+     * Empty if the range does not serve the scan's first key.
+     *
+     * @param high no rows are read from there on; empty for no such bound
+     */
+    private CompletionStage<Optional<EntityPage>> scanRange(PartitionId range, byte[] high, EntityScan scan, long snapshotId) {
+        byte[] end = earlier(high, scan.toExclusive() == null ? new byte[0] : scan.toExclusive());
+        RowRange rows = new RowRange(RangeRows.entityKey(scan.fromInclusive()), RangeRows.entityEnd(end), scan.maxRows(),
+                Math.min(scan.maxBytes(), StoreLimits.MAX_PAGE_BYTES), false);
+        RowsWanted wanted = new RowsWanted(Optional.of(rows), List.of(RangeRows.headerKey(range.name())), snapshotId);
+        // What is done with a page takes long, so not on the few threads that read, or that receive from other nodes.
+        return store.read(range, wanted, ReadPoint.latest()).thenApplyAsync(read -> {
+            readCounts.scanned(range, read.page().rows().size());
+            Snapshot snapshot = read.snapshot() == RowsWanted.NO_SNAPSHOT ? null : new Snapshot(range.toString(), read.snapshot());
+            return header(read, 0).filter(header -> header.serves(scan.fromInclusive()))
+                    .map(header -> page(read, earlier(end, header.high()), scan, snapshot));
+        }, system.executionContext());
     }
 
     /** @param end of what the range served of the scan, empty for the table's end */
-    private static EntityPage page(RowsRead read, byte[] end, EntityScan scan) {
+    private static EntityPage page(RowsRead read, byte[] end, EntityScan scan, Snapshot snapshot) {
         List<StoredEntity> entities = new ArrayList<>(read.page().rows().size());
         for (Row row : read.page().rows()) {
             byte[] key = RangeRows.entityKeyOf(row.key());
             if (end.length > 0 && Arrays.compareUnsigned(key, end) >= 0) {
-                return new EntityPage(entities, end);
+                return new EntityPage(entities, end, snapshot);
             }
             entities.add(StoredEntity.of(EntityKey.decode(key), row.value()));
         }
         if (read.page().more()) {
-            return new EntityPage(entities, entities.getLast().key().behind());
+            return new EntityPage(entities, entities.getLast().key().behind(), snapshot);
         }
         boolean whole = end.length == 0 || scan.toExclusive() != null && Arrays.compareUnsigned(end, scan.toExclusive()) >= 0;
-        return new EntityPage(entities, whole ? null : end);
+        return new EntityPage(entities, whole ? null : end, snapshot);
     }
 
     /** Of two ends of ranges, empty for the table's end. */
