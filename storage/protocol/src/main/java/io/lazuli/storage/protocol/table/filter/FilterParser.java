@@ -30,10 +30,10 @@ import java.util.List;
 public final class FilterParser {
 
     static final int MAX_CHARS = 64 * 1024;
-    static final int MAX_COMPARISONS = 256;
-    static final int MAX_DEPTH = 64;
+    static final int MAX_COMPARISONS = 512;
+    /** Clients that combine filters two at a time nest one level for each key. */
+    static final int MAX_DEPTH = 256;
 
-    private static final int MAX_INT64_CHARS = 20;
     private static final HexFormat HEX = HexFormat.of();
 
     /** What may stand on a side of an operator. */
@@ -242,7 +242,7 @@ public final class FilterParser {
             EdmValue value = switch (suffix) {
                 case 'L', 'l' -> new EdmValue.OfInt64(Long.parseLong(digits));
                 case 'D', 'd', 'F', 'f' -> new EdmValue.OfDouble(Double.parseDouble(digits));
-                case ' ' -> fraction ? new EdmValue.OfDouble(Double.parseDouble(digits)) : integer(digits);
+                case ' ' -> fraction ? new EdmValue.OfDouble(Double.parseDouble(digits)) : int32(digits, start);
                 default -> null;
             };
             if (value != null && (at >= text.length() || !PropertyNames.isPart(text.charAt(at)))) {
@@ -255,12 +255,14 @@ public final class FilterParser {
         throw error("this is no number");
     }
 
-    private static EdmValue integer(String digits) {
-        if (digits.length() > MAX_INT64_CHARS) {
-            return new EdmValue.OfDouble(Double.parseDouble(digits));
+    private EdmValue int32(String digits, int start) {
+        // Exact within 32 bits, and takes any number of digits.
+        double value = Double.parseDouble(digits);
+        if (value < Integer.MIN_VALUE || value > Integer.MAX_VALUE) {
+            at = start;
+            throw error("this number is no Edm.Int32; end it with L for an Edm.Int64, or with .0 for an Edm.Double");
         }
-        long value = Long.parseLong(digits);
-        return (int) value == value ? new EdmValue.OfInt32((int) value) : new EdmValue.OfInt64(value);
+        return new EdmValue.OfInt32((int) value);
     }
 
     private Filter.Operator takeOperator() {

@@ -64,10 +64,10 @@ class FilterTest {
         "30 eq Int | true", "29 lt Int | true", "31 le Int | false", "31 gt Int | true", "30 ge Int | true", "30 ne Int | false",
         // numbers of three types
         "Int eq 30L | true", "Int eq 30.0 | true", "Int lt 30.5 | true", "Negative eq -5 | true", "Negative lt -4.5 | true", "Negative gt -6L | true",
-        "Long eq 9007199254740993L | true", "Long eq 9007199254740993 | true", "Long gt 9007199254740992.0 | true", "Big lt 9007199254740993L | true",
+        "Long eq 9007199254740993L | true", "Long gt 9007199254740992.0 | true", "Big lt 9007199254740993L | true",
         "Double eq 1.0025e2 | true", "Double eq 100.25D | true", "Double gt 100 | true", "Double lt 1E3 | true", "Infinite gt 9223372036854775807L | true",
         "Infinite eq INF | true", "Infinite gt -INF | true", "NotANumber eq NaN | false", "NotANumber ne NaN | true", "NotANumber lt 1 | false",
-        "Double lt 12345678901234567890123 | true", "Int gt -.5 | true",
+        "Double lt 12345678901234567890123.0 | true", "Int lt 2147483647 | true", "Int gt -2147483648 | true", "Int gt -.5 | true",
         // other types
         "Text gt 'Smit' | true", "Text lt 'smith' | true", "Wide gt '\uFFFD' | true", "Text eq '' | false",
         "Bytes eq X'01fF' | true", "Bytes gt binary'017f' | true", "Bytes eq X'' | false",
@@ -96,6 +96,25 @@ class FilterTest {
         assertEquals(StorageErrorCode.INVALID_INPUT, refused.error());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2147483648", "-2147483649", "9223372036854775808", "12345678901234567890123"})
+    void integersBeyond32BitsNeedTheirSuffix(String number) {
+        StorageException refused = assertThrows(StorageException.class, () -> FilterParser.parse("A eq " + number));
+        assertEquals(StorageErrorCode.INVALID_INPUT, refused.error());
+        assertTrue(refused.details().get("Reason").contains("end it with L"));
+    }
+
+    @Test
+    void hundredKeysThatAreCombinedTwoAtATimeAreLookedUpByKey() {
+        String keys = "false";
+        for (int row = 0; row < 100; row++) {
+            keys = "(%s) or (((PartitionKey eq 'O''Brien') and (RowKey eq 'r%d')) and (Int eq 30))".formatted(keys, row);
+        }
+        Filter filter = FilterParser.parse(keys);
+        assertTrue(EntityFilter.matches(filter, ENTITY, PROPERTIES));
+        assertEquals(100, KeyRanges.of(filter).size());
+    }
+
     @Test
     void errorsNameThePosition() {
         StorageException refused = assertThrows(StorageException.class, () -> FilterParser.parse("Age eq 5 xor B eq 1"));
@@ -107,9 +126,9 @@ class FilterTest {
         assertThrows(StorageException.class, () -> FilterParser.parse("(".repeat(50_000)));
         assertThrows(StorageException.class, () -> FilterParser.parse("not ".repeat(10_000) + "A"));
         assertThrows(StorageException.class, () -> FilterParser.parse("A eq '" + "x".repeat(70_000) + "'"));
-        assertThrows(StorageException.class, () -> FilterParser.parse("A eq 1" + " or A eq 1".repeat(256)));
-        assertFalse(FilterParser.parse("A eq 1" + " or A eq 1".repeat(255)).matches(name -> null));
-        assertFalse(FilterParser.parse("(".repeat(64) + "A eq 1" + ")".repeat(64)).matches(name -> null));
+        assertThrows(StorageException.class, () -> FilterParser.parse("A eq 1" + " or A eq 1".repeat(512)));
+        assertFalse(FilterParser.parse("A eq 1" + " or A eq 1".repeat(511)).matches(name -> null));
+        assertFalse(FilterParser.parse("(".repeat(256) + "A eq 1" + ")".repeat(256)).matches(name -> null));
     }
 
     @Test
