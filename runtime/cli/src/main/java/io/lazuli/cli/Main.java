@@ -26,6 +26,7 @@ import io.lazuli.cli.command.UpCommand;
 import io.lazuli.cli.demo.DemoCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.cli.terminal.InputText;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +85,9 @@ public final class Main implements Runnable, GlobalOptions {
     public static void main(String[] arguments) {
         Console console = new Console(
                 System.out, System.err, Boolean.getBoolean("lazuli.terminal"), Integer.getInteger("lazuli.columns", DEFAULT_COLUMNS));
-        System.exit(run(console, arguments));
+        Optional<String> problem = InputText.problemOfArguments(arguments);
+        problem.ifPresent(text -> console.note("lazuli: " + text));
+        System.exit(problem.isPresent() ? CommandLine.ExitCode.USAGE : run(console, arguments));
     }
 
     /** Runs one command and returns its exit status. */

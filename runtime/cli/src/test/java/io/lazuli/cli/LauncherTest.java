@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,6 +98,22 @@ class LauncherTest {
         assertTrue(run(launcher, Map.of("LAZULI_JAVA_HOME", jdk.toString()), "node").output().contains("[-XX:+UseSerialGC]"));
         Run run = run(launcher, Map.of("LAZULI_JAVA_HOME", jdk.toString(), "LAZULI_NODE_OPTS", "-XX:+UseParallelGC"), "node");
         assertFalse(run.output().contains("SerialGC"), run.output());
+    }
+
+    @Test
+    void withoutAUsableLocaleJvmsGetOneWithUtf8() throws Exception {
+        Path jdk = jdk("asked", "25");
+        Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\necho \"[$(locale charmap 2>&1)]\"\n");
+        for (Map<String, String> locale : List.of(
+                Map.of("LANG", ""), Map.of("LANG", "C"), Map.of("LC_ALL", "POSIX", "LANG", "C.UTF-8"), Map.of("LANG", "xx_XX.UTF-8"),
+                Map.of("LANG", "C.UTF-8", "LC_TIME", "xx_XX.UTF-8"))) {
+            Map<String, String> environment = new HashMap<>(Map.of("LAZULI_JAVA_HOME", jdk.toString(), "LC_ALL", "", "LC_CTYPE", ""));
+            environment.putAll(locale);
+            for (String command : List.of("ps", "node")) {
+                String output = run(launcher, environment, command).output();
+                assertTrue(output.endsWith("[UTF-8]\n"), locale + " " + output);
+            }
+        }
     }
 
     /** A JDK whose java prints the JDK's name and its arguments, each in brackets. */

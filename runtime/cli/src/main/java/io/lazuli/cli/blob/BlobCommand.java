@@ -8,6 +8,7 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.terminal.Progress;
 import io.lazuli.cli.terminal.Table;
 import java.io.IOException;
@@ -176,7 +177,7 @@ public final class BlobCommand implements Runnable {
                 BlobAddress base = to.isPrefix() ? to : to.child("/");
                 try (Stream<Path> files = Files.walk(root)) {
                     files.filter(Files::isRegularFile).sorted().forEach(file ->
-                            sources.add(new Source(file, base.child(above.relativize(file).toString().replace('\\', '/')))));
+                            sources.add(new Source(file, base.child(InputText.nameOf(above.relativize(file)).replace('\\', '/')))));
                 }
             } else if (Files.isReadable(given)) {
                 sources.add(new Source(given, to.isPrefix() ? to.child(given.getFileName().toString()) : to));

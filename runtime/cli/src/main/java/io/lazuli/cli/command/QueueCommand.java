@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.terminal.Table;
 import java.io.IOException;
 import java.io.InputStream;
@@ -125,7 +126,8 @@ public final class QueueCommand implements Runnable {
                 if (bytes.length > MAX_MESSAGE_BYTES) {
                     throw new CliException("the message is too large: at most " + MAX_MESSAGE_BYTES + " bytes are allowed");
                 }
-                return new String(bytes, StandardCharsets.UTF_8);
+                return InputText.decode(bytes, StandardCharsets.UTF_8).orElseThrow(() ->
+                        new CliException("standard input is not valid UTF-8; convert it, or encode it as Base64"));
             } catch (IOException e) {
                 throw new CliException("cannot read standard input: " + e.getMessage());
             }

@@ -35,6 +35,7 @@ final class SampleProcess implements AutoCloseable {
     static SampleProcess start(Path home, String program, List<String> arguments, Consumer<String> lines) {
         List<String> line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+                "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8",
                 "-Xmx256m", "-cp", home.resolve("samples/word-count.jar") + File.pathSeparator + home.resolve("feeder-lib") + "/*",
                 PACKAGE + program));
         line.addAll(arguments);

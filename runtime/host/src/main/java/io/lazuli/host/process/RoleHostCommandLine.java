@@ -59,6 +59,7 @@ final class RoleHostCommandLine {
                 "-XX:ErrorFile=hs_err.log",
                 "-Djdk.virtualThreadScheduler.parallelism=" + Math.max(CARRIER_THREADS, Runtime.getRuntime().availableProcessors()),
                 "-Dlogback.configurationFile=io/lazuli/host/process/logback-role-host.xml",
+                "-Dstderr.encoding=UTF-8",
                 "-Dfile.encoding=UTF-8"));
         String archive = System.getProperty(ARCHIVE_PROPERTY);
         if (archive != null) {
