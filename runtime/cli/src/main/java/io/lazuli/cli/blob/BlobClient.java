@@ -43,6 +43,7 @@ final class BlobClient {
     private final List<String> endpoints;
     private final AccountSignature signature;
     private final String token;
+    private volatile boolean gaveUp;
 
     /** @param endpoints with the account, e.g. {@code http://127.0.0.1:10000/devstoreaccount1} */
     BlobClient(List<String> endpoints, AccountSignature signature) {
@@ -61,6 +62,11 @@ final class BlobClient {
 
     AccountSignature signature() {
         return signature;
+    }
+
+    /** Whether a request has failed in all its tries, so that further ones are likely to fail, too. */
+    boolean hasGivenUp() {
+        return gaveUp;
     }
 
     /** The address without a signature. */
@@ -183,6 +189,7 @@ final class BlobClient {
                 throw new CliException("interrupted");
             }
         }
+        gaveUp = true;
         throw new CliException(address + ": the cloud failed " + MAX_TRIES + " times, at last with: " + failure
                 + "; 'lazuli status' shows what is wrong");
     }

@@ -70,7 +70,7 @@ public final class BlobCommand implements Runnable {
         }
 
         /** The messages of some say no more than the file's name. */
-        private static String reason(IOException e) {
+        static String reason(IOException e) {
             return switch (e) {
                 case NoSuchFileException missing -> missing.getFile() + " does not exist";
                 case AccessDeniedException denied -> "no permission for " + denied.getFile();
@@ -212,74 +212,16 @@ public final class BlobCommand implements Runnable {
 
         private int getOne(BlobClient client, BlobAddress blob, ExecutorService workers) throws IOException {
             BlobClient.Properties properties = client.properties(blob).orElseThrow(() -> new CliException(blob + ": " + BlobClient.NO_BLOB));
-            Path file = Files.isDirectory(to) ? within(to, blob.name().substring(blob.name().lastIndexOf('/') + 1)) : to;
+            String lastPart = blob.name().substring(blob.name().lastIndexOf('/') + 1);
+            Path file = Files.isDirectory(to) ? new TargetDirectory(to).prepare(lastPart) : to;
             new Download(client, workers, parallel, new Progress(console(), from, properties.lengthBytes())).run(blob, properties, file);
             console().print("Got " + file + " (" + ByteCount.of(properties.lengthBytes()) + ").");
             return 0;
         }
 
         private int getAll(BlobClient client, BlobAddress prefix, ExecutorService workers) throws IOException {
-            Progress progress = new Progress(console(), from, 0);
-            Download download = new Download(client, workers, parallel, progress);
-            AtomicLong count = new AtomicLong();
-            try (Parallel small = new Parallel(workers, parallel)) {
-                eachPage(client, prefix, blobs -> {
-                    progress.expect(blobs.stream().mapToLong(BlobClient.Listed::lengthBytes).sum());
-                    for (BlobClient.Listed listed : blobs) {
-                        if (isDirectory(listed)) {
-                            continue;
-                        }
-                        Path file = within(to, listed.name().substring(prefix.name().length()));
-                        BlobAddress blob = new BlobAddress(prefix.container(), listed.name());
-                        count.incrementAndGet();
-                        if (listed.lengthBytes() <= Download.RANGE_BYTES) {
-                            small.add(() -> {
-                                getSmall(client, download, blob, file);
-                                return null;
-                            });
-                        } else {
-                            small.await();
-                            BlobClient.Properties properties = client.properties(blob).orElse(null);
-                            if (properties != null) {
-                                download.run(blob, properties, file);
-                            }
-                        }
-                    }
-                });
-                small.await();
-            }
-            if (count.get() == 0) {
-                throw new CliException("there are no blobs in " + prefix);
-            }
-            console().print("Got " + count + (count.get() == 1 ? " blob" : " blobs") + " into " + to + " (" + ByteCount.of(progress.totalBytes()) + ").");
+            new TreeDownload(client, prefix, new TargetDirectory(to), workers, parallel, console()).run();
             return 0;
-        }
-
-        /** What was deleted since it was listed is passed over. */
-        private static void getSmall(BlobClient client, Download download, BlobAddress blob, Path file) throws IOException {
-            BlobClient.Properties properties = client.properties(blob).orElse(null);
-            if (properties != null && properties.lengthBytes() > Download.RANGE_BYTES) {
-                throw new CliException(blob + " changed during the download; try again");
-            }
-            if (properties != null) {
-                download.runWhole(blob, properties, file);
-            }
-        }
-
-        /** Other tools leave such empty blobs to stand for directories. */
-        private static boolean isDirectory(BlobClient.Listed blob) {
-            return blob.lengthBytes() == 0 && blob.name().endsWith("/");
-        }
-
-        /** Names of blobs are anybody's; what is written stays below the directory that was asked for. */
-        private static Path within(Path directory, String name) {
-            Path root = directory.toAbsolutePath().normalize();
-            Path file = root.resolve(name).normalize();
-            if (!file.startsWith(root) || file.equals(root)) {
-                throw new CliException("the blob name '" + name + "' leads out of the directory " + directory
-                        + "; download this blob by itself, with a FILE to write");
-            }
-            return file;
         }
     }
 

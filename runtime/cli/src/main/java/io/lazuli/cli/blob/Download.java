@@ -30,6 +30,8 @@ final class Download {
     static final int RANGE_BYTES = 4 << 20;
     private static final int COPY_BYTES = 1 << 20;
     private static final int NAME_DIGEST_CHARS = 16;
+    /** File systems allow 255 bytes, and the name of a partial file adds 23. */
+    private static final int MAX_STEM_BYTES = 232;
 
     private final BlobClient client;
     private final ExecutorService workers;
@@ -102,7 +104,9 @@ final class Download {
             Files.createDirectories(file.toAbsolutePath().getParent());
         }
         byte[] name = Digests.md5().digest((blob.etag() + blob.lengthBytes()).getBytes(StandardCharsets.UTF_8));
-        return file.resolveSibling("." + file.getFileName() + "." + HexFormat.of().formatHex(name).substring(0, NAME_DIGEST_CHARS) + ".part");
+        byte[] fileName = file.getFileName().toString().getBytes(StandardCharsets.UTF_8);
+        String stem = fileName.length <= MAX_STEM_BYTES ? file.getFileName().toString() : HexFormat.of().formatHex(Digests.md5().digest(fileName));
+        return file.resolveSibling("." + stem + "." + HexFormat.of().formatHex(name).substring(0, NAME_DIGEST_CHARS) + ".part");
     }
 
     /** What is there already, digested. */
