@@ -183,7 +183,16 @@ final class Parameters {
         if (text.getBytes(StandardCharsets.UTF_8).length > MAX_MESSAGE_BYTES) {
             throw new AdminException(400, "MessageTooLarge", "the message is too large: at most " + MAX_MESSAGE_BYTES + " bytes are allowed");
         }
+        text.codePoints().filter(c -> !isXmlCharacter(c)).findFirst().ifPresent(c -> {
+            throw AdminErrors.invalid(
+                    "a message cannot carry the character U+%04X, because clients get it as XML; encode it, e.g. in Base64".formatted(c));
+        });
         return text;
+    }
+
+    /** XML 1.0, section 2.2. */
+    private static boolean isXmlCharacter(int c) {
+        return c == '\t' || c == '\n' || c == '\r' || (c >= 0x20 && c <= 0xD7FF) || (c >= 0xE000 && c <= 0xFFFD) || c >= 0x10000;
     }
 
     private Parameters() {}

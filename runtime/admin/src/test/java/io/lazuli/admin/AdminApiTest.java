@@ -196,6 +196,18 @@ class AdminApiTest extends AdminTest {
     }
 
     @Test
+    void aMessageHasOnlyCharactersThatXmlCarries() throws Exception {
+        for (String code : List.of("0000", "001B", "D800", "DFFF", "FFFE", "FFFF")) {
+            HttpResponse<String> refused =
+                    send("POST", "/queues/lines/messages", BodyPublishers.ofString("{\"text\":\"a\\u" + code + "b\"}"));
+            assertEquals(400, refused.statusCode());
+            assertTrue(refused.body().contains("U+" + code), refused.body());
+        }
+        assertEquals(List.of(), cloud.calls);
+        assertEquals(201, put("\t\r\n <&> ü 😀").statusCode());
+    }
+
+    @Test
     void aMessageHasAtMost64KiB() throws Exception {
         assertEquals(201, put("x".repeat(64 << 10)).statusCode());
         assertError(400, "MessageTooLarge", put("x".repeat((64 << 10) + 1)));
