@@ -1,6 +1,5 @@
 package io.lazuli.storage.partition.blob;
 
-import static io.lazuli.storage.model.StorageErrorCode.BLOB_ARCHIVED;
 import static io.lazuli.storage.model.StorageErrorCode.BLOB_NOT_FOUND;
 import static io.lazuli.storage.model.StorageErrorCode.OPERATION_NOT_ALLOWED_ON_ROOT_BLOB;
 import static io.lazuli.storage.model.StorageErrorCode.SNAPSHOTS_PRESENT;
@@ -8,7 +7,6 @@ import static io.lazuli.storage.model.StorageErrorCode.SNAPSHOTS_PRESENT;
 import io.lazuli.storage.partition.blob.BlobCommand.Delete.DeleteSnapshots;
 import io.lazuli.storage.partition.blob.BlobState.Deleted;
 import io.lazuli.storage.partition.blob.ConditionCheck.LeaseUse;
-import io.lazuli.storage.partition.properties.AccessTier;
 import io.lazuli.storage.partition.range.RangeLogic.Outcome;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -34,7 +32,7 @@ final class StateDecisions {
         BlobEdit.demand(ConditionCheck.write(command.conditions(), state));
         edit.demandLease(command.conditions(), LeaseUse.READ);
         BlobEdit.demandNoPendingCopy(state);
-        BlobEdit.demand(state.tier() != AccessTier.ARCHIVE, BLOB_ARCHIVED);
+        BlobEdit.demandOnline(state);
         BlobStateBuilder snapshot = new BlobStateBuilder(state).aside(edit.ticks(), 0).immutability(null).legalHold(false).contentShared(true);
         if (command.metadata() != null) {
             snapshot.metadata(command.metadata()).modified(edit.ticks());
@@ -52,7 +50,26 @@ final class StateDecisions {
         return command.target().isCurrent() ? deleteCurrent(edit, command) : deleteAside(edit, command);
     }
 
+    /** Uncommitted blocks go for good. Former states of the name stay as they are. */
+    private static Outcome deleteUncommitted(BlobEdit edit, BlobConditions conditions) {
+        BlobEdit.demand(ConditionCheck.write(conditions, null));
+        edit.demandLease(conditions, LeaseUse.WRITE);
+        edit.dropUncommitted();
+        BlobState current = edit.current();
+        if (current.hasContent()) {
+            edit.put(new BlobStateBuilder(current));
+        } else if (current.hasFormer() || current.snapshotCount() > 0) {
+            edit.leaveAbsent(current.hasFormer(), current.snapshotCount());
+        } else {
+            edit.deleteCurrent();
+        }
+        return edit.done(null);
+    }
+
     private static Outcome deleteCurrent(BlobEdit edit, BlobCommand.Delete command) {
+        if (edit.visible() == null && edit.uncommitted() != null && command.snapshots() != DeleteSnapshots.ONLY) {
+            return deleteUncommitted(edit, command.conditions());
+        }
         BlobState state = edit.existing();
         if (command.snapshots() != DeleteSnapshots.NONE) {
             edit.demandUnchanged(command.expectedChange());

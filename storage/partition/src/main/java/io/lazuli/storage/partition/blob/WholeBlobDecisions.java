@@ -20,10 +20,7 @@ final class WholeBlobDecisions {
     static Outcome put(BlobEdit edit, BlobCommand.PutBlockBlob command) {
         demandReplaceable(edit, command.conditions(), command.rules());
         BlobContent content = switch (command.content()) {
-            case NewContent.Inline inline -> {
-                edit.put(BlobRows.inlineKey(edit.blob(), edit.ticks()), BlobRows.inlineValue(inline.bytes()));
-                yield new BlobContent.Inline(edit.ticks(), inline.lengthBytes());
-            }
+            case NewContent.Inline inline -> inline(edit, inline);
             case NewContent.Stored stored -> new BlobContent.Blocks(
                     edit.ticks(), stored.lengthBytes(), 1, List.of(new BlockRef(NO_ID, stored.run())), List.of());
         };
@@ -77,6 +74,10 @@ final class WholeBlobDecisions {
         if (kind != BlobKind.BLOCK) {
             return state;
         }
+        BlobState was = edit.visible();
+        if (draft.tier() == null && was != null && was.tier() != null) {
+            return state.tier(was.tier(), was.tierInferred(), was.tierChangedMillis(), null);
+        }
         return draft.tier() == null ? state.tier(AccessTier.HOT, true, 0, null) : state.tier(draft.tier(), false, edit.nowMillis(), null);
     }
 
@@ -90,6 +91,11 @@ final class WholeBlobDecisions {
                 segments.isEmpty() ? List.copyOf(blocks) : List.of(), segments.stream().map(BlockSegments.Segment::offset).toList());
     }
 
+    static BlobContent.Inline inline(BlobEdit edit, NewContent.Inline inline) {
+        edit.put(BlobRows.inlineKey(edit.blob(), edit.ticks()), BlobRows.inlineValue(inline.bytes()));
+        return new BlobContent.Inline(edit.ticks(), inline.lengthBytes());
+    }
+
     static BlobContent.Pages pages(BlobEdit edit, long sizeBytes) {
         return new BlobContent.Pages(edit.ticks(), sizeBytes, BlobContent.Pages.FIRST_GENERATION, List.of());
     }
@@ -101,6 +107,7 @@ final class WholeBlobDecisions {
         edit.demandLease(conditions, LeaseUse.WRITE);
         if (visible != null) {
             BlobEdit.demandNoPendingCopy(visible);
+            BlobEdit.demandOnline(visible);
             if (!FormerStates.stays(visible, rules)) {
                 edit.demandMutable(visible);
             }

@@ -3,7 +3,6 @@ package io.lazuli.storage.protocol.blob;
 import io.lazuli.kernel.Failures;
 import io.lazuli.security.RefusedException;
 import io.lazuli.security.SasVerifier;
-import io.lazuli.security.StorageService;
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
@@ -18,6 +17,7 @@ import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.partition.blob.ConditionCheck;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.CopyOrigin;
+import io.lazuli.storage.partition.blob.SourceKind;
 import io.lazuli.storage.protocol.http.Access;
 import io.lazuli.storage.protocol.http.Authorizer;
 import io.lazuli.storage.protocol.http.BodyStream;
@@ -59,7 +59,7 @@ final class CopySources {
      */
     record OpenSource(
             String url, BlobSource blob, CopyOrigin.Elsewhere elsewhere, BlobState state, BlobHeaders headers, Map<String, String> metadata, Map<String, String> tags,
-            BodyStream bytes) {
+            BodyStream bytes, SourceKind kind) {
 
         /** Its bytes are not wanted: somebody else will read it. */
         void close() {
@@ -75,33 +75,31 @@ final class CopySources {
      * @return fails with CannotVerifyCopySource, SourceConditionNotMet, InvalidRange, RequestBodyTooLarge
      */
     CompletionStage<OpenSource> open(BlobCall call, ByteRange range, long maxBytes) {
+        return open(call, range, maxBytes, false);
+    }
+
+    /** @param archivedToo whether a source of this cloud may be archived */
+    CompletionStage<OpenSource> open(BlobCall call, ByteRange range, long maxBytes, boolean archivedToo) {
         String url = Heads.required(call.head(), "x-ms-copy-source");
         if (url.length() > MAX_URL_CHARS || !url.chars().allMatch(c -> c > ' ' && c < 0x7F)) {
             throw Heads.invalid("x-ms-copy-source", url);
         }
         BlobConditions conditions = Conditions.ofSource(call.head(), call.nowMillis());
-        RequestTarget target;
+        Optional<RequestTarget> target;
         try {
-            target = RequestTarget.parse(url, null, StorageService.BLOB);
+            target = call.head() instanceof ServiceRequest request ? request.localTarget(url) : Optional.empty();
         } catch (IllegalArgumentException e) {
             throw Heads.invalid("x-ms-copy-source", url);
         }
-        if (!isHere(call, target)) {
+        if (target.isEmpty()) {
             return remote.open(call, url, range, maxBytes);
         }
-        return openHere(call, url, target, range, conditions, maxBytes);
-    }
-
-    private static boolean isHere(BlobCall call, RequestTarget source) {
-        String own = call.accountEndpoint().substring(call.accountEndpoint().indexOf("://") + 3);
-        int path = own.indexOf('/');
-        String ownHost = path < 0 ? own.substring(own.indexOf('.') + 1) : own.substring(0, path);
-        String host = source.hostStyle() ? source.authority().substring(source.authority().indexOf('.') + 1) : source.authority();
-        return host.equalsIgnoreCase(ownHost);
+        return openHere(call, url, target.get(), range, conditions, maxBytes, archivedToo);
     }
 
     private CompletionStage<OpenSource> openHere(
-            BlobCall call, String url, RequestTarget target, ByteRange range, BlobConditions conditions, long maxBytes) {
+            BlobCall call, String url, RequestTarget target, ByteRange range, BlobConditions conditions, long maxBytes,
+            boolean archivedToo) {
         BlobResource resource = BlobResource.parse(target.rawBelowAccount(), null);
         if (!(resource instanceof BlobResource.Blob named)) {
             throw Heads.invalid("x-ms-copy-source", url);
@@ -119,10 +117,13 @@ final class CopySources {
                     if (ConditionCheck.read(conditions, state, call.nowMillis()) != null) {
                         throw new StorageException(StorageErrorCode.SOURCE_CONDITION_NOT_MET);
                     }
-                    ReadRequests.requireReadable(state, BlobConditions.NONE, call.nowMillis());
+                    if (!archivedToo) {
+                        ReadRequests.requireReadable(state, BlobConditions.NONE, call.nowMillis());
+                    }
                     return new OpenSource(
                             withoutSignature(url), new BlobSource(target.account(), named.container(), blob), null, state, state.headers(),
-                            state.metadata(), state.tags() == null ? Map.of() : state.tags(), bytes(open, range, maxBytes));
+                            state.metadata(), state.tags() == null ? Map.of() : state.tags(), bytes(open, range, maxBytes),
+                            new SourceKind(state.kind(), state.sequenceNumber()));
                 });
     }
 

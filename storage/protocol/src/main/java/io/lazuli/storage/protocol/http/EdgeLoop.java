@@ -37,6 +37,7 @@ final class EdgeLoop extends VerticleBase {
 
     private final HttpEdge edge;
     private final StorageProtocol protocol;
+    private final AccountHosts hosts;
     private final int listenPort;
     private final RequestIds requestIds = new RequestIds(ThreadLocalRandom.current().nextLong());
     private final Set<Exchange> underWay = new LinkedHashSet<>();
@@ -49,6 +50,7 @@ final class EdgeLoop extends VerticleBase {
     EdgeLoop(HttpEdge edge, StorageProtocol protocol, int listenPort) {
         this.edge = edge;
         this.protocol = protocol;
+        this.hosts = new AccountHosts(protocol.service(), edge.settings().customDomains(), protocol::isAccount);
         this.listenPort = listenPort;
         this.buffers = new BufferBudget(edge.settings().maxBufferedBytes() / edge.settings().eventLoops());
     }
@@ -100,9 +102,11 @@ final class EdgeLoop extends VerticleBase {
         String kind = cause == null ? "" : cause.getClass().getSimpleName();
         Exchange exchange = new Exchange(this, http, requestIds.next());
         switch (kind) {
-            case "TooLongHttpLineException" -> exchange.refuse(414, StorageErrorCode.INVALID_URI);
-            case "TooLongHttpHeaderException" -> exchange.refuse(431, StorageErrorCode.INVALID_HEADER_VALUE);
-            default -> exchange.refuse(400, StorageErrorCode.INVALID_INPUT);
+            case "TooLongHttpLineException" -> exchange.refuse(414, StorageErrorCode.INVALID_URI,
+                    "The request line is longer than " + settings().maxUriBytes() + " bytes (lazuli.http.max-uri).");
+            case "TooLongHttpHeaderException" -> exchange.refuse(431, StorageErrorCode.INVALID_HEADER_VALUE,
+                    "The headers are longer than " + settings().maxHeaderBytes() + " bytes (lazuli.http.max-headers).");
+            default -> exchange.refuse(400, StorageErrorCode.INVALID_INPUT, "The request is not valid HTTP.");
         }
     }
 
@@ -183,6 +187,10 @@ final class EdgeLoop extends VerticleBase {
 
     StorageProtocol protocol() {
         return protocol;
+    }
+
+    AccountHosts hosts() {
+        return hosts;
     }
 
     Clock clock() {

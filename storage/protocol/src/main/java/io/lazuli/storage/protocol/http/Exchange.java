@@ -98,7 +98,7 @@ final class Exchange {
             times.awaitBody();
             loop.opened(this);
             http.exceptionHandler(failure -> lost());
-            request = new ServiceRequest(http, requestId, loop.protocol().service());
+            request = new ServiceRequest(http, requestId, loop.hosts(), loop.settings().trustedProxies());
             times.headRead(request);
             writer.headRead(request);
             if (body.framing().isLengthMissing()) {
@@ -112,9 +112,9 @@ final class Exchange {
     }
 
     /** Answers a request that could not even be parsed, and closes its connection. */
-    void refuse(int status, StorageErrorCode error) {
+    void refuse(int status, StorageErrorCode error, String reason) {
         writer.closeAfterwards();
-        Reply reply = writer.errorReply(new StorageException(error));
+        Reply reply = writer.errorReply(new StorageException(error, Map.of("Reason", reason)));
         write(Reply.of(status, reply.contentType(), reply.body()).header("x-ms-error-code", error.code()));
     }
 
@@ -341,8 +341,7 @@ final class Exchange {
     }
 
     private void decorate(Reply reply) {
-        boolean ofOtherOrigin = plan != null && http.method() != HttpMethod.OPTIONS && request.header("Origin") != null;
-        if (ofOtherOrigin && state == State.RUNNING) {
+        if (state == State.RUNNING && Cors.appliesTo(request)) {
             loop.protocol().withCors(request, reply)
                     .whenComplete((decorated, failure) -> onLoop(() -> write(failure == null ? decorated : reply)));
         } else {

@@ -1,7 +1,10 @@
 package io.lazuli.storage.protocol.http;
 
 import com.typesafe.config.Config;
+import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.SettingsReader;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The limits of one HTTP front end; read from {@code lazuli.http}, explained in this module's {@code reference.conf}.
@@ -11,7 +14,8 @@ import io.lazuli.kernel.SettingsReader;
 public record HttpEdgeSettings(
         int eventLoops, int maxInFlight, long retryAfterMillis, int maxConnections, int maxUriBytes, int maxHeaderBytes,
         long maxBufferedBytes, long idleTimeoutMillis, long headTimeoutMillis, long bodyTimeoutMillis, long requestTimeoutMillis, long writeMillisPerMib,
-        long readMillisPerMib, long slowMillis, long stopTimeoutMillis) {
+        long readMillisPerMib, long slowMillis, long stopTimeoutMillis, Map<String, HostAccount> customDomains,
+        List<AddressRange> trustedProxies) {
 
     private static final int MAX_EVENT_LOOPS = 256;
     private static final long SECOND_MILLIS = 1_000;
@@ -36,7 +40,9 @@ public record HttpEdgeSettings(
                 reader.millisIn("write-time-per-mib", 100, HOUR_MILLIS),
                 reader.millisIn("read-time-per-mib", 100, HOUR_MILLIS),
                 reader.millisIn("slow-after", 10, HOUR_MILLIS),
-                reader.millisIn("stop-timeout", 0, HOUR_MILLIS));
+                reader.millisIn("stop-timeout", 0, HOUR_MILLIS),
+                HostAccount.customDomains(reader),
+                AddressRange.listOf(reader, "trusted-proxies"));
         if (settings.idleTimeoutMillis <= settings.requestTimeoutMillis) {
             throw reader.wrong("idle-timeout", "must be longer than request-timeout");
         }

@@ -1,15 +1,17 @@
 package io.lazuli.storage.protocol.http;
 
+import io.lazuli.kernel.AddressRange;
 import io.lazuli.security.QueryString;
 import io.lazuli.security.SasVerifier;
 import io.lazuli.security.SignableRequest;
-import io.lazuli.security.StorageService;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The head of a request to a storage service, parsed once: where it goes, in which version, under which id. Event loop only. */
 public final class ServiceRequest implements SignableRequest {
@@ -20,19 +22,28 @@ public final class ServiceRequest implements SignableRequest {
     private static final int MAX_TIMEOUT_DIGITS = 6;
 
     private final HttpServerRequest http;
+    private final AccountHosts hosts;
+    private final Forwarded forwarded;
     private final String method;
     private final MultiMap headers;
     private final String requestId;
     private final RequestTarget target;
     private final ServiceVersion version;
+    /** Whether it has its version from another request. */
+    private final boolean inherits;
+    private boolean literal;
 
     /** @throws StorageException if the request line or a header that every operation has is wrong */
-    ServiceRequest(HttpServerRequest http, String requestId, StorageService service) {
+    ServiceRequest(HttpServerRequest http, String requestId, AccountHosts hosts, List<AddressRange> proxies) {
+        this.hosts = hosts;
         this.http = http;
         this.method = http.method().name();
         this.headers = http.headers();
         this.requestId = requestId;
-        this.target = target(http.uri(), headers.get("Host"), service);
+        this.forwarded = proxies.isEmpty() ? Forwarded.NOTHING : Forwarded.of(http.remoteAddress().hostAddress(), headers, proxies);
+        String host = forwarded.authority() == null ? headers.get("Host") : forwarded.authority();
+        this.target = parsed(() -> RequestTarget.parse(http.uri(), host, this::accountOfHost));
+        this.inherits = false;
         this.version = versionOf(target.query());
         String clientRequestId = headers.get("x-ms-client-request-id");
         if (clientRequestId != null && !isClientRequestId(clientRequestId)) {
@@ -40,18 +51,9 @@ public final class ServiceRequest implements SignableRequest {
         }
     }
 
-    private ServiceRequest(ServiceRequest batch, String method, String uri, MultiMap headers, StorageService service) {
-        this.http = batch.http;
-        this.method = method;
-        this.headers = headers;
-        this.requestId = batch.requestId;
-        this.target = target(uri, batch.headers.get("Host"), service);
-        this.version = batch.version;
-    }
-
-    private static RequestTarget target(String uri, String host, StorageService service) {
+    private static RequestTarget parsed(Supplier<RequestTarget> parser) {
         try {
-            return RequestTarget.parse(uri, host, service);
+            return parser.get();
         } catch (IllegalArgumentException e) {
             throw new StorageException(StorageErrorCode.REQUEST_URL_FAILED_TO_PARSE);
         }
@@ -60,29 +62,57 @@ public final class ServiceRequest implements SignableRequest {
     /**
      * A request inside of this one's body: with a line and headers of its own, of the same client and in the same version.
      *
+     * @param container that the batch is for, null if it is for the account
      * @throws StorageException RequestUrlFailedToParse
      */
-    public ServiceRequest part(String partMethod, String uri, Map<String, String> partHeaders, StorageService service) {
-        return new ServiceRequest(this, partMethod, uri, MultiMap.caseInsensitiveMultiMap().addAll(partHeaders), service);
+    public ServiceRequest part(String partMethod, String uri, Map<String, String> partHeaders, String container) {
+        return new ServiceRequest(this, partMethod, MultiMap.caseInsensitiveMultiMap().addAll(partHeaders), parsed(
+                () -> RequestTarget.isAbsolute(uri) ? resolve(uri) : target.part(uri, container)));
     }
 
-    private ServiceRequest(ServiceRequest whole, MultiMap headers, RequestTarget target) {
+    private ServiceRequest(ServiceRequest whole, String method, MultiMap headers, RequestTarget target) {
         this.http = whole.http;
-        this.method = whole.method;
+        this.hosts = whole.hosts;
+        this.forwarded = whole.forwarded;
+        this.method = method;
+        this.inherits = true;
         this.headers = headers;
         this.requestId = whole.requestId;
         this.target = target;
         this.version = whole.version;
     }
 
+    /**
+     * What an address that this request names asks of this service; empty if it leads elsewhere.
+     *
+     * @throws IllegalArgumentException if it is no URI
+     */
+    public Optional<RequestTarget> localTarget(String url) {
+        return Optional.of(resolve(url)).filter(other -> hosts.isSameService(target, other));
+    }
+
+    private RequestTarget resolve(String url) {
+        return RequestTarget.parse(url, null, this::accountOfHost);
+    }
+
+    /** A proxy may give a public name its account by the {@code Host} that it sends. */
+    private HostAccount accountOfHost(String authority, String firstSegment) {
+        HostAccount named = hosts.accountOf(authority, firstSegment);
+        if (named != null || forwarded.authority() == null || !AccountHosts.isSame(authority, forwarded.authority())) {
+            return named;
+        }
+        String host = http.getHeader("Host");
+        return host == null ? null : hosts.accountOf(host, firstSegment);
+    }
+
     /** For the same path of the same account. */
     public ServiceRequest withoutQuery() {
-        return new ServiceRequest(this, headers, target.withoutQuery());
+        return new ServiceRequest(this, method, headers, target.withoutQuery());
     }
 
     /** The same, that says nothing but its path. */
     public ServiceRequest withoutQueryAndHeaders() {
-        return new ServiceRequest(this, MultiMap.caseInsensitiveMultiMap(), target.withoutQuery());
+        return new ServiceRequest(this, method, MultiMap.caseInsensitiveMultiMap(), target.withoutQuery());
     }
 
     /** Of the version that executes the request: {@code api-version}, else the header, else the signature's. */
@@ -116,6 +146,16 @@ public final class ServiceRequest implements SignableRequest {
             visible = id.charAt(i) >= ' ' && id.charAt(i) < 0x7F;
         }
         return visible;
+    }
+
+    /** Whether clients differ in what they mean by this request, and so in the text that they sign. */
+    boolean isAmbiguous() {
+        return inherits || target.query() != target.query().literal();
+    }
+
+    /** From now on a plus sign in the query is a plus sign, and a part is signed without the version of its batch. */
+    void readLiterally() {
+        literal = true;
     }
 
     public String requestId() {
@@ -158,13 +198,13 @@ public final class ServiceRequest implements SignableRequest {
         return target.rawBelowAccount();
     }
 
-    /** Of the client's end of the connection. */
+    /** Of the client, also behind a trusted proxy. */
     public String remoteAddress() {
-        return http.remoteAddress().hostAddress();
+        return forwarded.address() == null ? http.remoteAddress().hostAddress() : forwarded.address();
     }
 
     public boolean isHttps() {
-        return http.isSSL();
+        return http.isSSL() || forwarded.https();
     }
 
     /**
@@ -191,13 +231,18 @@ public final class ServiceRequest implements SignableRequest {
     }
 
     @Override
+    public String signingVersion() {
+        return inherits && !literal ? version.date() : header("x-ms-version");
+    }
+
+    @Override
     public String rawPath() {
         return target.rawPath();
     }
 
     @Override
     public QueryString query() {
-        return target.query();
+        return literal ? target.query().literal() : target.query();
     }
 
     @Override

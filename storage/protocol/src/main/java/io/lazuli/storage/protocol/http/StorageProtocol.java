@@ -17,6 +17,9 @@ public interface StorageProtocol {
 
     StorageService service();
 
+    /** @throws io.lazuli.security.KeysUnknownException while this node cannot know whether the account exists */
+    boolean isAccount(String account);
+
     /** The {@code Server} header, e.g. {@code Lazuli-Queue/1.0}. */
     String serverName();
 
@@ -32,7 +35,7 @@ public interface StorageProtocol {
         return false;
     }
 
-    /** Adds what browsers of other origins need to the answer of a planned request that has an {@code Origin} header. */
+    /** Adds what browsers of other origins need to the answer of a planned request. It must not throw. */
     CompletionStage<Reply> withCors(ServiceRequest request, Reply reply);
 
     /**

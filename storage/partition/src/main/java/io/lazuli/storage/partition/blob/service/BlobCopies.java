@@ -2,6 +2,7 @@ package io.lazuli.storage.partition.blob.service;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.AccountRules;
@@ -9,13 +10,13 @@ import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobDraft;
 import io.lazuli.storage.partition.blob.BlobReply;
-import io.lazuli.storage.partition.blob.BlobService.OpenBlob;
 import io.lazuli.storage.partition.blob.BlobSource;
 import io.lazuli.storage.partition.blob.BlobState;
 import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.partition.blob.CopyAttempt;
 import io.lazuli.storage.partition.blob.CopyOrigin;
 import io.lazuli.storage.partition.blob.OutsideSources;
+import io.lazuli.storage.partition.blob.SourceKind;
 import io.lazuli.storage.partition.properties.AccessTier;
 import io.lazuli.storage.partition.properties.BlobKind;
 import java.util.ArrayDeque;
@@ -32,7 +33,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The background copies that this node makes. The destination says durably that it is being copied to, and from where,
  * before anybody is told; so when this node dies, whoever looks after blobs ({@link CopyWatch}) finds a copy that does not
- * get on, and its node takes it up, from the first byte. Bytes are always copied: no two blobs share any.
+ * get on, and its node takes it up, from the first byte.
+ *
+ * <p>A copy that can take over its source's content ({@link SharedContents}) is one commit and never pending. Any other small
+ * copy within the cloud passes those that wait, and its client is answered at its end.
  *
  * <pre>
  * begun here, or taken up ({@link BlobCommand.TakeUpCopy}: nobody else can change it any more)
@@ -44,12 +48,16 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>Bounded: {@link BlobServiceSettings#maxCopies} at a time and {@value #MAX_WAITING} that wait; further ones are left to the
- * watch, which comes again. Any thread.
+ * watch, which comes again. Besides, {@value #MAX_SMALL_COPIES} small ones. Any thread.
  */
 final class BlobCopies {
 
     private static final Logger LOG = LoggerFactory.getLogger(BlobCopies.class);
     private static final int MAX_WAITING = 1_000;
+    private static final long MAX_SMALL_BYTES = 16L << 20;
+    private static final int MAX_SMALL_COPIES = 64;
+    /** Then the client of a small copy is told that it is pending. */
+    private static final long MAX_ANSWER_DELAY_MILLIS = 10_000;
     private static final int MAX_TRIES = 8;
     /** Pauses double up to so many of the first. */
     private static final int MAX_PAUSE_FACTOR = 16;
@@ -58,10 +66,11 @@ final class BlobCopies {
     /** Where a copy goes. */
     record Destination(String account, String container, String blob, String copyId) {}
 
-    /** @param takeUp what takes it up when its turn comes, null if it was begun here */
-    private record Waiting(Destination destination, CopyOrigin origin, CopyAttempt attempt, BlobCommand.TakeUpCopy takeUp) {}
+    /** Has either the state of a destination whose copy was begun here, or what takes the copy up when its turn comes. */
+    private record Waiting(Destination destination, CopyOrigin origin, BlobState begun, BlobCommand.TakeUpCopy takeUp) {}
 
     private final PartitionedBlobService service;
+    private final SharedContents shared;
     private final OutsideSources outside;
     private final BlobServiceSettings settings;
     private final Executor working;
@@ -69,9 +78,12 @@ final class BlobCopies {
     private final Set<String> known = new HashSet<>();
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private int underWay;
+    private int smallUnderWay;
 
-    BlobCopies(PartitionedBlobService service, OutsideSources outside, BlobServiceSettings settings, Executor working, Clock clock) {
+    BlobCopies(PartitionedBlobService service, SharedContents shared, OutsideSources outside, BlobServiceSettings settings,
+            Executor working, Clock clock) {
         this.service = service;
+        this.shared = shared;
         this.outside = outside;
         this.settings = settings;
         this.working = working;
@@ -81,35 +93,63 @@ final class BlobCopies {
     /** A blob that is copied onto itself has its bytes already, and would lose them if it became an empty destination: its metadata is replaced. */
     CompletionStage<BlobReply.Done> begin(String account, String container, String blob, BlobDraft draft, BlobSource source,
             String sourceUrl, BlobConditions conditions, AccountRules rules) {
-        return service.open(source.account(), source.container(), source.target()).thenCompose(found -> {
-            OpenBlob opened = found.orElseThrow(() -> new StorageException(StorageErrorCode.COPY_SOURCE_NOT_FOUND));
-            BlobState from = opened.state();
-            if (from.tier() == AccessTier.ARCHIVE) {
+        return shared.read(source).thenCompose(found -> {
+            BlobState from = found.state();
+            if (from.tier() == AccessTier.ARCHIVE && !draft.namesOnlineTier()) {
                 throw new StorageException(StorageErrorCode.BLOB_ARCHIVED);
             }
             if (source.equals(new BlobSource(account, container, new BlobTarget(blob)))) {
                 return service.change(account, container, new BlobCommand.SetMetadata(blob, draft.metadata(), conditions, rules));
             }
             CopyOrigin origin = new CopyOrigin.Here(source.account(), source.container(), source.target(), from.etag());
-            BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, from.lengthBytes(), origin);
-            return begin(account, container, new BlobCommand.BeginCopy(blob, draft, from.kind(), copied, conditions, rules));
+            BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, from.lengthBytes(), origin, from.sequenceNumber());
+            return begin(account, container,
+                    new BlobCommand.BeginCopy(blob, draft, from.kind(), copied, conditions, rules, found.content()));
         });
     }
 
     /** From outside of this cloud. */
     CompletionStage<BlobReply.Done> begin(String account, String container, String blob, BlobDraft draft, CopyOrigin.Elsewhere source,
-            String sourceUrl, BlobConditions conditions, AccountRules rules) {
-        BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, source.lengthBytes(), source);
-        return begin(account, container, new BlobCommand.BeginCopy(blob, draft, BlobKind.BLOCK, copied, conditions, rules));
+            SourceKind told, String sourceUrl, BlobConditions conditions, AccountRules rules) {
+        SourceKind made = told.atLevel(FormatLevel.current());
+        BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, source.lengthBytes(), source, made.sequenceNumber());
+        return begin(account, container, new BlobCommand.BeginCopy(blob, draft, made.kind(), copied, conditions, rules));
     }
 
     private CompletionStage<BlobReply.Done> begin(String account, String container, BlobCommand.BeginCopy begin) {
-        return service.change(account, container, begin).thenApply(done -> {
+        return service.change(account, container, begin).thenCompose(done -> {
             BlobState.CopyState copy = done.state().copy();
+            if (copy.status() != BlobState.CopyStatus.PENDING) {
+                return CompletableFuture.completedStage(done);
+            }
             Destination destination = new Destination(account, container, begin.blob(), copy.id());
-            enqueue(new Waiting(destination, copy.origin(), new CopyAttempt(copy.id(), copy.attempt()), null));
-            return done;
+            Waiting begun = new Waiting(destination, begin.source().origin(), done.state(), null);
+            if (begun.origin instanceof CopyOrigin.Here && copy.totalBytes() <= MAX_SMALL_BYTES && admitSmall(copy.id())) {
+                return makeSmall(begun, done);
+            }
+            enqueue(begun);
+            return CompletableFuture.completedStage(done);
         });
+    }
+
+    private synchronized boolean admitSmall(String copyId) {
+        if (smallUnderWay == MAX_SMALL_COPIES || !known.add(copyId)) {
+            return false;
+        }
+        smallUnderWay++;
+        return true;
+    }
+
+    /** Answers {@code pending} unless the copy succeeds in time; the client then learns its end from the destination. */
+    private CompletionStage<BlobReply.Done> makeSmall(Waiting copy, BlobReply.Done pending) {
+        CompletableFuture<BlobReply.Done> answer = new CompletableFuture<>();
+        run(copy).thenAccept(success -> {
+            synchronized (this) {
+                smallUnderWay--;
+            }
+            answer.complete(success == null ? pending : success);
+        });
+        return answer.completeOnTimeout(pending, MAX_ANSWER_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -119,7 +159,7 @@ final class BlobCopies {
      * @param seenChange of the blob when that was seen
      */
     void takeUp(Destination destination, CopyOrigin origin, CopyAttempt lost, long seenChange) {
-        enqueue(new Waiting(destination, origin, lost, new BlobCommand.TakeUpCopy(destination.blob(), lost, seenChange)));
+        enqueue(new Waiting(destination, origin, null, new BlobCommand.TakeUpCopy(destination.blob(), lost, seenChange)));
     }
 
     private void enqueue(Waiting copy) {
@@ -141,33 +181,45 @@ final class BlobCopies {
             next = waiting.remove();
             underWay++;
         }
-        mine(next).thenCompose(attempt -> make(next, attempt)).whenComplete((ended, failure) -> {
-            if (failure != null && !hasEnded(failure)) {
-                LOG.warn("the copy {} to {}/{} could not be ended", next.destination.copyId(), next.destination.container(),
-                        next.destination.blob(), failure);
-            }
+        run(next).thenRun(() -> {
             synchronized (this) {
                 underWay--;
-                known.remove(next.destination.copyId());
             }
             working.execute(this::beginNext);
         });
     }
 
-    private CompletionStage<CopyAttempt> mine(Waiting copy) {
-        return copy.takeUp == null
-                ? CompletableFuture.completedStage(copy.attempt)
-                : service.change(copy.destination.account(), copy.destination.container(), copy.takeUp)
-                        .thenApply(done -> new CopyAttempt(copy.attempt.copyId(), done.state().copy().attempt()));
+    /** Never fails. Completes with null unless the copy has succeeded here. */
+    private CompletionStage<BlobReply.Done> run(Waiting next) {
+        return mine(next).thenCompose(state -> make(next, state)).handle((success, failure) -> {
+            if (failure != null && !hasEnded(failure)) {
+                LOG.warn("the copy {} to {}/{} could not be ended", next.destination.copyId(), next.destination.container(),
+                        next.destination.blob(), failure);
+            }
+            synchronized (this) {
+                known.remove(next.destination.copyId());
+            }
+            return success;
+        });
     }
 
-    private CompletionStage<Void> make(Waiting copy, CopyAttempt attempt) {
+    private CompletionStage<BlobState> mine(Waiting copy) {
+        return copy.takeUp == null
+                ? CompletableFuture.completedStage(copy.begun)
+                : service.change(copy.destination.account(), copy.destination.container(), copy.takeUp)
+                        .thenApply(BlobReply.Done::state);
+    }
+
+    private CompletionStage<BlobReply.Done> make(Waiting copy, BlobState state) {
+        CopyAttempt attempt = new CopyAttempt(state.copy().id(), state.copy().attempt());
         CopyTarget target = new CopyTarget(service, copy.destination, attempt, settings.copyReportMillis(), clock);
         CopyWork work = switch (copy.origin) {
             case CopyOrigin.Here here -> new BlobCopy(service, here, target, working);
-            case CopyOrigin.Elsewhere elsewhere -> new OutsideCopy(outside, elsewhere, target);
+            case CopyOrigin.Elsewhere elsewhere -> state.kind() == BlobKind.PAGE
+                    ? new OutsidePageCopy(outside, elsewhere, target)
+                    : new OutsideCopy(outside, elsewhere, target);
         };
-        return attempt(copy.destination, work, target, 1);
+        return attempt(copy.destination, work, target, 1).thenApply(ended -> target.success());
     }
 
     private CompletionStage<Void> attempt(Destination destination, CopyWork work, CopyTarget target, int tries) {

@@ -255,12 +255,12 @@ final class UpkeepPass {
         BlobState state = aged.state();
         boolean isFormerVersion = state.versionTicks() != 0 && !state.isCurrentVersion();
         BlobTarget target = new BlobTarget(state.name(), state.snapshotTicks(), isFormerVersion ? state.versionTicks() : 0);
-        BlobConditions unchanged = new BlobConditions(List.of(state.etag()), null, null, null, null, null);
+        BlobConditions unchanged = LifecycleRules.unchanged(state);
         return switch (aged.action()) {
             case DELETE -> new BlobCommand.Delete(target, DeleteSnapshots.NONE, List.of(), 0, false, unchanged, accountRules);
-            case TO_ARCHIVE -> new BlobCommand.SetTier(target, AccessTier.ARCHIVE, false, BlobConditions.NONE);
-            case TO_COLD -> new BlobCommand.SetTier(target, AccessTier.COLD, false, BlobConditions.NONE);
-            case TO_COOL -> new BlobCommand.SetTier(target, AccessTier.COOL, false, BlobConditions.NONE);
+            case TO_ARCHIVE -> new BlobCommand.SetTier(target, AccessTier.ARCHIVE, false, unchanged);
+            case TO_COLD -> new BlobCommand.SetTier(target, AccessTier.COLD, false, unchanged);
+            case TO_COOL -> new BlobCommand.SetTier(target, AccessTier.COOL, false, unchanged);
         };
     }
 
