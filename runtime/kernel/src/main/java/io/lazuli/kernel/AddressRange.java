@@ -32,7 +32,9 @@ public record AddressRange(int addressBytes, BigInteger prefix, int hostBits) {
             return Optional.empty();
         }
         int hostBits = parts.group(2) == null ? 0 : (text.contains(":") ? 128 : 32) - Integer.parseInt(parts.group(2));
-        return hostBits < 0 ? Optional.empty() : address(parts.group(1)).map(first -> around(first.getAddress(), hostBits));
+        return hostBits < 0 ? Optional.empty() : address(parts.group(1)).map(InetAddress::getAddress)
+                // An IPv4-mapped address with a prefix below 96 would stand for every IPv4 address.
+                .filter(first -> hostBits <= Byte.SIZE * first.length).map(first -> around(first, hostBits));
     }
 
     /** Reads one address. Names are not resolved. An IPv4-mapped address is returned as IPv4. */

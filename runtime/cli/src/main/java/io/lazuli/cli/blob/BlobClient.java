@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Document;
@@ -34,6 +35,8 @@ final class BlobClient {
     static final String NO_BLOB = "there is no such blob (BlobNotFound)";
     private static final String VERSION = "2021-12-02";
     private static final int MAX_TRIES = 6;
+    /** In a row. Fewer may be the fault of single blobs. */
+    private static final int MAX_GIVEN_UP_REQUESTS = 8;
     private static final long FIRST_PAUSE_MILLIS = 200;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     /** For one block or one range. */
@@ -43,7 +46,7 @@ final class BlobClient {
     private final List<String> endpoints;
     private final AccountSignature signature;
     private final String token;
-    private volatile boolean gaveUp;
+    private final AtomicInteger givenUpRequests = new AtomicInteger();
 
     /** @param endpoints with the account, e.g. {@code http://127.0.0.1:10000/devstoreaccount1} */
     BlobClient(List<String> endpoints, AccountSignature signature) {
@@ -64,9 +67,9 @@ final class BlobClient {
         return signature;
     }
 
-    /** Whether a request has failed in all its tries, so that further ones are likely to fail, too. */
+    /** Whether the cloud has stopped answering altogether. */
     boolean hasGivenUp() {
-        return gaveUp;
+        return givenUpRequests.get() >= MAX_GIVEN_UP_REQUESTS;
     }
 
     /** The address without a signature. */
@@ -179,6 +182,7 @@ final class BlobClient {
             try {
                 HttpResponse<byte[]> answer = http.send(request.build(), BodyHandlers.ofByteArray());
                 if (answer.statusCode() < 500) {
+                    givenUpRequests.set(0);
                     return answer;
                 }
                 failure = "HTTP status " + answer.statusCode() + " " + code(answer);
@@ -189,7 +193,7 @@ final class BlobClient {
                 throw new CliException("interrupted");
             }
         }
-        gaveUp = true;
+        givenUpRequests.incrementAndGet();
         throw new CliException(address + ": the cloud failed " + MAX_TRIES + " times, at last with: " + failure
                 + "; 'lazuli status' shows what is wrong");
     }

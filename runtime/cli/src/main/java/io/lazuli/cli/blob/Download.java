@@ -51,9 +51,13 @@ final class Download {
         MessageDigest digest = Digests.md5();
         digest.update(bytes);
         Path partial = partial(file, blob);
-        Files.write(partial, bytes);
-        progress.add(bytes.length);
-        finish(from, blob, digest, partial, file);
+        try {
+            Files.write(partial, bytes);
+            progress.add(bytes.length);
+            finish(from, blob, digest, partial, file);
+        } finally {
+            Files.deleteIfExists(partial);
+        }
     }
 
     /** No worker may call it. */

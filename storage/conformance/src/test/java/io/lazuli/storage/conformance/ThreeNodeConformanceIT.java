@@ -106,6 +106,11 @@ class ThreeNodeConformanceIT {
         }
     }
 
+    @Test
+    void aQueryShowsOnlyWholeTransactions() {
+        WholeTransactions.check(cloud.connectionString(cloud.nodeIds().getLast()));
+    }
+
     /** {@code -Dlazuli.conformance.largeBlobBytes=1073741824} for releases. */
     @Test
     void aLargeBlobIsUnharmedByBrokenConnections() throws Exception {

@@ -302,6 +302,8 @@ class BlobsTest {
             assertArrayEquals(read(elsewhere, "copies", new BlobTarget(name)), read(elsewhere, "target", new BlobTarget(name)), name);
         }
         assertEquals(2, now(elsewhere.blocks(ACCOUNT, "target", new BlobTarget("blocks"))).committed().size());
+        assertRefused(StorageErrorCode.SERVER_BUSY, blobs.beginCopy(ACCOUNT, "target", "x", DRAFT,
+                new BlobSource(ACCOUNT, "copies", new BlobTarget("inline"), "overwritten"), "https://x/y", BlobConditions.NONE, AccountRules.NONE));
         assertRefused(StorageErrorCode.COPY_SOURCE_NOT_FOUND, blobs.beginCopy(ACCOUNT, "target", "x", DRAFT,
                 new BlobSource(ACCOUNT, "copies", new BlobTarget("none")), "https://x/none", BlobConditions.NONE, AccountRules.NONE));
     }

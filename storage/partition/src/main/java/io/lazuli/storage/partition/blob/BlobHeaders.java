@@ -12,4 +12,8 @@ public record BlobHeaders(
         byte[] contentMd5) implements WireMessage {
 
     public static final BlobHeaders NONE = new BlobHeaders(null, null, null, null, null, null);
+
+    public BlobHeaders withoutMd5() {
+        return new BlobHeaders(contentType, contentEncoding, contentLanguage, contentDisposition, cacheControl, null);
+    }
 }

@@ -89,7 +89,8 @@ final class CopyDecisions {
             edit.dropContent(state.content());
         }
         BlobContent empty = state.kind() == BlobKind.PAGE ? WholeBlobDecisions.pages(edit, 0) : WholeBlobDecisions.blocks(edit, List.of());
-        return edit.done(edit.put(new BlobStateBuilder(state).content(empty).contentShared(false).copy(copy).modified(edit.ticks())));
+        return edit.done(edit.put(new BlobStateBuilder(state).headers(state.headers().withoutMd5())
+                .content(empty).contentShared(false).copy(copy).modified(edit.ticks())));
     }
 
     /** The copy as its latest attempt finds it. */

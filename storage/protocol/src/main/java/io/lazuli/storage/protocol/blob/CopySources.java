@@ -121,7 +121,7 @@ final class CopySources {
                         ReadRequests.requireReadable(state, BlobConditions.NONE, call.nowMillis());
                     }
                     return new OpenSource(
-                            withoutSignature(url), new BlobSource(target.account(), named.container(), blob), null, state, state.headers(),
+                            withoutSignature(url), new BlobSource(target.account(), named.container(), blob, state.etag()), null, state, state.headers(),
                             state.metadata(), state.tags() == null ? Map.of() : state.tags(), bytes(open, range, maxBytes),
                             new SourceKind(state.kind(), state.sequenceNumber()));
                 });

@@ -98,8 +98,12 @@ final class BlobCopies {
             if (from.tier() == AccessTier.ARCHIVE && !draft.namesOnlineTier()) {
                 throw new StorageException(StorageErrorCode.BLOB_ARCHIVED);
             }
-            if (source.equals(new BlobSource(account, container, new BlobTarget(blob)))) {
+            if (source.equals(new BlobSource(account, container, new BlobTarget(blob), source.etag()))) {
                 return service.change(account, container, new BlobCommand.SetMetadata(blob, draft.metadata(), conditions, rules));
+            }
+            if (source.etag() != null && !source.etag().equals(from.etag())) {
+                // The new bytes would get the old MD5. Clients repeat the request.
+                throw new StorageException(StorageErrorCode.SERVER_BUSY);
             }
             CopyOrigin origin = new CopyOrigin.Here(source.account(), source.container(), source.target(), from.etag());
             BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, from.lengthBytes(), origin, from.sequenceNumber());
