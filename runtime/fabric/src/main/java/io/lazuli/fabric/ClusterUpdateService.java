@@ -67,7 +67,11 @@ final class ClusterUpdateService implements UpdateService {
                     if (found.requestId().equals(change.requestId())) {
                         return CompletableFuture.completedStage(new Accepted(Effect.CREATED, 1));
                     }
-                    return found.phase() == Phase.ACTIVE && ifExists == IfExists.UPDATE
+                    if (found.phase() == Phase.ACTIVE && ifExists == IfExists.REFUSE) {
+                        throw new FabricException(
+                                FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, DeploymentState.textOfExisting(name));
+                    }
+                    return found.phase() == Phase.ACTIVE
                             ? once(name, change, state -> start(state, Cause.DEPLOY, packageDigest, current -> current, change))
                             : create(name, packageDigest, change);
                 }));
