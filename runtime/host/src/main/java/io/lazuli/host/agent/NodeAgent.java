@@ -156,7 +156,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
      * @param storage how roles on this node reach the cloud's storage
      */
     public static Behavior<Command> create(
-            HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source, StorageAccess storage,
+            HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
+            StorageAccess storage,
             RoleNetwork network) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
                 context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network)));
@@ -260,7 +261,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             case RoleInstance.Changed changed -> {
                 Running instance = current(changed.status().copy(), changed.instance());
                 if (instance != null) {
-                    running.put(changed.status().copy(), new Running(instance.spec(), instance.instance(), changed.status(), instance.stopping()));
+                    running.put(changed.status().copy(),
+                            new Running(instance.spec(), instance.instance(), changed.status(), instance.stopping()));
                     changed();
                 }
             }
@@ -322,7 +324,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         plan.toStart().forEach(this::start);
         long count = assigned.stream().map(InstanceSpec::key).distinct().count();
         if (count > settings.maxInstances()) {
-            getContext().getLog().warn("Assigned {} instances, more than the {} that this node takes", count, settings.maxInstances());
+            getContext().getLog().warn("Assigned {} instances, more than the {} that this node takes", count,
+                    settings.maxInstances());
         }
     }
 
@@ -380,7 +383,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private NodeReport report() {
         return new NodeReport(
-                node, faultDomain, controllerEpoch, settings.maxInstances(), running.values().stream().map(Running::shown).toList(),
+                node, faultDomain, controllerEpoch, settings.maxInstances(),
+                running.values().stream().map(Running::shown).toList(),
                 catalog.drainedNodes().contains(node), workload.isLeaving());
     }
 }

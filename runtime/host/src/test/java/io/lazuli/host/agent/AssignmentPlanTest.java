@@ -26,19 +26,23 @@ class AssignmentPlanTest {
 
     @Test
     void keepsWhatRuns() {
-        assertEquals(new AssignmentPlan(List.of(), List.of()), AssignmentPlan.of(List.of(spec(A, 1)), List.of(new Held(spec(A, 1), false)), 10));
+        assertEquals(new AssignmentPlan(List.of(), List.of()),
+                AssignmentPlan.of(List.of(spec(A, 1)), List.of(new Held(spec(A, 1), false)), 10));
     }
 
     @Test
     void aNewGenerationIsStartedWhenTheOldHasFinished() {
-        assertEquals(new AssignmentPlan(List.of(), List.of(new CopyId(A, 1))), AssignmentPlan.of(List.of(spec(A, 2)), List.of(new Held(spec(A, 1), false)), 10));
-        assertEquals(new AssignmentPlan(List.of(), List.of()), AssignmentPlan.of(List.of(spec(A, 2)), List.of(new Held(spec(A, 1), true)), 10));
+        assertEquals(new AssignmentPlan(List.of(), List.of(new CopyId(A, 1))),
+                AssignmentPlan.of(List.of(spec(A, 2)), List.of(new Held(spec(A, 1), false)), 10));
+        assertEquals(new AssignmentPlan(List.of(), List.of()),
+                AssignmentPlan.of(List.of(spec(A, 2)), List.of(new Held(spec(A, 1), true)), 10));
         assertEquals(new AssignmentPlan(List.of(spec(A, 2)), List.of()), AssignmentPlan.of(List.of(spec(A, 2)), List.of(), 10));
     }
 
     @Test
     void takesNoMoreThanItsMaximum() {
-        AssignmentPlan plan = AssignmentPlan.of(List.of(spec(A, 1), spec(B, 1)), List.of(new Held(spec(InstanceKey.parse("d/x/0"), 1), true)), 2);
+        AssignmentPlan plan = AssignmentPlan.of(List.of(spec(A, 1), spec(B, 1)),
+                List.of(new Held(spec(InstanceKey.parse("d/x/0"), 1), true)), 2);
         assertEquals(new AssignmentPlan(List.of(spec(A, 1)), List.of()), plan);
     }
 
@@ -49,12 +53,14 @@ class AssignmentPlanTest {
             List<Held> old = List.of(new Held(spec(kind, 1, 0), true));
             assertEquals(kind == RoleKind.WEB ? next : List.of(), AssignmentPlan.of(next, old, 1).toStart());
             assertEquals(List.of(), AssignmentPlan.of(List.of(spec(kind, 2, 0)), old, 1).toStart(), "a restart");
-            assertEquals(List.of(), AssignmentPlan.of(List.of(spec(kind, 1, 0)), old, 1).toStart(), "wanted again while it stops");
+            assertEquals(List.of(), AssignmentPlan.of(List.of(spec(kind, 1, 0)), old, 1).toStart(),
+                    "wanted again while it stops");
         }
     }
 
     private static InstanceSpec spec(RoleKind kind, long generation, long roleGeneration) {
-        return new InstanceSpec(A, generation, "0".repeat(64), kind, "t.T", Isolation.NODE, Map.of(), 1_000, 64, RoleOptions.NONE, roleGeneration);
+        return new InstanceSpec(A, generation, "0".repeat(64), kind, "t.T", Isolation.NODE, Map.of(), 1_000, 64,
+                RoleOptions.NONE, roleGeneration);
     }
 
     private static InstanceSpec spec(InstanceKey key, long generation) {
