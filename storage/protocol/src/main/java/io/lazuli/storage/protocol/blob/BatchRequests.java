@@ -132,7 +132,7 @@ final class BatchRequests {
             ByteArrayOutputStream out = new ByteArrayOutputStream(HttpAnswer.EXPECTED_BYTES * parts.size());
             for (int i = 0; i < parts.size(); i++) {
                 out.writeBytes(("--" + boundary + "\r\n").getBytes(StandardCharsets.US_ASCII));
-                answers.get(i).join().write(parts.get(i).http.contentId(), out);
+                answers.get(i).join().writeCompact(parts.get(i).http.contentId(), out);
             }
             out.writeBytes(("--" + boundary + "--\r\n").getBytes(StandardCharsets.US_ASCII));
             return Reply.of(202, "multipart/mixed; boundary=" + boundary, out.toByteArray());

@@ -15,17 +15,38 @@ public record HttpAnswer(int status, List<String> headers, byte[] body) {
     /** What most of them take. */
     public static final int EXPECTED_BYTES = 768;
 
+    private static final byte[] CRLF = {'\r', '\n'};
+
     /** Writes the part that it is, after the boundary. @param contentId of the part, null if it has none */
     public void write(String contentId, ByteArrayOutputStream out) {
+        writeHeaders(contentId, out);
+        writeBody(out);
+    }
+
+    /** The same without the blank line before an empty body, which the Java client of blob batches takes for an error. */
+    public void writeCompact(String contentId, ByteArrayOutputStream out) {
+        writeHeaders(contentId, out);
+        if (body.length == 0) {
+            out.writeBytes(CRLF);
+        } else {
+            writeBody(out);
+        }
+    }
+
+    private void writeHeaders(String contentId, ByteArrayOutputStream out) {
         StringBuilder head = new StringBuilder(EXPECTED_BYTES).append("Content-Type: application/http\r\n");
         head.append(contentId == null ? "Content-Transfer-Encoding: binary" : "Content-ID: " + oneLine(contentId));
         head.append("\r\n\r\nHTTP/1.1 ").append(status).append(' ').append(reason(status)).append("\r\n");
         for (int i = 0; i < headers.size(); i += 2) {
             head.append(headers.get(i)).append(": ").append(oneLine(headers.get(i + 1))).append("\r\n");
         }
-        out.writeBytes(head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8));
+        out.writeBytes(head.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void writeBody(ByteArrayOutputStream out) {
+        out.writeBytes(CRLF);
         out.writeBytes(body);
-        out.writeBytes("\r\n".getBytes(StandardCharsets.US_ASCII));
+        out.writeBytes(CRLF);
     }
 
     /** A value that came from the client must not begin a header of its own. */

@@ -2,6 +2,7 @@ package io.lazuli.storage.protocol.http;
 
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +30,14 @@ class BatchPartsTest extends BlobEdgeFixture {
         for (String blob : List.of("box/a", "shop/box/a")) {
             expect(blob.equals(deleted) ? 404 : 200, "GET /shop/" + blob + "?" + ALL);
         }
+    }
+
+    @Test
+    void onlyTheAnswerToAFailedPartHasABodySection() throws IOException {
+        start("");
+        String credentials = signed("DELETE", "", "/shop/box/a");
+        assertHolds("Content-Length: 0\r\n\r\n--batchresponse_", delete("/shop?", "/box/a", credentials));
+        assertHolds("\r\n\r\n<?xml", delete("/shop?", "/box/a", credentials));
     }
 
     private WireClient.Answer delete(String batch, String uri, String credentials) throws IOException {
