@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>Levels: 2 is the first. Rows, events and entries that the release {@code 78f5267} has stored are of level 2, too;
  * its messages are not ({@link FormatRange#FIRST_RELEASE}). 3 is {@link #SELF_HEALING}, 4 {@link #WEB_ROLES},
- * 5 {@link #UPDATES}.
+ * 5 {@link #UPDATES}, 6 {@link #ROLE_STATE}.
  *
  * <p>One for the process, as a process is one node. Any thread. Kept in the node's directory, from where a restarted
  * process learns it before it writes anything.
@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 5);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 6);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -42,6 +42,9 @@ public final class FormatLevel {
      * and creation ages, and page blobs can be copied from outside.
      */
     public static final int UPDATES = 5;
+
+    /** From here on deployments may have queue and entity roles, and each has persistence ids of its own. */
+    public static final int ROLE_STATE = 6;
 
     private static final AtomicInteger CURRENT = new AtomicInteger(UNDERSTOOD.lowest());
 
