@@ -78,6 +78,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (roles.stream().anyMatch(role -> role.kind() == RoleKind.QUEUE)) {
+            return FormatLevel.ROLE_STATE;
+        }
         if (!overrides.memoryMib().isEmpty() || roles.stream().anyMatch(role -> role.kind() == RoleKind.JOB || role.options().maxUnavailable() > 0)) {
             return FormatLevel.UPDATES;
         }

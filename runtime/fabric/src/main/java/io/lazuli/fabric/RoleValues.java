@@ -12,6 +12,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
 import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.role.delivery.QueueOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -135,6 +136,13 @@ final class RoleValues {
             values.putAll(Map.of("schedule", job.schedule(), "time-zone", job.timeZone(),
                     "overlap", String.valueOf(job.overlap()),
                     "retries", unlessZero(job.retries(), ""), "timeout", unlessZero(job.timeoutMillis(), " ms")));
+        }
+        QueueOptions queue = options.queue();
+        if (!queue.equals(QueueOptions.NONE)) {
+            values.putAll(Map.of("queue", queue.name(), "concurrency", String.valueOf(queue.concurrency()),
+                    "max-attempts", String.valueOf(queue.maxAttempts()), "encoding", queue.base64() ? "base64" : "text",
+                    "retry-delay", queue.retryDelayMillis() + " ms",
+                    "visibility-timeout", queue.visibilityTimeoutMillis() + " ms"));
         }
         values.values().removeIf(String::isEmpty);
         return values;

@@ -1,5 +1,6 @@
 package io.lazuli.host;
 
+import io.lazuli.role.delivery.QueueOptions;
 import java.util.List;
 
 /**
@@ -16,7 +17,7 @@ import java.util.List;
  */
 public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
-        boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
+        boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -26,6 +27,14 @@ public record RoleOptions(
         routes = List.copyOf(routes);
         // A node of an earlier version sends none.
         job = job == null ? JobOptions.DEFAULT : job;
+        queue = queue == null ? QueueOptions.NONE : queue;
+    }
+
+    public RoleOptions(
+            List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
+            boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
+        this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate, job,
+                QueueOptions.NONE);
     }
 
     public RoleOptions(
@@ -42,16 +51,24 @@ public record RoleOptions(
     public RoleOptions withRoutes(List<Route> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate,
-                job);
+                job, queue);
     }
 
     public RoleOptions withOwnHeap() {
         return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job);
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job,
+                queue);
     }
 
     public RoleOptions withBeforeUpdate(int position) {
         return new RoleOptions(
-                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job);
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job,
+                queue);
+    }
+
+    public RoleOptions withQueue(QueueOptions other) {
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
+                job, other);
     }
 }

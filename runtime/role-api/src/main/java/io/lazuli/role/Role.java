@@ -1,7 +1,7 @@
 package io.lazuli.role;
 
 /**
- * What a package can hold: one of {@link WebRole}, {@link WorkerRole} and {@link ActorRole}. Implementations need a public
- * no-argument constructor.
+ * What a package can hold: one of {@link WebRole}, {@link WorkerRole}, {@link QueueRole} and {@link ActorRole}.
+ * Implementations need a public no-argument constructor.
  */
-public sealed interface Role permits WebRole, WorkerRole, ActorRole {}
+public sealed interface Role permits WebRole, WorkerRole, QueueRole, ActorRole {}

@@ -3,6 +3,7 @@ package io.lazuli.role;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,11 @@ public interface RoleContext {
 
     /** Writes to the instance's log, which {@code lazuli logs} shows. */
     System.Logger logger();
+
+    /** The machine's time. In the testkit it is the time that the test moves. */
+    default InstantSource clock() {
+        return InstantSource.system();
+    }
 
     boolean stopping();
 

@@ -253,6 +253,7 @@ final class DurableFormat {
             json.put("maxUnavailable", options.maxUnavailable()).put("beforeUpdate", options.beforeUpdate());
         }
         JobFormat.writeOptions(json, options.job());
+        QueueFormat.writeOptions(json, options.queue());
     }
 
     private static RoleOptions options(JsonNode json) {
@@ -263,7 +264,7 @@ final class DurableFormat {
         return new RoleOptions(
                 command, text(json, "healthPath"), number(json, "startTimeoutMillis"), number(json, "heartbeatTimeoutMillis"), routes,
                 field(json, "ownHeap").asBoolean(), json.path("maxUnavailable").asInt(), json.path("beforeUpdate").asInt(),
-                JobFormat.options(json));
+                JobFormat.options(json), QueueFormat.options(json));
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

@@ -18,6 +18,7 @@ import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.wire.WireCatalog;
+import io.lazuli.role.delivery.QueueOptions;
 
 /** Messages of this module that travel between nodes: 1300–1399. A number never changes its meaning. */
 public final class HostWireCatalog implements WireCatalog {
@@ -47,6 +48,7 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1319, WebReport.class)
                 .message(1320, WebPublisher.Poll.class)
                 .message(1321, WebPublisher.Release.class)
-                .message(1322, NodeAgentProtocol.Suspend.class);
+                .message(1322, NodeAgentProtocol.Suspend.class)
+                .message(1330, QueueOptions.class);
     }
 }

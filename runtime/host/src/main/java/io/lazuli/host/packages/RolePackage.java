@@ -5,6 +5,7 @@ import io.lazuli.host.Isolation;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.role.ActorRole;
+import io.lazuli.role.QueueRole;
 import io.lazuli.role.Role;
 import io.lazuli.role.WorkerRole;
 import java.io.IOException;
@@ -134,6 +135,7 @@ public final class RolePackage {
         String who = "class " + type.getName() + " of role '" + role.name() + "'";
         Class<?> wanted = switch (role.kind()) {
             case WORKER, JOB -> WorkerRole.class;
+            case QUEUE -> QueueRole.class;
             case ACTOR -> ActorRole.class;
             case WEB -> HttpHandler.class;
         };

@@ -46,7 +46,8 @@ final class ServiceConf {
     private static final Set<String> ROLE_KEYS = Set.of(
             "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
-            "schedule", "time-zone", "retries", "overlap", "timeout");
+            "schedule", "time-zone", "retries", "overlap", "timeout",
+            "queue", "concurrency", "max-attempts", "encoding", "retry-delay", "visibility-timeout");
     private static final Config DEFAULTS = ConfigFactory.parseMap(Map.of(
             "instances", 1, "stop-timeout", PackageLimits.DEFAULT_STOP_TIMEOUT_MILLIS + " ms", "required-settings", List.of()));
     private static final long MIB = 1L << 20;
@@ -135,7 +136,7 @@ final class ServiceConf {
         refuseUnknownKeys(object, ROLE_KEYS, "in role '" + name + "'");
         SettingsReader reader = new SettingsReader(object.toConfig().withFallback(DEFAULTS).atPath("roles." + name))
                 .under("roles." + name);
-        RoleKind kind = RoleKind.valueOf(reader.oneOf("kind", "worker", "actor", "web", "job").toUpperCase(Locale.ROOT));
+        RoleKind kind = RoleKind.valueOf(reader.oneOf("kind", "worker", "actor", "web", "job", "queue").toUpperCase(Locale.ROOT));
         List<String> command = command(reader, kind, defaultCode);
         String roleClass = command.isEmpty() ? roleClass(name, reader, defaultCode) : "";
         if (kind == RoleKind.JOB && object.containsKey("instances")) {
@@ -151,19 +152,21 @@ final class ServiceConf {
         }
         return new RoleManifest(
                 name, kind, roleClass, (int) instances, isolation(reader, !command.isEmpty()), memoryMib(reader, command),
-                stopTimeoutMillis, settings, required, RoleConf.options(reader, kind, command));
+                stopTimeoutMillis, settings, required,
+                RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)));
     }
 
     /** Empty if the role is a class. */
     private static List<String> command(SettingsReader reader, RoleKind kind, DefaultCode defaultCode) {
+        boolean needsClass = kind == RoleKind.ACTOR || kind == RoleKind.QUEUE;
         if (!reader.has("command")) {
-            return defaultCode.ownJar() && !reader.has("class") && kind != RoleKind.ACTOR ? ProgramCommand.OWN_JAR : List.of();
+            return defaultCode.ownJar() && !reader.has("class") && !needsClass ? ProgramCommand.OWN_JAR : List.of();
         }
         if (reader.has("class")) {
             throw reader.wrong("command", "a role is either a 'class' or a 'command'; remove one of them");
         }
-        if (kind == RoleKind.ACTOR) {
-            throw reader.wrong("command", "a program has kind = web, worker or job; an actor needs a 'class'");
+        if (needsClass) {
+            throw reader.wrong("command", "a program has kind = web, worker or job; an actor needs a 'class', as does a queue role");
         }
         return ProgramCommand.read(reader);
     }

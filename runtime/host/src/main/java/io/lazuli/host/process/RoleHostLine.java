@@ -27,6 +27,7 @@ import io.lazuli.host.process.RoleHostMessage.Peers;
 import io.lazuli.host.process.RoleHostMessage.StartCode;
 import io.lazuli.host.process.RoleHostMessage.StopCode;
 import io.lazuli.host.process.RoleHostMessage.Up;
+import io.lazuli.role.delivery.QueueOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -126,7 +127,7 @@ final class RoleHostLine {
         json.put("requestTimeoutMillis", configure.queue().requestTimeoutMillis());
     }
 
-    /** Of the options only the heartbeat concerns a role host. */
+    /** Of the options only the heartbeat and the queue concern a role host. */
     private static void code(Map<String, Object> json, CodeSpec code) {
         instance(json, code.key(), code.run());
         json.put("generation", code.generation());
@@ -138,6 +139,11 @@ final class RoleHostLine {
         json.put("jar", code.jars().jar().toString());
         json.put("libraries", code.jars().libraries().stream().map(Path::toString).toList());
         json.put("heartbeatTimeoutMillis", code.options().heartbeatTimeoutMillis());
+        QueueOptions queue = code.options().queue();
+        json.put("queue", Map.of(
+                "name", queue.name(), "concurrency", queue.concurrency(), "maxAttempts", queue.maxAttempts(),
+                "base64", queue.base64(), "retryDelayMillis", queue.retryDelayMillis(),
+                "visibilityTimeoutMillis", queue.visibilityTimeoutMillis()));
         json.put("arguments", code.arguments());
         json.put("memoryMib", code.memoryMib());
         json.put("host", code.place().host());
@@ -154,12 +160,19 @@ final class RoleHostLine {
                 key(json), json.getLong("generation"), json.getLong("run"), RoleKind.valueOf(json.getString("kind")),
                 json.getString("roleClass"), settings, json.getLong("stopTimeoutMillis"), json.getLong("interruptAfterMillis"),
                 new RoleJars(Path.of(json.getString("jar")), libraries),
-                new RoleOptions(List.of(), "", 0, json.getLong("heartbeatTimeoutMillis"), List.of(), false),
+                new RoleOptions(List.of(), "", 0, json.getLong("heartbeatTimeoutMillis"), List.of(), false)
+                        .withQueue(queue(json.getConfig("queue"))),
                 json.getInt("memoryMib"),
                 new CodePlace(
                         json.getString("host"), json.getInt("port"), Path.of(json.getString("workDirectory")),
                         URI.create(json.getString("rolesUrl"))),
                 json.getStringList("arguments"));
+    }
+
+    private static QueueOptions queue(Config json) {
+        return new QueueOptions(
+                json.getString("name"), json.getInt("concurrency"), json.getInt("maxAttempts"), json.getBoolean("base64"),
+                json.getLong("retryDelayMillis"), json.getLong("visibilityTimeoutMillis"));
     }
 
     private static void instance(Map<String, Object> json, InstanceKey key, long run) {

@@ -1,0 +1,114 @@
+package io.lazuli.testkit;
+
+import io.lazuli.role.ActorRole;
+import io.lazuli.role.RoleContext;
+import io.lazuli.role.WorkerRole;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * An instance of an actor role. Its timers follow {@link TestCloud#advance}.
+ *
+ * @param <M> the actor's messages
+ */
+public final class TestActor<M> extends TestInstance {
+
+    private record End() {}
+
+    private final ActorSystem<Void> system;
+    private volatile ActorRef<M> actor;
+    private volatile boolean terminated;
+    private volatile Throwable cause;
+
+    TestActor(TestContext context, ActorSystem<Void> system) {
+        super(context);
+        this.system = system;
+    }
+
+    /** The role's actor. */
+    public ActorRef<M> ref() {
+        throwUnseenFailure();
+        if (actor == null) {
+            throw new IllegalStateException("behavior of " + context.instanceId() + " has not returned");
+        }
+        return actor;
+    }
+
+    /** Sends a message. {@link TestCloud#settle} waits for its handling. */
+    public void tell(M message) {
+        ref().tell(message);
+    }
+
+    /**
+     * Sends a message and waits for the reply, without moving the time.
+     *
+     * @throws AssertionError if the actor ends without a reply
+     */
+    public <R> R ask(Function<ActorRef<R>, M> message) {
+        CompletableFuture<R> reply =
+                AskPattern.<M, R>ask(ref(), message::apply, clock.patience(), system.scheduler()).toCompletableFuture();
+        clock.await("a reply of " + context.instanceId(), () -> reply.isDone() || !isRunning());
+        if (!reply.isDone()) {
+            throw new AssertionError(context.instanceId() + " ended without a reply", failure().orElse(null));
+        }
+        return reply.join();
+    }
+
+    WorkerRole running(ActorRole<M> role) {
+        return new WorkerRole() {
+            private ActorRef<End> parent;
+
+            @Override
+            public void onStart(RoleContext given) throws InterruptedException {
+                parent = system.systemActorOf(parentOf(role.behavior(given)), "role-" + UUID.randomUUID(), Props.empty());
+                clock.park(() -> actor != null);
+            }
+
+            @Override
+            public void run(RoleContext given) throws Exception {
+                try {
+                    clock.park(() -> terminated || given.stopping());
+                    M stop = terminated || context.hasCrashed() ? null : role.stopMessage();
+                    if (stop != null) {
+                        actor.tell(stop);
+                        clock.park(() -> terminated);
+                    }
+                } finally {
+                    context.spareThisThread();
+                    parent.tell(new End());
+                    clock.park(() -> terminated);
+                }
+                if (cause != null) {
+                    throw cause instanceof Exception exception ? exception : new ExecutionException(cause);
+                }
+            }
+        };
+    }
+
+    private Behavior<End> parentOf(Behavior<M> behavior) {
+        Behavior.validateAsInitial(behavior);
+        return Behaviors.setup(parent -> {
+            ActorRef<M> child = parent.spawn(behavior, "role");
+            parent.watch(child);
+            clock.change(() -> actor = child);
+            return Behaviors.receive(End.class).onAnyMessage(end -> {
+                parent.stop(child);
+                return Behaviors.same();
+            }).onSignal(Terminated.class, signal -> {
+                cause = signal instanceof ChildFailed failed ? failed.getCause() : null;
+                clock.change(() -> terminated = true);
+                return Behaviors.stopped();
+            }).build();
+        });
+    }
+}

@@ -1,0 +1,138 @@
+package io.lazuli.testkit;
+
+import com.sun.net.httpserver.HttpHandler;
+import io.lazuli.role.ActorRole;
+import io.lazuli.role.QueueRole;
+import io.lazuli.role.WorkerRole;
+import io.lazuli.role.delivery.QueueOptions;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The keys of a role. Each {@code start} makes one more instance and returns when it is Ready or has failed. Values out of range
+ * cause an {@link IllegalArgumentException}.
+ */
+public final class TestRole {
+
+    private final TestCloud cloud;
+    private final String name;
+    private final Map<String, String> settings = new HashMap<>();
+    private Optional<String> connectionString = Optional.empty();
+    private String queue;
+    private int concurrency = 1;
+    private int maxAttempts = QueueOptions.NONE.maxAttempts();
+    private long retryDelayMillis = QueueOptions.NONE.retryDelayMillis();
+    private boolean base64;
+
+    TestRole(TestCloud cloud, String name) {
+        this.cloud = cloud;
+        this.name = name;
+        this.queue = name;
+    }
+
+    /** Adds one of the role's {@code settings}. */
+    public TestRole setting(String key, String value) {
+        settings.put(key, value);
+        return this;
+    }
+
+    /** For a role that uses an Azure SDK. The testkit has no storage endpoint of its own. */
+    public TestRole storageConnectionString(String value) {
+        connectionString = Optional.of(value);
+        return this;
+    }
+
+    /** The queue of a queue role. The default is the role's name. */
+    public TestRole queue(String queueName) {
+        queue = queueName;
+        return this;
+    }
+
+    /** 1 to 1,000. The default here is 1, so that a test sees messages handled in order. */
+    public TestRole concurrency(int handlers) {
+        checkRange("concurrency", handlers, 1, QueueOptions.MAX_CONCURRENCY);
+        concurrency = handlers;
+        return this;
+    }
+
+    /** 1 to 1,000. The default is 5. */
+    public TestRole maxAttempts(int attempts) {
+        checkRange("max-attempts", attempts, 1, QueueOptions.MAX_ATTEMPTS);
+        maxAttempts = attempts;
+        return this;
+    }
+
+    /** 0 to 1 h. The default is 1 s. It doubles with each attempt. */
+    public TestRole retryDelay(Duration delay) {
+        checkRange("retry-delay in ms", delay.toMillis(), 0, QueueOptions.MAX_RETRY_DELAY_MILLIS);
+        retryDelayMillis = delay.toMillis();
+        return this;
+    }
+
+    /** As {@code encoding = base64}. */
+    public TestRole base64() {
+        base64 = true;
+        return this;
+    }
+
+    /** Starts a worker. */
+    public TestInstance start(WorkerRole role) {
+        return started(new TestInstance(context(Optional.empty())), role);
+    }
+
+    /** Starts a queue role and creates its queue. */
+    public TestInstance start(QueueRole role) {
+        QueueOptions.checkName(queue, QueueOptions.POISON_SUFFIX);
+        QueueOptions options = new QueueOptions(
+                queue, concurrency, maxAttempts, base64, retryDelayMillis, QueueOptions.NONE.visibilityTimeoutMillis());
+        TestContext context = context(Optional.empty());
+        return started(new TestInstance(context), new QueueHandlers(role, options, context));
+    }
+
+    /** Starts a web role on a free port of the loopback address. */
+    public TestWeb start(HttpHandler role) {
+        TestWeb web = new TestWeb(context(Optional.empty()));
+        return started(web, web.serving(role));
+    }
+
+    /** Starts an actor role. */
+    public <M> TestActor<M> start(ActorRole<M> role) {
+        TestActor<M> actor = new TestActor<>(context(Optional.empty()), cloud.actors().system());
+        return started(actor, actor.running(role));
+    }
+
+    /** Starts a run of a job. {@link TestInstance#exitCode} waits for its end. */
+    public TestInstance startJob(WorkerRole job, String... arguments) {
+        return started(new TestInstance(context(Optional.of(List.of(arguments)))), job);
+    }
+
+    static void checkRange(String what, long value, long min, long max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(what + " must be " + min + " to " + max + ", not " + value);
+        }
+    }
+
+    /** An instance takes the index of one that has ended. Runs of jobs count on. */
+    private TestContext context(Optional<List<String>> jobArguments) {
+        boolean job = jobArguments.isPresent();
+        Set<Integer> taken = cloud.instances.stream().filter(other -> job || other.isRunning()).map(other -> other.context)
+                .filter(other -> other.role().equals(name) && other.isJob() == job)
+                .map(other -> other.number).collect(Collectors.toSet());
+        int number = job ? 1 : 0;
+        while (taken.contains(number)) {
+            number++;
+        }
+        return new TestContext(cloud, name, number, Map.copyOf(settings), connectionString, jobArguments);
+    }
+
+    private <T extends TestInstance> T started(T instance, WorkerRole code) {
+        cloud.instances.add(instance);
+        instance.start(code);
+        return instance;
+    }
+}
