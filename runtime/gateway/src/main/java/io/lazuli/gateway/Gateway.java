@@ -52,8 +52,9 @@ public final class Gateway implements AutoCloseable {
         Consumer<Channel> accept = channel -> loops.get(channel.eventLoop()).accept(channel);
         boolean shares = place.sharedPort() != 0;
         boolean samePort = shares && place.sharedPort() == place.port();
-        ownListener = new Listener(vertx, place.host(), place.port(), samePort, accept);
-        sharedListener = shares && !samePort ? Optional.of(new Listener(vertx, place.host(), place.sharedPort(), true, accept))
+        ownListener = new Listener(vertx, place.bindHost(), place.port(), samePort, accept);
+        sharedListener = shares && !samePort
+                ? Optional.of(new Listener(vertx, place.bindHost(), place.sharedPort(), true, accept))
                 : Optional.empty();
         if (shares && !vertx.isNativeTransportEnabled()) {
             LOG.info("One node at a time listens on port {}: this machine has no native transport", place.sharedPort());

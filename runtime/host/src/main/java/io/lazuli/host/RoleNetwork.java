@@ -6,16 +6,22 @@ import java.net.URI;
 /**
  * Where the web instances of a node listen, and how its roles reach web roles.
  *
- * @param host the node's address
+ * @param host the node's address, as gateways reach it
+ * @param bindHost the address that web instances listen on
  * @param gateway such as {@code http://127.0.0.1:10088}, without a path
  */
-public record RoleNetwork(String host, URI gateway) {
+public record RoleNetwork(String host, String bindHost, URI gateway) {
 
     /** Below it a gateway serves every web role as {@code DEPLOYMENT/ROLE/}, so that no name has to be resolved. */
     public static final String ROLES_PATH = "/.lazuli/roles/";
 
     /** Between the deployment and the role generation of a web instance that calls, so that staged roles reach each other. */
     public static final String CALLER_MARK = "~";
+
+    /** Instances listen on the address at which they are reached. */
+    public RoleNetwork(String host, URI gateway) {
+        this(host, host, gateway);
+    }
 
     /** A role's URL is this, its name and a slash. */
     public URI rolesOf(String deployment) {

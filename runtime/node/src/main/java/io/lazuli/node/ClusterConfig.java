@@ -49,6 +49,9 @@ final class ClusterConfig {
     static Config of(NodeSettings settings, MemberFacts facts, int nodes, Config nodeConfig) {
         Map<String, Object> own = new LinkedHashMap<>();
         own.put("pekko.remote.artery.canonical.hostname", settings.host());
+        if (!settings.bindHost().equals(settings.host())) {
+            own.put("pekko.remote.artery.bind.hostname", settings.bindHost());
+        }
         own.put("pekko.remote.artery.canonical.port", settings.ports().cluster());
         List<String> roles = new ArrayList<>(facts.toClusterRoles());
         roles.add(FormatLevel.UNDERSTOOD.toClusterRole());

@@ -37,7 +37,7 @@ final class FrontEnds {
     static FrontEnds start(
             Web web, Config config, NodeSettings settings, Clock clock, Partitions.Services services, AccountKeys accounts, ManagedCloud cloud) {
         Vertx vertx = web.vertx();
-        String host = settings.host();
+        String host = settings.bindHost();
         NodeSettings.Ports ports = settings.ports();
         HttpEdgeSettings edge = HttpEdgeSettings.of(config);
         HttpEdge blob = NodeStart.await(

@@ -43,7 +43,8 @@ public final class Main implements Callable<Integer> {
 
     @Option(names = "--form", description = {
         "Form the cluster if the nodes that this one knows have none.",
-        "Needed at the very first start of a cloud, on one node only."})
+        "Needed at the very first start of a cloud, on one node only.",
+        "A file named 'form' in the data directory says the same for one start."})
     private boolean form;
 
     @Option(names = "--found", description = {
@@ -52,6 +53,7 @@ public final class Main implements Callable<Integer> {
     private boolean found;
 
     public static void main(String[] args) {
+        NameCache.shorten();
         int exitCode = new CommandLine(new Main())
                 .registerConverter(JoinTarget.class, JoinTarget::parse)
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
@@ -101,7 +103,8 @@ public final class Main implements Callable<Integer> {
             throw new NodeStartException("--found begins a new cloud, but " + directory.root()
                     + " has data of an existing one: leave out --found, or move them away (nothing was changed)");
         }
-        Joining.Order order = found ? Joining.Order.FOUND : form ? Joining.Order.FORM : Joining.Order.NONE;
+        Joining.Order order = found ? Joining.Order.FOUND
+                : form || directory.hasOrderToForm() ? Joining.Order.FORM : Joining.Order.NONE;
         Joining joining = Joining.decide(
                 settings.clusterAddress(), order, hasData, addresses(join), settings.join(), directory.members());
         if (joining.founds() && settings.isStorage() && !found && DataDirectory.wasUsed(configFile, directory.root())) {
@@ -133,6 +136,7 @@ public final class Main implements Callable<Integer> {
             while (!end.requested()) {
                 Node node = Node.start(config, settings, directory, joining, join);
                 end.watch(node);
+                directory.removeOrderToForm();
                 noteDisk(directory);
                 node.awaitTermination();
                 noteDisk(directory);

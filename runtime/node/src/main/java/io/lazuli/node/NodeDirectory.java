@@ -89,6 +89,19 @@ final class NodeDirectory implements AutoCloseable {
         return root.resolve("host");
     }
 
+    /** Whether a person has left the file {@code form}. Unlike an argument in a service file, it is lost with the disk. */
+    boolean hasOrderToForm() {
+        return Files.exists(root.resolve("form"));
+    }
+
+    void removeOrderToForm() {
+        try {
+            Files.deleteIfExists(root.resolve("form"));
+        } catch (IOException e) {
+            LOG.warn("the file 'form' could not be removed from {}; remove it before the next start", root, e);
+        }
+    }
+
     /** Whether this node ever kept a replica of the store here. */
     boolean hasReplicas() {
         try {

@@ -40,7 +40,7 @@ final class NodeGateway implements GatewayView, AutoCloseable {
         String process = Long.toString(sharedPort == 0 ? 0 : ProcessHandle.current().pid());
         this.system = system;
         this.place = new GatewayPlace(
-                node.value(), process, settings.host(), settings.ports().gateway(), sharedPort, cloudDomain,
+                node.value(), process, settings.host(), settings.bindHost(), settings.ports().gateway(), sharedPort, cloudDomain,
                 settings.development());
         this.state = new EdgeState(node);
         this.gateway = NodeStart.await(

@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
  * What a node is, read once at its start; each key is documented in this module's {@code reference.conf}.
  *
  * @param configuredId the id that the configuration asks for, empty to keep or make one
+ * @param host where others reach this node
+ * @param bindHost what all its ports are bound to
  * @param roleQueueEndpoints where this node's roles reach the queue service, the first preferred; empty if they run nowhere
  * @param roleTableEndpoint where they reach the table service
  * @param roleBlobEndpoint where they reach the blob service
@@ -26,7 +28,7 @@ import java.util.regex.Pattern;
  * @param expectedNodes how many the cloud will have at least; 0 if that is not known
  */
 record NodeSettings(
-        String cloudName, boolean development, Optional<NodeId> configuredId, Path dataDirectory, String host,
+        String cloudName, boolean development, Optional<NodeId> configuredId, Path dataDirectory, String host, String bindHost,
         Set<String> roles, String configuredFaultDomain, Ports ports, List<HostPort> join,
         List<HostPort> roleQueueEndpoints, Optional<HostPort> roleTableEndpoint, Optional<HostPort> roleBlobEndpoint,
         HostPort roleGatewayEndpoint, long heartbeatIntervalMillis, long acceptablePauseMillis, long stableAfterMillis,
@@ -47,9 +49,11 @@ record NodeSettings(
         }
         boolean development = reader.oneOf("lazuli.mode", "development", "production").equals("development");
         String host = reader.string("lazuli.node.host");
-        if (development && !isLoopback(host)) {
-            throw new SettingsException(
-                    "lazuli.node.host", "must be a loopback address, because lazuli.mode is development and anybody knows its account key");
+        String configuredBindHost = reader.stringOrEmpty("lazuli.node.bind-host");
+        String bindHost = configuredBindHost.isEmpty() ? host : configuredBindHost;
+        if (development) {
+            requireLoopback("lazuli.node.host", host);
+            requireLoopback("lazuli.node.bind-host", bindHost);
         }
         String dataDirectory = reader.stringOrEmpty("lazuli.node.data-dir");
         if (dataDirectory.isBlank()) {
@@ -60,7 +64,7 @@ record NodeSettings(
         List<HostPort> queueEndpoints = roleQueueEndpoints(reader, roles, new HostPort(host, ports.queue()));
         HostPort nearestGateway = new HostPort(queueEndpoints.isEmpty() ? host : queueEndpoints.getFirst().host(), ports.gateway());
         return new NodeSettings(
-                cloudName, development, id(reader), Path.of(dataDirectory).toAbsolutePath().normalize(), host, roles,
+                cloudName, development, id(reader), Path.of(dataDirectory).toAbsolutePath().normalize(), host, bindHost, roles,
                 reader.stringOrEmpty("lazuli.node.fault-domain"), ports, addresses(reader, "lazuli.join"),
                 queueEndpoints,
                 roleEndpoint(reader, roles, "lazuli.node.role-table-endpoint", new HostPort(host, ports.table())),
@@ -162,11 +166,14 @@ record NodeSettings(
         }
     }
 
-    private static boolean isLoopback(String host) {
+    private static void requireLoopback(String key, String host) {
         try {
-            return InetAddress.getByName(host).isLoopbackAddress();
+            if (!InetAddress.getByName(host).isLoopbackAddress()) {
+                throw new SettingsException(
+                        key, "must be a loopback address, because lazuli.mode is development and anybody knows its account key");
+            }
         } catch (UnknownHostException e) {
-            throw new SettingsException("lazuli.node.host", "must be an address of this machine; '" + host + "' is not known");
+            throw new SettingsException(key, "must be an address of this machine; '" + host + "' is not known");
         }
     }
 }

@@ -278,7 +278,8 @@ final class NodeStart {
 
     private StoreNode openReplicas() {
         try {
-            RaftSettings raftSettings = RaftSettings.of(config, settings.cloudName(), settings.host(), settings.ports().raft());
+            RaftSettings raftSettings =
+                    RaftSettings.of(config, settings.cloudName(), settings.host(), settings.bindHost(), settings.ports().raft());
             StoreSettings storeSettings = StoreSettings.of(config);
             StoreRoom room = StoreRoom.of(directory.store(), storeSettings);
             Starts starts = StoreNode.countStart(directory.store(), room);
@@ -311,7 +312,7 @@ final class NodeStart {
     private ChunkNode openChunks(ChunkSettings chunkSettings) {
         try {
             ChunkNode chunks = ChunkNode.start(
-                    chunkSettings, settings.cloudName(), directory.id(), settings.host(), settings.ports().chunk(),
+                    chunkSettings, settings.cloudName(), directory.id(), settings.bindHost(), settings.ports().chunk(),
                     DiskChunks.open(directory.chunks(), chunkSettings.local(), clock), clock);
             started.push(chunks);
             return chunks;
@@ -335,7 +336,7 @@ final class NodeStart {
     }
 
     private Behavior<NodeAgentProtocol.Command> agent(PackageSource packages) {
-        RoleNetwork network = new RoleNetwork(settings.host(), URI.create("http://" + settings.roleGatewayEndpoint()));
+        RoleNetwork network = new RoleNetwork(settings.host(), settings.bindHost(), URI.create("http://" + settings.roleGatewayEndpoint()));
         return NodeAgent.create(
                 HostSettings.of(config), facts.node(), facts.faultDomain(), directory.root(), packages, storageAccess(), network);
     }

@@ -16,6 +16,11 @@ import java.nio.file.attribute.PosixFilePermissions;
  */
 public record CodePlace(String host, int port, Path workDirectory, URI rolesUrl) {
 
+    /** Where the node connects to the instance. For a wildcard address Java would look up the machine's name, which may fail. */
+    public String localHost() {
+        return host.equals("0.0.0.0") || host.equals("::") ? "127.0.0.1" : host;
+    }
+
     /** Made on demand, so that a role which needs no directory also starts on a full disk. Blocks; may be repeated. */
     public Path makeWorkDirectory() throws IOException {
         return Files.isDirectory(workDirectory) ? workDirectory : Files.createDirectories(

@@ -267,7 +267,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         CodePlace where = running.place();
         long timeoutMillis = surroundings.settings().health().timeoutMillis();
         getContext().pipeToSelf(
-                HealthProbe.check(pid, where.host(), where.port(), spec.options().healthPath(), timeoutMillis),
+                HealthProbe.check(pid, where.localHost(), where.port(), spec.options().healthPath(), timeoutMillis),
                 (result, failure) -> new Checked(
                         running.run(), failure == null ? result : HealthProbe.Result.failed(Errors.describe(failure))));
     }

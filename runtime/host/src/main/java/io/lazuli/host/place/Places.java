@@ -50,7 +50,7 @@ public final class Places {
     private CompletionStage<CodePlace> take(InstanceKey key, RoleKind kind, URI roles) {
         return CompletableFuture.supplyAsync(() -> {
             int port = kind == RoleKind.WEB ? reservePort() : NO_PORT;
-            return new CodePlace(network.host(), port, directories.reserve(key), roles);
+            return new CodePlace(network.bindHost(), port, directories.reserve(key), roles);
         }, blocking);
     }
 

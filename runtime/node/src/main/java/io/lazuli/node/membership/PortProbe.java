@@ -31,8 +31,16 @@ final class PortProbe {
 
     /** Tells {@link EndedPeers} if the port refuses; returns at once. */
     static void probe(Address address) {
+        if (BUSY.add(address)) {
+            // Looking up a name blocks.
+            Thread.ofPlatform().daemon().name("port-probe").start(() -> connect(address));
+        }
+    }
+
+    private static void connect(Address address) {
         InetSocketAddress port = new InetSocketAddress(address.host().get(), (Integer) address.port().get());
-        if (port.isUnresolved() || !BUSY.add(address)) {
+        if (port.isUnresolved()) {
+            BUSY.remove(address);
             return;
         }
         AsynchronousSocketChannel channel;

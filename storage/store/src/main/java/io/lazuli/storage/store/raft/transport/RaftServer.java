@@ -81,7 +81,7 @@ final class RaftServer {
         this.workers = workers;
         this.onLost = onLost;
         this.server = vertx.createNetServer(new NetServerOptions()
-                .setHost(settings.host())
+                .setHost(settings.bindHost())
                 .setPort(settings.port())
                 .setTcpNoDelay(true)
                 .setTcpKeepAlive(true)

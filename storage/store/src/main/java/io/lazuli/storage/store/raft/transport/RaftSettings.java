@@ -10,12 +10,14 @@ import java.nio.charset.StandardCharsets;
  * How this node takes part in Raft groups; keys under {@code lazuli.store.raft}, explained in {@code reference.conf}.
  *
  * @param cloudName both ends of a connection must name the same cloud; 1 to 64 bytes of UTF-8
- * @param host this node's address as its peers reach it, and the address that the port is bound to
+ * @param host this node's address as its peers reach it
+ * @param bindHost the address that the port is bound to
  * @param port 0 lets the system choose one, see {@link RaftHost#self}
  */
 public record RaftSettings(
         String cloudName,
         String host,
+        String bindHost,
         int port,
         int electionTimeoutMillis,
         int heartbeatsPerElectionTimeout,
@@ -59,10 +61,16 @@ public record RaftSettings(
 
     /** Reads {@code lazuli.store.raft.*} only. */
     public static RaftSettings of(Config config, String cloudName, String host, int port) {
+        return of(config, cloudName, host, host, port);
+    }
+
+    /** The same for a port that is bound to another address than the one that peers use. */
+    public static RaftSettings of(Config config, String cloudName, String host, String bindHost, int port) {
         SettingsReader raft = new SettingsReader(config).under("lazuli.store.raft");
         return new RaftSettings(
                 cloudName,
                 host,
+                bindHost,
                 port,
                 (int) raft.millisIn("election-timeout", 100, 60_000),
                 raft.intIn("heartbeats-per-election-timeout", 2, 20),

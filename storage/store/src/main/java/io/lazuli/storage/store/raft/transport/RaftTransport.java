@@ -99,7 +99,7 @@ public final class RaftTransport implements AutoCloseable {
             this.self = new Endpoint(settings.host(), await(server.listen(), START_TIMEOUT_MILLIS));
         } catch (IOException e) {
             close();
-            throw new IOException("cannot open the Raft port " + settings.host() + ":" + settings.port() + ": " + e.getMessage(), e);
+            throw new IOException("cannot open the Raft port " + settings.bindHost() + ":" + settings.port() + ": " + e.getMessage(), e);
         }
         vertx.setPeriodic(SWEEP_MILLIS, timer -> {
             long now = System.nanoTime();
