@@ -10,6 +10,7 @@
 
   <modules>
     <module>runtime/role-api</module>
+    <module>runtime/role-support</module>
     <module>runtime/role-testkit</module>
     <module>runtime/kernel</module>
     <module>runtime/security</module>
@@ -61,6 +62,7 @@
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-dependencies</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
 
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId><version>${project.version}</version></dependency>

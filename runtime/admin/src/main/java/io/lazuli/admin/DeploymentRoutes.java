@@ -1,10 +1,14 @@
 package io.lazuli.admin;
 
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.StoredState;
+import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.Route;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -43,7 +47,14 @@ final class DeploymentRoutes {
     }
 
     CompletionStage<Answer> remove(RoutingContext request) {
-        return fabric.remove(name(request)).thenApply(done -> Answer.accepted());
+        Disposal disposal = switch (Parameters.text(request, "state", "keep")) {
+            case "keep" -> Disposal.KEEP;
+            case "delete" -> Disposal.DELETE;
+            case "delete-all" -> Disposal.DELETE_ALL;
+            default -> throw AdminErrors.invalid("'state' must be keep, delete or delete-all");
+        };
+        return fabric.remove(name(request), disposal).thenApply(fate -> fate == StoredState.Fate.NONE ? Answer.accepted()
+                : new Answer(202, new JsonObject().put("state", fate.name().toLowerCase(Locale.ROOT).replace('_', '-'))));
     }
 
     CompletionStage<Answer> scale(RoutingContext request) {

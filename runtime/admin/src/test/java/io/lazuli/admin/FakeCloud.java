@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.JobService;
+import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.gateway.feed.CloudRequestLog;
 import io.lazuli.host.ExitCall;
@@ -144,8 +145,8 @@ final class FakeCloud implements CloudView, FabricService, QueueOperations, Node
     }
 
     @Override
-    public CompletionStage<Void> remove(String name) {
-        return answer("remove " + name, null);
+    public CompletionStage<StoredState.Fate> remove(String name, StoredState.Disposal disposal) {
+        return answer("remove " + name + (disposal == StoredState.Disposal.KEEP ? "" : " " + disposal), StoredState.Fate.NONE);
     }
 
     @Override

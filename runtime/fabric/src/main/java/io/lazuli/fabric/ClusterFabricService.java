@@ -9,6 +9,8 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.StoredState;
+import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
@@ -60,11 +62,14 @@ final class ClusterFabricService implements FabricService {
     private final UpdateService updates;
     private final JobService jobs;
     private final PackageSource packages;
+    private final StoredState storedState;
     private final Executor blocking;
 
     ClusterFabricService(
             ActorSystem<?> system, FabricSettings settings, ActorRef<Controller.Command> controller,
-            Function<String, RecipientRef<Deployment.Command>> deployments, PackageSource packages, Executor blocking) {
+            Function<String, RecipientRef<Deployment.Command>> deployments, PackageSource packages, StoredState storedState,
+            Executor blocking) {
+        this.storedState = storedState;
         this.system = system;
         this.asking = new FabricAsking(system, settings.requestTimeout());
         this.settings = settings;
@@ -160,8 +165,11 @@ final class ClusterFabricService implements FabricService {
     }
 
     @Override
-    public CompletionStage<Void> remove(String name) {
-        return change(name, new DeploymentRequest.Remove());
+    public CompletionStage<StoredState.Fate> remove(String name, Disposal wanted) {
+        // A node of an earlier version would forget the wish.
+        Disposal disposal = FormatLevel.current() >= FormatLevel.ROLE_STATE ? wanted : Disposal.KEEP;
+        return answering(name, () -> storedState.holdings(name).thenCompose(
+                held -> actors.change(name, new DeploymentRequest.Remove(disposal)).thenApply(state -> held.fate(state.disposal()))));
     }
 
     private CompletionStage<Void> change(String name, DeploymentRequest request) {

@@ -2,6 +2,7 @@ package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.MemberWatch;
 import io.lazuli.fabric.deployment.Deployment;
@@ -33,16 +34,17 @@ public final class Fabric {
      *
      * @param blocking runs the checks of packages, one each, and may block
      */
-    public static FabricService start(ActorSystem<?> system, FabricSettings settings, PackageSource packages, Clock clock, Executor blocking) {
+    public static FabricService start(
+            ActorSystem<?> system, FabricSettings settings, PackageSource packages, StoredState storedState, Clock clock, Executor blocking) {
         ClusterSharding sharding = ClusterSharding.get(system);
         sharding.init(Entity.of(Deployment.TYPE_KEY, entity -> Deployment.create(entity.getEntityId(), settings.maxInstancesPerRole(), clock))
                 .withMessageExtractor(new HashCodeMessageExtractor<>(settings.shards())));
         Function<String, RecipientRef<Deployment.Command>> deployments = name -> sharding.entityRefFor(Deployment.TYPE_KEY, name);
         ActorRef<Controller.Command> controller = ClusterSingleton.get(system).init(SingletonActor.of(
-                Behaviors.supervise(Controller.create(settings, clock, deployments, MemberWatch::create, packages)).onFailure(
+                Behaviors.supervise(Controller.create(settings, clock, deployments, MemberWatch::create, packages, storedState)).onFailure(
                         SupervisorStrategy.restartWithBackoff(CONTROLLER_RESTART_MIN, CONTROLLER_RESTART_MAX, CONTROLLER_RESTART_JITTER)),
                 "fabric-controller"));
-        return new ClusterFabricService(system, settings, controller, deployments, packages, blocking);
+        return new ClusterFabricService(system, settings, controller, deployments, packages, storedState, blocking);
     }
 
     private Fabric() {}

@@ -12,6 +12,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.controller.Controller;
@@ -100,6 +101,7 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1465, AccountReply.Changed.class)
                 .message(1466, AccountReply.Found.class)
                 .message(1467, AccountReply.Listed.class)
-                .message(1468, AccountReply.Refused.class);
+                .message(1468, AccountReply.Refused.class)
+                .message(1470, StoredState.Disposal.class);
     }
 }

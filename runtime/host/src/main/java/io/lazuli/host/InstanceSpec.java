@@ -34,6 +34,12 @@ public record InstanceSpec(
         this(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, options, 0);
     }
 
+    /** The same code, run once. */
+    public InstanceSpec asJob() {
+        return new InstanceSpec(
+                key, generation, packageDigest, RoleKind.JOB, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, options);
+    }
+
     public CopyId copy() {
         return new CopyId(key, generation);
     }

@@ -15,6 +15,7 @@ import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.exit.NodeExits;
+import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Clock;
@@ -28,6 +29,8 @@ import io.lazuli.node.membership.Downing;
 import io.lazuli.node.membership.Entering;
 import io.lazuli.node.membership.OtherClusters;
 import io.lazuli.node.packages.StoredPackages;
+import io.lazuli.node.state.ActorJournals;
+import io.lazuli.node.state.RoleState;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.storage.chunk.local.DiskChunks;
@@ -44,6 +47,7 @@ import io.lazuli.storage.store.Stores;
 import io.lazuli.storage.store.raft.RaftHost;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import io.lazuli.storage.store.raft.transport.Starts;
+import io.lazuli.support.link.JournalRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -172,15 +176,20 @@ final class NodeStart {
         StoredPackages packages = new StoredPackages(stores.rowStore(), services.blobs(), directory.host(), FormatLevel::current);
         started.push(packages);
         FabricSettings fabricSettings = FabricSettings.of(config);
-        FabricService fabric = Fabric.start(system, fabricSettings, packages, clock, blocking);
+        RoleState roleState = new RoleState(system, stores.rowStore(), stores.leaderBoard());
+        FabricService fabric = Fabric.start(system, fabricSettings, packages, roleState, clock, blocking);
         Accounts cloudAccounts = Accounts.start(
                 system, AccountSettings.of(config), accounts.names(), new StoredAccountData(services),
                 clock, new SecureRandom());
         services.blobUpkeep().start(chunks.upkeep());
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
         if (settings.isCompute()) {
+            NodeServices roleServices = (instance, link) -> {
+                ActorJournals journals = roleState.of(instance);
+                return request -> journals.serve((JournalRequest) request);
+            };
             NodeExits.watch(facts.node(), directory.host().resolve("exits"), fabric::noteExit, Clock.system());
-            InstanceShutdown.register(system, spawn(system, agent(packages), "agent", DispatcherSelector.defaultDispatcher()));
+            InstanceShutdown.register(system, spawn(system, agent(packages, roleServices), "agent", DispatcherSelector.defaultDispatcher()));
         }
         if (settings.isEdge()) {
             AccountKeyCache cache = cloudAccounts.newCache();
@@ -335,10 +344,10 @@ final class NodeStart {
         }
     }
 
-    private Behavior<NodeAgentProtocol.Command> agent(PackageSource packages) {
+    private Behavior<NodeAgentProtocol.Command> agent(PackageSource packages, NodeServices services) {
         RoleNetwork network = new RoleNetwork(settings.host(), settings.bindHost(), URI.create("http://" + settings.roleGatewayEndpoint()));
         return NodeAgent.create(
-                HostSettings.of(config), facts.node(), facts.faultDomain(), directory.root(), packages, storageAccess(), network);
+                HostSettings.of(config), facts.node(), facts.faultDomain(), directory.root(), packages, storageAccess(), network, services);
     }
 
     private StorageAccess storageAccess() {

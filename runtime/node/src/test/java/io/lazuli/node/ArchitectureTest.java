@@ -35,6 +35,11 @@ class ArchitectureTest {
     }
 
     @Test
+    void roleSupportNeedsOnlyTheRoleApi() {
+        check(importsOnlyOurs("io.lazuli.support..", "io.lazuli.role.."));
+    }
+
+    @Test
     void modelStandsAlone() {
         check(importsOnlyOurs("io.lazuli.storage.model.."));
     }
@@ -129,7 +134,7 @@ class ArchitectureTest {
     @Test
     void classicActorsOnlyWhereAPluginInterfaceDemandsThem() {
         check(noClasses()
-                .that(not(resideInAPackage("io.lazuli.storage.journal..")))
+                .that(not(resideInAnyPackage("io.lazuli.storage.journal..", "io.lazuli.support.persistence..")))
                 .should().beAssignableTo(nameMatching(
                         "org\\.apache\\.pekko\\.(actor|persistence)\\.(.*\\.)?(Abstract.*Actor.*|UntypedAbstractActor|AsyncWriteJournal|SnapshotStore)")));
     }

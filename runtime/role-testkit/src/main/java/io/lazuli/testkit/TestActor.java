@@ -3,6 +3,13 @@ package io.lazuli.testkit;
 import io.lazuli.role.ActorRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.WorkerRole;
+import io.lazuli.support.jackson.JacksonJson;
+import io.lazuli.support.json.Json;
+import io.lazuli.support.link.Endpoint;
+import io.lazuli.support.link.JournalRequest;
+import io.lazuli.support.persistence.PayloadCodec;
+import io.lazuli.support.persistence.PersistenceScope;
+import io.lazuli.support.persistence.PersistenceScopes;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -70,7 +77,7 @@ public final class TestActor<M> extends TestInstance {
 
             @Override
             public void onStart(RoleContext given) throws InterruptedException {
-                parent = system.systemActorOf(parentOf(role.behavior(given)), "role-" + UUID.randomUUID(), Props.empty());
+                parent = system.systemActorOf(parentOf(persistent(role)), "role-" + UUID.randomUUID(), Props.empty());
                 clock.park(() -> actor != null);
             }
 
@@ -93,6 +100,15 @@ public final class TestActor<M> extends TestInstance {
                 }
             }
         };
+    }
+
+    private Behavior<M> persistent(ActorRole<M> role) {
+        Json json = new JacksonJson(role.getClass().getClassLoader());
+        Endpoint node = request -> CompletableFuture.completedFuture((JournalRequest) request)
+                .thenApply(asked -> context.cloud.journal(asked.id().persistenceId()).serve(asked));
+        PersistenceScope scope =
+                new PersistenceScope(node, 0, new PayloadCodec(system, () -> json, role), system.executionContext());
+        return PersistenceScopes.within(actor -> scope, role.behavior(context).unsafeCast()).unsafeCast();
     }
 
     private Behavior<End> parentOf(Behavior<M> behavior) {

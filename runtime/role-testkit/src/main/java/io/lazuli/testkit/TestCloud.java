@@ -1,7 +1,10 @@
 package io.lazuli.testkit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.role.delivery.QueueOptions;
+import io.lazuli.support.persistence.PersistenceScopes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,6 +34,7 @@ public final class TestCloud implements AutoCloseable {
     final TestClock clock;
     final List<TestInstance> instances = new CopyOnWriteArrayList<>();
     private final Map<String, TestQueue> queues = new ConcurrentHashMap<>();
+    private final Map<String, TestJournal> journals = new ConcurrentHashMap<>();
     /** Null until an actor role starts. */
     private TestActors actors;
 
@@ -63,6 +67,11 @@ public final class TestCloud implements AutoCloseable {
     public TestQueue queue(String name) {
         QueueOptions.checkName(name, "");
         return queues.computeIfAbsent(name, absent -> new TestQueue(this, name));
+    }
+
+    /** The events or the durable state of a persistence id. */
+    public TestJournal journal(String persistenceId) {
+        return journals.computeIfAbsent(persistenceId, absent -> new TestJournal());
     }
 
     /** What {@code context.clock()} tells the roles. */
@@ -116,7 +125,7 @@ public final class TestCloud implements AutoCloseable {
 
     synchronized TestActors actors() {
         if (actors == null) {
-            actors = new TestActors(clock, ConfigFactory.empty());
+            actors = new TestActors(clock, ConfigFactory.parseString(PersistenceScopes.SETTINGS));
         }
         return actors;
     }

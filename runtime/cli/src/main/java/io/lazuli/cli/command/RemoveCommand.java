@@ -8,7 +8,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rm", description = "Stops and removes a deployment. Its queues and other data are kept.")
+@Command(name = "rm", description = "Stops and removes a deployment, with what its actors and entities have stored. "
+        + "Queues, tables and blobs are kept.")
 public final class RemoveCommand extends CloudCommand {
 
     private static final int NOT_FOUND = 404;
@@ -21,19 +22,34 @@ public final class RemoveCommand extends CloudCommand {
     @Option(names = "--no-wait", description = "Do not wait until its instances have stopped.")
     private boolean noWait;
 
+    @Option(names = "--keep-state", description = "Keep what its actors and entities have stored, for the next deployment of this name.")
+    private boolean keepState;
+
+    @Option(names = "--delete-state", description = "Also delete the events that it stored under an earlier release of Lazuli.")
+    private boolean deleteState;
+
     @Override
     public Integer call() {
+        if (keepState && deleteState) {
+            throw new CliException("give either --keep-state or --delete-state");
+        }
         AdminClient admin = admin();
-        admin.delete(deploymentPath(name));
+        String disposal = keepState ? "keep" : deleteState ? "delete-all" : "delete";
+        String fate = admin.delete(deploymentPath(name) + "?state=" + disposal).path("state").asText();
         long deadline = System.nanoTime() + STOP_TIMEOUT_MILLIS * 1_000_000;
         while (!noWait && isThere(admin)) {
             if (System.nanoTime() - deadline > 0) {
-                throw new CliException("the instances of " + name + " are still stopping; 'lazuli ps " + name + "' shows them");
+                throw new CliException("the instances of " + name + " are still stopping, or its state is being deleted; 'lazuli ps " + name + "' shows them");
             }
             console().progress("stopping the instances of " + name);
             Processes.pause();
         }
-        console().print("Removed " + name + ".");
+        console().print("Removed " + name + "." + switch (fate) {
+            case "deleted" -> " What its actors and entities stored is deleted.";
+            case "kept" -> " What its actors and entities stored is kept for the next deployment of this name.";
+            case "adopted-kept" -> " Its events from an earlier release of Lazuli are kept; any others are deleted.";
+            default -> "";
+        });
         return 0;
     }
 

@@ -64,8 +64,8 @@ public interface FabricService {
     /** Notes that an instance has ended its node; one that has ended two runs nowhere until it is restarted. */
     CompletionStage<Void> noteExit(ExitCall call);
 
-    /** Ends the deployment; its name is free again when all its instances have stopped. */
-    CompletionStage<Void> remove(String name);
+    /** Ends the deployment; its name is free again when all its instances have stopped. The first removal decides on its state. */
+    CompletionStage<StoredState.Fate> remove(String name, StoredState.Disposal disposal);
 
     /** Desired instances with what is known of them, and those that are still stopping, in the order of their keys. */
     CompletionStage<List<InstanceInfo>> instances(Optional<String> deployment);

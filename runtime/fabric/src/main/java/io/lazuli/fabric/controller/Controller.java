@@ -2,6 +2,7 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.controller.ControllerReply.Acknowledged;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
 import io.lazuli.fabric.deployment.Deployment;
@@ -111,6 +112,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     record ReadAgain(String name) implements Command {}
 
+    private record StateDisposed(String name, long revision, Optional<Throwable> failure) implements Command {}
+
     private record RemovalConfirmed(String name, Optional<DeploymentState> state) implements Command {}
 
     /** @param state empty if the directory did not answer */
@@ -134,6 +137,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private final ActorRef<PackageCollector.Command> collector;
     private final Names names;
     private final UpdateDriver updates;
+    private final StoredState storedState;
     private final JobBooks jobs;
     private final Fleet fleet = new Fleet();
     private final Set<String> confirmingRemoval = new HashSet<>();
@@ -148,16 +152,17 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
      */
     public static Behavior<Command> create(
             FabricSettings settings, Clock clock, Function<String, RecipientRef<Deployment.Command>> deployments,
-            Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages) {
+            Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages, StoredState storedState) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new Controller(context, timers, settings, clock, deployments, watcher, packages)));
+                timers -> new Controller(context, timers, settings, clock, deployments, watcher, packages, storedState)));
     }
 
     private Controller(
             ActorContext<Command> context, TimerScheduler<Command> timers, FabricSettings settings, Clock clock,
             Function<String, RecipientRef<Deployment.Command>> deployments,
-            Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages) {
+            Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages, StoredState storedState) {
         super(context);
+        this.storedState = storedState;
         this.timers = timers;
         this.settings = settings;
         this.clock = clock;
@@ -211,6 +216,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case ForgettingFailed failed -> names.onForgettingFailed(failed);
             case DeploymentRead read -> onDeploymentRead(read);
             case ReadAgain again -> reader.read(again.name());
+            case StateDisposed disposed -> onStateDisposed(disposed);
             case RemovalConfirmed confirmed -> onRemovalConfirmed(confirmed);
             case Reported reported -> onReport(reported.report());
             case AssignmentAnswered answered -> onAssignmentAnswered(answered);
@@ -421,7 +427,18 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private void confirmRemovalIfStopped(DeploymentState state) {
         String name = state.name();
         if (!superseded && agents.areFreeOf(name) && confirmingRemoval.add(name)) {
-            reader.ask(name, new DeploymentRequest.ConfirmRemoved(state.revision()), RemovalConfirmed::new);
+            getContext().pipeToSelf(storedState.dispose(name, state.revision(), state.disposal()),
+                    (done, failure) -> new StateDisposed(name, state.revision(), Optional.ofNullable(failure)));
+        }
+    }
+
+    /** The name stays taken until the state is gone. The next plan repeats what has failed. */
+    private void onStateDisposed(StateDisposed disposed) {
+        if (disposed.failure().isPresent()) {
+            getContext().getLog().warn("the state of '{}' is not deleted yet: {}", disposed.name(), disposed.failure().get().toString());
+            confirmingRemoval.remove(disposed.name());
+        } else {
+            reader.ask(disposed.name(), new DeploymentRequest.ConfirmRemoved(disposed.revision()), RemovalConfirmed::new);
         }
     }
 

@@ -2,6 +2,7 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.DurableRecord;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateStage;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,11 @@ public sealed interface DeploymentEvent extends DurableRecord {
 
     record StagedDiscarded() implements UpdateEvent {}
 
-    record RemovalRequested(long atMillis) implements DeploymentEvent {}
+    record RemovalRequested(long atMillis, Disposal disposal) implements DeploymentEvent {
+        public RemovalRequested(long atMillis) {
+            this(atMillis, Disposal.KEEP);
+        }
+    }
 
     /** All instances have stopped and the name is free. */
     record Removed(long atMillis) implements DeploymentEvent {}

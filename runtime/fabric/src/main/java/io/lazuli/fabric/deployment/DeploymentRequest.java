@@ -2,6 +2,7 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.List;
@@ -68,7 +69,16 @@ public sealed interface DeploymentRequest extends WireMessage {
     record NoteNodeEnded(String role, int index, long generation, String node, long atMillis) implements DeploymentRequest {}
 
     /** Wants all instances to stop, and the name to become free then. */
-    record Remove() implements DeploymentRequest {}
+    record Remove(Disposal disposal) implements DeploymentRequest {
+        public Remove {
+            // A node of an earlier version sends none.
+            disposal = disposal == null ? Disposal.KEEP : disposal;
+        }
+
+        public Remove() {
+            this(Disposal.KEEP);
+        }
+    }
 
     /** The controller's word that no instance runs any more. @param revision the one whose removal it carried out */
     record ConfirmRemoved(long revision) implements DeploymentRequest {}

@@ -3,6 +3,7 @@ package io.lazuli.fabric.deployment;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.deployment.DeploymentEvent.Deployed;
 import io.lazuli.fabric.deployment.DeploymentEvent.InstanceEndedNode;
@@ -44,11 +45,12 @@ import java.util.stream.Stream;
  * @param revision number of events so far
  * @param requestId of the request that deployed it
  * @param deployedRevision with the package, the roles, {@code restarts} and {@code endedNodes} the {@link #current} version
+ * @param disposal of what its roles have stored, while it is being removed
  */
 public record DeploymentState(
         Phase phase, long revision, String name, String requestId, String packageDigest, long createdAtMillis,
         long deployedRevision, List<RoleSpec> roles, Map<String, Long> restarts, Map<String, List<EndedNode>> endedNodes,
-        Versions versions) implements WireMessage {
+        Versions versions, Disposal disposal) implements WireMessage {
 
     public enum Phase { ABSENT, ACTIVE, REMOVING }
 
@@ -73,6 +75,7 @@ public record DeploymentState(
         restarts = Map.copyOf(restarts);
         endedNodes = Map.copyOf(endedNodes);
         // Earlier releases send and store none.
+        disposal = disposal == null ? Disposal.KEEP : disposal;
         if (versions == null) {
             versions = phase == Phase.ABSENT ? Versions.NONE : Versions.first(requestId, packageDigest, Overrides.UNKNOWN, createdAtMillis);
         }
@@ -83,7 +86,7 @@ public record DeploymentState(
     }
 
     private static DeploymentState absent(String name, long revision) {
-        return new DeploymentState(Phase.ABSENT, revision, name, "", "", 0, 0, List.of(), Map.of(), Map.of(), Versions.NONE);
+        return new DeploymentState(Phase.ABSENT, revision, name, "", "", 0, 0, List.of(), Map.of(), Map.of(), Versions.NONE, Disposal.KEEP);
     }
 
     public Decision decide(DeploymentRequest request, int maxInstancesPerRole, long nowMillis) {
@@ -95,7 +98,7 @@ public record DeploymentState(
             case DeploymentRequest.Remove remove -> switch (phase) {
                 case ABSENT -> notFound();
                 case REMOVING -> Decision.nothing();
-                case ACTIVE -> Decision.persist(new RemovalRequested(nowMillis));
+                case ACTIVE -> Decision.persist(new RemovalRequested(nowMillis, remove.disposal()));
             };
             case DeploymentRequest.ConfirmRemoved confirmed -> phase == Phase.REMOVING && confirmed.revision() == revision
                     ? Decision.persist(new Removed(nowMillis)) : Decision.nothing();
@@ -177,7 +180,7 @@ public record DeploymentState(
         return switch (event) {
             case Deployed e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.packageDigest(), e.atMillis(), next, e.roles(),
-                    Map.of(), Map.of(), Versions.first(e.requestId(), e.packageDigest(), e.overrides(), e.atMillis()));
+                    Map.of(), Map.of(), Versions.first(e.requestId(), e.packageDigest(), e.overrides(), e.atMillis()), disposal);
             case Scaled e -> changeVersions(version -> version.scaled(e.counts()));
             case InstanceRestarted e -> {
                 long generation = primaryCopy(new InstanceKey(name, e.role(), e.index())).map(copy -> copy.spec().generation()).orElse(0L);
@@ -187,11 +190,11 @@ public record DeploymentState(
                     version -> version.withEndedNode(e.role(), e.index(), new EndedNode(e.node(), e.atMillis())));
             case DeploymentEvent.UpdateStarted e when phase == Phase.ABSENT -> new DeploymentState(
                     Phase.ACTIVE, revision, name, e.requestId(), e.update().target().packageDigest(), e.atMillis(), next, List.of(),
-                    Map.of(), Map.of(), Versions.NONE).apply(e);
+                    Map.of(), Map.of(), Versions.NONE, disposal).apply(e);
             case DeploymentEvent.UpdateEvent e -> new Updating(this).apply(e);
             case RemovalRequested e -> new DeploymentState(
                     Phase.REMOVING, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                    versions);
+                    versions, e.disposal());
             case Removed e -> absent(name, next);
         };
     }
@@ -211,7 +214,7 @@ public record DeploymentState(
     DeploymentState next(Version current, Versions others) {
         return new DeploymentState(
                 phase, revision + 1, name, requestId, current.packageDigest(), createdAtMillis, deployedRevision, current.roles(),
-                current.generations(), current.endedNodes(), others.withCurrent(current));
+                current.generations(), current.endedNodes(), others.withCurrent(current), disposal);
     }
 
     /** During an update, the version before it. */

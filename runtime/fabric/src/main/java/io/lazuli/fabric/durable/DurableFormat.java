@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.fabric.account.AccountBookState;
 import io.lazuli.fabric.account.AccountEvent;
 import io.lazuli.fabric.api.DurableRecord;
+import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.controller.DirectoryEvent.DrainChanged;
 import io.lazuli.fabric.controller.DirectoryEvent.EpochRaised;
 import io.lazuli.fabric.controller.DirectoryEvent.NameForgotten;
@@ -93,7 +94,7 @@ final class DurableFormat {
                 }
             }
             case DeploymentEvent.UpdateEvent e -> UpdateFormat.write(json, e);
-            case RemovalRequested e -> json.put("atMillis", e.atMillis());
+            case RemovalRequested e -> disposal(json.put("atMillis", e.atMillis()), e.disposal());
             case Removed e -> json.put("atMillis", e.atMillis());
             case DeploymentSnapshot s -> deployment(json, s.state());
             case EpochRaised e -> json.put("epoch", e.epoch());
@@ -122,7 +123,7 @@ final class DurableFormat {
             case "instance-ended-node/1" -> new InstanceEndedNode(
                     text(json, "role"), (int) number(json, "index"), text(json, "node"), number(json, "atMillis"),
                     json.path("generation").asLong());
-            case "removal-requested/1" -> new RemovalRequested(number(json, "atMillis"));
+            case "removal-requested/1" -> new RemovalRequested(number(json, "atMillis"), disposal(json));
             case "removed/1" -> new Removed(number(json, "atMillis"));
             case "deployment/1" -> new DeploymentSnapshot(deployment(json));
             case "epoch-raised/1" -> new EpochRaised(number(json, "epoch"));
@@ -156,6 +157,17 @@ final class DurableFormat {
                 .put("deployedRevision", s.deployedRevision());
         instances(json, s.current());
         UpdateFormat.writeVersions(json, s.versions());
+        disposal(json, s.disposal());
+    }
+
+    private static void disposal(ObjectNode json, Disposal disposal) {
+        if (disposal != Disposal.KEEP) {
+            json.put("disposal", disposal.name());
+        }
+    }
+
+    private static Disposal disposal(ObjectNode json) {
+        return Disposal.valueOf(json.path("disposal").asText(Disposal.KEEP.name()));
     }
 
     /** The roles of a version, and what has happened to their instances. */
@@ -183,7 +195,7 @@ final class DurableFormat {
                 DeploymentState.Phase.valueOf(text(json, "phase")), number(json, "revision"), text(json, "name"), text(json, "requestId"),
                 text(json, "packageDigest"), number(json, "createdAtMillis"), number(json, "deployedRevision"),
                 roles(field(json, "roles")), generations(json), endedNodes(json.path("endedNodes")),
-                json.has("versions") ? UpdateFormat.versions(json.get("versions")) : null);
+                json.has("versions") ? UpdateFormat.versions(json.get("versions")) : null, disposal(json));
     }
 
     /** Optional: there are none in most deployments, and in none that an older version has written. */

@@ -15,7 +15,7 @@ import org.apache.pekko.serialization.SerializerWithStringManifest;
 public final class FabricDurableSerializer extends SerializerWithStringManifest {
 
     /** Never changes: the journal stores it beside every event. */
-    private static final int IDENTIFIER = 1_400_001;
+    public static final int IDENTIFIER = 1_400_001;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 

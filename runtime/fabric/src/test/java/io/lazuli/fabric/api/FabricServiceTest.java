@@ -13,6 +13,7 @@ import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricService.LogText;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
+import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.controller.FakeAgent;
 import io.lazuli.fabric.controller.MemoryPackages;
 import io.lazuli.host.InstanceKey;
@@ -66,6 +67,7 @@ class FabricServiceTest {
     private static ActorTestKit kit;
     private static ActorRef<NodeAgentProtocol.Command> agent;
     private static final MemoryPackages PACKAGES = new MemoryPackages();
+    private static final NotedDisposals DISPOSALS = new NotedDisposals();
     private static FabricService fabric;
 
     @BeforeAll
@@ -90,7 +92,7 @@ class FabricServiceTest {
         agent.tell(new FakeAgent.LetStop());
         kit.system().receptionist().tell(Receptionist.register(NodeAgentProtocol.SERVICE_KEY, agent));
         fabric = Fabric.start(
-                kit.system(), FabricSettings.of(config), PACKAGES, Clock.system(), Executors.newVirtualThreadPerTaskExecutor());
+                kit.system(), FabricSettings.of(config), PACKAGES, DISPOSALS, Clock.system(), Executors.newVirtualThreadPerTaskExecutor());
     }
 
     @AfterAll
@@ -119,11 +121,11 @@ class FabricServiceTest {
         assertRefused(FabricErrorCode.INSTANCE_NOT_FOUND, fabric.restart(InstanceKey.parse("words/counter/1")));
         assertRefused(FabricErrorCode.ROLE_NOT_FOUND, fabric.scale("words", Map.of("web", 1)));
 
-        get(fabric.remove("words"));
+        get(fabric.remove("words", Disposal.DELETE));
         awaitGone("words");
         get(fabric.deploy("words", jar("words", CONF), Map.of(), Map.of("counter", Map.of("queue", "lines"))));
         awaitReady("words", 2);
-        get(fabric.remove("words"));
+        get(fabric.remove("words", Disposal.DELETE));
         awaitGone("words");
     }
 
@@ -147,7 +149,7 @@ class FabricServiceTest {
         awaitVersion("hand", updates.rollBack("hand", 0, change("3", Map.of())), 4);
         assertEquals(List.of("counter.instances 1 1", "counter.settings.queue a a"), differences("hand", second));
         assertEquals(UpdateService.Effect.UNCHANGED, get(updates.set("hand", change("4", Map.of("counter.settings.queue", "a")))).effect());
-        get(fabric.remove("hand"));
+        get(fabric.remove("hand", Disposal.DELETE));
         awaitGone("hand");
     }
 
@@ -190,14 +192,14 @@ class FabricServiceTest {
         PACKAGES.broken = false;
         assertRefused(FabricErrorCode.DEPLOYMENT_NOT_FOUND, fabric.deployment("late"));
         get(fabric.deploy("late", jar("late", CONF + " # another package"), Map.of(), Map.of("counter", Map.of("queue", "q"))));
-        get(fabric.remove("late"));
+        get(fabric.remove("late", Disposal.DELETE));
         awaitGone("late");
     }
 
     @Test
     void whatDoesNotExistIsNotFound() throws Exception {
         assertRefused(FabricErrorCode.DEPLOYMENT_NOT_FOUND, fabric.deployment("nothing"));
-        assertRefused(FabricErrorCode.DEPLOYMENT_NOT_FOUND, fabric.remove("nothing"));
+        assertRefused(FabricErrorCode.DEPLOYMENT_NOT_FOUND, fabric.remove("nothing", Disposal.DELETE));
         assertRefused(FabricErrorCode.DEPLOYMENT_NOT_FOUND, fabric.scale("nothing", Map.of("counter", 1)));
         assertRefused(FabricErrorCode.DEPLOYMENT_NOT_FOUND, fabric.restart(InstanceKey.parse("nothing/counter/0")));
         assertRefused(FabricErrorCode.DEPLOYMENT_NOT_FOUND, fabric.instances(Optional.of("nothing")));

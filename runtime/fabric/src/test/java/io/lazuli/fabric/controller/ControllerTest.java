@@ -15,8 +15,10 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.NotedDisposals;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.Samples;
+import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.Controller.MembersChanged;
@@ -54,6 +56,7 @@ class ControllerTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration A_WHILE = Duration.ofMillis(600);
 
+    private final NotedDisposals disposals = new NotedDisposals();
     private final ActorTestKit kit = ActorTestKit.create(PersistenceTestKitPlugin.getInstance().config()
             .withFallback(PersistenceTestKitSnapshotPlugin.config()).withFallback(ConfigFactory.load()));
     private final TestProbe<ControllerReply> client = kit.createTestProbe();
@@ -261,12 +264,13 @@ class ControllerTest {
         members(agent(1), agent(2));
         deploy("words", 2);
         awaitInstances("words/counter/0 node-1 READY", "words/counter/1 node-2 READY");
-        change("words", new DeploymentRequest.Remove());
+        change("words", new DeploymentRequest.Remove(StoredState.Disposal.DELETE));
         awaitInstances("words/counter/0 node-1 STOPPING", "words/counter/1 node-2 STOPPING");
         agents.get(1).tell(new FakeAgent.LetStop());
         awaitInstances("words/counter/1 node-2 STOPPING");
         assertEquals(FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, assertInstanceOf(ControllerReply.Refused.class, register("words", DIGEST)).code());
         assertTrue(packages.stored.contains(DIGEST));
+        assertTrue(disposals.disposed.isEmpty());
         agents.get(2).tell(new FakeAgent.LetStop());
         client.awaitAssert(PATIENCE, () -> {
             assertEquals(Phase.ABSENT, ask("words", new DeploymentRequest.Get()).phase());
@@ -274,6 +278,7 @@ class ControllerTest {
             assertTrue(packages.stored.isEmpty());
             return null;
         });
+        assertEquals("words DELETE", disposals.disposed.poll());
         deploy("words", 1);
         awaitInstances("words/counter/0 node-1 READY");
     }
@@ -394,7 +399,7 @@ class ControllerTest {
                 listener.tell(new MembersChanged(List.of(members)));
             }
             return Behaviors.empty();
-        }, packages));
+        }, packages, disposals));
     }
 
     private void startControllerThatSettlesSoon(ComputeMember... members) {

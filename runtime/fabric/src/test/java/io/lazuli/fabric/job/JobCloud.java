@@ -8,6 +8,7 @@ import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.JobService.RunInfo;
+import io.lazuli.fabric.api.NotedDisposals;
 import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.controller.ComputeMember;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
@@ -29,6 +30,7 @@ import io.lazuli.host.RoleOptions;
 import io.lazuli.host.RunResult;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.agent.NodeAgent;
+import io.lazuli.host.link.NodeServices;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.NodeId;
@@ -124,7 +126,7 @@ abstract class JobCloud {
 
     void startController() {
         controller = kit.spawn(Controller.create(FabricSettings.of(config), clock, name -> deployment,
-                listener -> Behaviors.ignore(), packages));
+                listener -> Behaviors.ignore(), packages, new NotedDisposals()));
         tellMembers();
     }
 
@@ -145,7 +147,8 @@ abstract class JobCloud {
         URI unused = URI.create("http://127.0.0.1:1");
         ActorRef<NodeAgentProtocol.Command> agent = kit.spawn(NodeAgent.create(
                 HostSettings.of(config), node, "rack", file(node.value()), wanted -> CompletableFuture.completedStage(copy),
-                new StorageAccess("", List.of(unused), "account", "A".repeat(32)), new RoleNetwork("127.0.0.1", unused)));
+                new StorageAccess("", List.of(unused), "account", "A".repeat(32)), new RoleNetwork("127.0.0.1", unused),
+                NodeServices.NONE));
         members.put(node, new ComputeMember(node, "rack", Presence.AVAILABLE, Optional.of(agent)));
         tellMembers();
         return node;

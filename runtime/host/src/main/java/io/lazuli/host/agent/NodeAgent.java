@@ -22,6 +22,8 @@ import io.lazuli.host.code.CodeRunner;
 import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.instance.RoleInstance;
 import io.lazuli.host.job.NodeJobs;
+import io.lazuli.host.link.LinkServer;
+import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.PackageCache;
 import io.lazuli.host.place.Places;
@@ -46,6 +48,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -113,6 +116,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final PeerBoard peers = new PeerBoard();
     private final RoleInstance.Surroundings instanceSurroundings;
     private final RoleHosts roleHosts;
+    private final LinkServer links;
     private final NodeJobs jobs;
     private final ActorRef<RoleInstance.Event> instanceEvents;
     private final Map<CopyId, Running> running = new TreeMap<>();
@@ -125,7 +129,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private NodeAgent(
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
-            Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network) {
+            Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network, NodeServices services) {
         super(context);
         this.timers = timers;
         this.settings = settings;
@@ -141,7 +145,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         Path logDirectory = dataDirectory.resolve("log/instances");
         this.logs = new InstanceLogs(logDirectory, settings.logMaxBytes());
         CodeRunner runner = new CodeRunner(logs, peers, new QueueClient(storage, settings.queue()));
-        Places places = new Places(settings.ports(), network, dataDirectory.resolve("host/instances"), blocking);
+        this.links = new LinkServer(services);
+        Places places = new Places(settings.ports(), network, links, dataDirectory.resolve("host/instances"), blocking);
         this.instanceSurroundings =
                 new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places, storage);
         this.roleHosts = new RoleHosts(
@@ -157,10 +162,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
      */
     public static Behavior<Command> create(
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
-            StorageAccess storage,
-            RoleNetwork network) {
+            StorageAccess storage, RoleNetwork network, NodeServices services) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
-                context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network)));
+                context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network,
+                services)));
     }
 
     @Override
@@ -180,6 +185,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 .onMessage(SubscriberGone.class, this::onSubscriberGone)
                 .onMessage(ReportNow.class, this::onReportNow)
                 .onMessage(Reconcile.class, this::onReconcile)
+                .onSignal(PostStop.class, signal -> {
+                    links.close();
+                    return this;
+                })
                 .build();
     }
 

@@ -1,8 +1,12 @@
 package io.lazuli.host.code;
 
 import io.lazuli.host.Exits;
+import io.lazuli.host.link.LinkClient;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.role.ActorRole;
+import io.lazuli.support.persistence.PayloadCodec;
+import io.lazuli.support.persistence.PersistenceScope;
+import io.lazuli.support.persistence.PersistenceScopes;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -65,7 +69,9 @@ final class ActorCode implements InstanceCode {
             try {
                 @SuppressWarnings("unchecked")
                 ActorRole<Object> role = (ActorRole<Object>) loaded.role();
-                Behavior<Object> behavior = role.behavior(context);
+                Behavior<Object> behavior = PersistenceScopes.within(actor -> new PersistenceScope(
+                        new LinkClient(spec.place().link()), 0, new PayloadCodec(actor.getSystem(), new RoleJson(loaded.loader()), role),
+                        actor.getExecutionContext()), role.behavior(context));
                 spawner.accept(RoleActorSupervisor.create(behavior, role.stopMessage(), loaded.loader(), log, new Life(loaded)));
             } catch (Throwable e) {
                 loaded.close();

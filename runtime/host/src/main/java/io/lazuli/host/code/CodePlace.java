@@ -1,5 +1,6 @@
 package io.lazuli.host.code;
 
+import io.lazuli.host.link.LinkAddress;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
  * @param workDirectory exists only after {@link #makeWorkDirectory}; removed after the run
  * @param rolesUrl a web role of the same deployment is reached at this, its name and a slash
  */
-public record CodePlace(String host, int port, Path workDirectory, URI rolesUrl) {
+public record CodePlace(String host, int port, Path workDirectory, URI rolesUrl, LinkAddress link) {
 
     /** Where the node connects to the instance. For a wildcard address Java would look up the machine's name, which may fail. */
     public String localHost() {

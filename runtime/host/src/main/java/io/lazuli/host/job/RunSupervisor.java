@@ -78,7 +78,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         this.spec = order.spec();
         this.node = node;
         this.finished = finished;
-        this.place = node.shared().places().take(spec.key(), RoleKind.JOB);
+        this.place = node.shared().places().take(spec.asJob());
         long ownMillis = spec.options().startTimeoutMillis();
         this.startTimeout = new Countdown(ownMillis > 0 ? ownMillis : node.shared().settings().health().startTimeoutMillis());
         prepare();

@@ -20,6 +20,9 @@ public final class RoleClassLoader extends URLClassLoader {
 
     private static final List<String> SHARED_PREFIXES =
             List.of("io.lazuli.role.", "org.apache.pekko.", "scala.", "com.typesafe.config.", "org.slf4j.");
+    private static final String JACKSON_ANNOTATIONS = "com.fasterxml.jackson.annotation.";
+    private static final List<String> JACKSON_FILES =
+            List.of("com/fasterxml/jackson/databind/ObjectMapper.class", "tools/jackson/databind/ObjectMapper.class");
 
     static {
         registerAsParallelCapable();
@@ -27,11 +30,18 @@ public final class RoleClassLoader extends URLClassLoader {
 
     private final ClassLoader host;
     private final Optional<CodeRun> run;
+    private final boolean hasJackson;
 
     private RoleClassLoader(String name, Optional<CodeRun> run, URL[] jars) {
         super(name, jars, ClassLoader.getPlatformClassLoader());
         this.host = RoleClassLoader.class.getClassLoader();
         this.run = run;
+        this.hasJackson = JACKSON_FILES.stream().anyMatch(file -> findResource(file) != null);
+    }
+
+    /** Without a Jackson of its own, a package gets the annotations of the one that writes its events. */
+    public boolean hasJackson() {
+        return hasJackson;
     }
 
     /** For code that runs. */
@@ -64,7 +74,7 @@ public final class RoleClassLoader extends URLClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        return isShared(name) ? host.loadClass(name) : super.loadClass(name, resolve);
+        return isShared(name) || (!hasJackson && name.startsWith(JACKSON_ANNOTATIONS)) ? host.loadClass(name) : super.loadClass(name, resolve);
     }
 
     /** The inherited method reads from one jar file for the whole JVM, which the first instance that ends would close. */

@@ -1,13 +1,12 @@
 package io.lazuli.host.place;
 
 import io.lazuli.host.HostSettings.PortSettings;
-import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.code.CodePlace;
+import io.lazuli.host.link.LinkServer;
 import java.net.DatagramSocket;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
@@ -17,19 +16,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Gives each run on a node its working directory, and a web instance its port. No method blocks. */
+/** Gives each run on a node its working directory and its link, and a web instance its port. No method blocks. */
 public final class Places {
 
     private static final int NO_PORT = 0;
 
     private final RoleNetwork network;
+    private final LinkServer links;
     private final Executor blocking;
     private final PortPool ports;
     private final WorkDirectories directories;
     private final Map<Integer, DatagramSocket> reservations = new ConcurrentHashMap<>();
 
     /** @param directory of this node alone; what no run uses there is removed */
-    public Places(PortSettings settings, RoleNetwork network, Path directory, Executor blocking) {
+    public Places(PortSettings settings, RoleNetwork network, LinkServer links, Path directory, Executor blocking) {
+        this.links = links;
         this.network = network;
         this.blocking = blocking;
         this.ports = new PortPool(settings, new Random(),
@@ -40,23 +41,17 @@ public final class Places {
 
     /** Fails with a message for people. */
     public CompletionStage<CodePlace> take(InstanceSpec spec) {
-        return take(spec.key(), spec.kind(), network.rolesOf(spec));
-    }
-
-    public CompletionStage<CodePlace> take(InstanceKey key, RoleKind kind) {
-        return take(key, kind, network.rolesOf(key.deployment()));
-    }
-
-    private CompletionStage<CodePlace> take(InstanceKey key, RoleKind kind, URI roles) {
         return CompletableFuture.supplyAsync(() -> {
-            int port = kind == RoleKind.WEB ? reservePort() : NO_PORT;
-            return new CodePlace(network.bindHost(), port, directories.reserve(key), roles);
+            int port = spec.kind() == RoleKind.WEB ? reservePort() : NO_PORT;
+            return new CodePlace(
+                    network.bindHost(), port, directories.reserve(spec.key()), network.rolesOf(spec), links.admit(spec));
         }, blocking);
     }
 
     /** @param taken what {@link #take} returned, complete or not; once */
     public void release(CompletionStage<CodePlace> taken) {
         taken.thenAcceptAsync(place -> {
+            links.revoke(place.link().token());
             if (place.port() != NO_PORT) {
                 ports.release(reservations.remove(place.port()));
             }

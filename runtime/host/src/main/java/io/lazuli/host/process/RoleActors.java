@@ -3,6 +3,7 @@ package io.lazuli.host.process;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.host.code.RoleActorSupervisor;
+import io.lazuli.support.persistence.PersistenceScopes;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -29,7 +30,7 @@ final class RoleActors {
 
     synchronized void spawn(Behavior<RoleActorSupervisor.Command> supervisor) {
         if (system == null) {
-            Config config = ConfigFactory.parseString(SETTINGS)
+            Config config = ConfigFactory.parseString(SETTINGS + PersistenceScopes.SETTINGS)
                     .withFallback(ConfigFactory.defaultReference(RoleActors.class.getClassLoader())).resolve();
             system = ActorSystem.create(
                     guardian(), "roles", BootstrapSetup.create(config).withClassloader(RoleActors.class.getClassLoader()));

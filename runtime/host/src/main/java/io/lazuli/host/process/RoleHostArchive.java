@@ -10,6 +10,7 @@ import io.lazuli.host.RoleOptions;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.link.LinkAddress;
 import io.lazuli.host.packages.PackageLimits;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.security.SigningKey;
@@ -110,7 +111,7 @@ public final class RoleHostArchive {
                 new RoleHostMessage.StartCode(new CodeSpec(
                         KEY, 1, 1, RoleKind.WEB, RehearsedRole.class.getName(), Map.of(), TIMEOUT_MILLIS, TIMEOUT_MILLIS, jars,
                         RoleOptions.NONE, PackageLimits.DEFAULT_MEMORY_MIB,
-                        new CodePlace(LOOPBACK, url.getPort(), scratch, url.resolve("rehearsal/")))));
+                        new CodePlace(LOOPBACK, url.getPort(), scratch, url.resolve("rehearsal/"), LinkAddress.NONE))));
     }
 
     private static void awaitReady(LineReader fromHost) throws IOException {

@@ -35,6 +35,14 @@ final class RoleHostCommandLine {
             RoleHostMain.class, Role.class, NodeId.class, SharedKeySigner.class, Config.class, ActorSystem.class,
             org.apache.pekko.actor.Actor.class, Slf4jLogger.class, scala.Option.class, Logger.class, LoggerContext.class, Context.class);
 
+    /** The same for persistence. By name, since this module is not compiled against all of them. */
+    private static final List<String> PERSISTENCE_ANCHORS = List.of(
+            "io.lazuli.support.link.Endpoint", "org.apache.pekko.persistence.Recovery", "org.apache.pekko.persistence.typed.PersistenceId",
+            "org.apache.pekko.persistence.query.Offset", "org.apache.pekko.protobufv3.internal.MessageLite",
+            "org.apache.pekko.stream.Graph", "org.apache.pekko.remote.RemoteScope", "org.reactivestreams.Publisher",
+            "com.fasterxml.jackson.annotation.Nulls", "com.fasterxml.jackson.core.Versioned", "com.fasterxml.jackson.databind.Module",
+            "com.fasterxml.jackson.datatype.jdk8.Jdk8Module", "com.fasterxml.jackson.datatype.jsr310.JavaTimeModule");
+
     private RoleHostCommandLine() {}
 
     static List<String> of(RoleHostSettings settings, int heapMib) {
@@ -74,6 +82,9 @@ final class RoleHostCommandLine {
         Set<String> jars = new LinkedHashSet<>();
         for (Class<?> anchor : ANCHORS) {
             jars.add(jarOf(anchor).toString());
+        }
+        for (String anchor : PERSISTENCE_ANCHORS) {
+            jars.add(jarOf(Class.forName(RoleHostMain.class.getModule(), anchor)).toString());
         }
         return String.join(File.pathSeparator, jars);
     }

@@ -16,6 +16,7 @@ import io.lazuli.host.RoleOptions;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.link.LinkAddress;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.process.RoleHostMessage.CodeEnded;
 import io.lazuli.host.process.RoleHostMessage.CodeHung;
@@ -150,6 +151,9 @@ final class RoleHostLine {
         json.put("port", code.place().port());
         json.put("workDirectory", code.place().workDirectory().toString());
         json.put("rolesUrl", code.place().rolesUrl().toString());
+        json.put("linkPort", code.place().link().port());
+        json.put("linkToken", code.place().link().token());
+        json.put("maxFrameBytes", code.place().link().maxFrameBytes());
     }
 
     private static CodeSpec code(Config json) {
@@ -165,7 +169,8 @@ final class RoleHostLine {
                 json.getInt("memoryMib"),
                 new CodePlace(
                         json.getString("host"), json.getInt("port"), Path.of(json.getString("workDirectory")),
-                        URI.create(json.getString("rolesUrl"))),
+                        URI.create(json.getString("rolesUrl")),
+                        new LinkAddress(json.getInt("linkPort"), json.getString("linkToken"), json.getInt("maxFrameBytes"))),
                 json.getStringList("arguments"));
     }
 

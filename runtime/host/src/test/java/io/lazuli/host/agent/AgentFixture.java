@@ -17,6 +17,7 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageFetcher;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
+import io.lazuli.host.link.NodeServices;
 import io.lazuli.kernel.NodeId;
 import java.io.IOException;
 import java.net.URI;
@@ -87,7 +88,7 @@ abstract class AgentFixture {
             HostSettings.of(config), new NodeId("node-1"), "rack-1", directory, new OneJar(), new StorageAccess(
                     "connection string", List.of(URI.create("http://127.0.0.1:1/account")), "account",
                     Base64.getEncoder().encodeToString(new byte[32])),
-            new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1"))));
+            new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1")), NodeServices.NONE));
     }
 
     @AfterEach

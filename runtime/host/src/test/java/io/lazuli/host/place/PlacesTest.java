@@ -7,9 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.HostSettings.PortSettings;
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.code.CodePlace;
+import io.lazuli.host.link.LinkServer;
+import io.lazuli.host.link.NodeServices;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -19,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -28,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PlacesTest {
 
     private static final PortSettings RANGE = new PortSettings(20_000, 24_999, 0);
-    private static final InstanceKey KEY = InstanceKey.parse("d/r/0");
+    private static final InstanceSpec WORKER =
+            new InstanceSpec(InstanceKey.parse("d/r/0"), 1, "", RoleKind.WORKER, "W", Isolation.SERVICE, Map.of(), 0, 64);
 
     @TempDir
     Path directory;
@@ -56,9 +62,9 @@ class PlacesTest {
     void aDirectoryGoesWithItsRunOrAfterACrashButNotWhatItLinksTo() throws IOException {
         Path outside = Files.createFile(Files.createDirectory(directory.resolve("outside")).resolve("kept"));
         Places places = startNode();
-        CompletionStage<CodePlace> ending = places.take(KEY, RoleKind.WORKER);
+        CompletionStage<CodePlace> ending = places.take(WORKER);
         Path first = ending.toCompletableFuture().join().makeWorkDirectory();
-        Path second = places.take(KEY, RoleKind.WORKER).toCompletableFuture().join().makeWorkDirectory();
+        Path second = places.take(WORKER).toCompletableFuture().join().makeWorkDirectory();
         Files.createSymbolicLink(first.resolve("link"), outside.getParent());
         assertTrue(first.toFile().setWritable(false));
         places.release(ending);
@@ -71,14 +77,14 @@ class PlacesTest {
     @Test
     void aLateReleaseByAnEndedAgentSparesTheRunsOfItsSuccessor() throws IOException {
         Places ended = startNode();
-        CompletionStage<CodePlace> old = ended.take(KEY, RoleKind.WORKER);
-        Path inUse = startNode().take(KEY, RoleKind.WORKER).toCompletableFuture().join().makeWorkDirectory();
+        CompletionStage<CodePlace> old = ended.take(WORKER);
+        Path inUse = startNode().take(WORKER).toCompletableFuture().join().makeWorkDirectory();
         ended.release(old);
         assertTrue(Files.exists(inUse));
     }
 
     private Places startNode() {
         RoleNetwork network = new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1"));
-        return new Places(RANGE, network, directory.resolve("instances"), Runnable::run);
+        return new Places(RANGE, network, new LinkServer(NodeServices.NONE), directory.resolve("instances"), Runnable::run);
     }
 }

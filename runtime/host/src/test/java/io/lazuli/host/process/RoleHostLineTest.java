@@ -12,6 +12,7 @@ import io.lazuli.host.RoleOptions;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.link.LinkAddress;
 import io.lazuli.host.packages.RoleJars;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -41,7 +42,8 @@ class RoleHostLineTest {
                         KEY, 4, Long.MAX_VALUE, RoleKind.ACTOR, "a.B$C", Map.of("a.b", ODD, "empty", ""), 5, 6,
                         new RoleJars(Path.of("/x.jar"), List.of(Path.of("/l/1.jar"), Path.of("/l/2.jar"))),
                         new RoleOptions(List.of(), "", 0, 7, List.of(), false), 8,
-                        new CodePlace("::1", 20_000, Path.of("/w/a b"), URI.create("http://h:3/.lazuli/roles/d/")))),
+                        new CodePlace("::1", 20_000, Path.of("/w/a b"), URI.create("http://h:3/.lazuli/roles/d/"),
+                                new LinkAddress(4, "secret", 5)))),
                 new RoleHostMessage.StopCode(KEY, 1),
                 new RoleHostMessage.EndCode(KEY, 1),
                 new RoleHostMessage.Peers(List.of(new PeerInfo(KEY, "node-1", InstanceState.CYCLING))),

@@ -14,6 +14,7 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageFetcher;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.agent.NodeAgent;
+import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.kernel.NodeId;
@@ -44,7 +45,7 @@ final class ProgramNode implements AutoCloseable {
     ProgramNode(Path jar, Map<String, String> settings) throws Exception {
         agent = kit.spawn(NodeAgent.create(
                 HostSettings.of(config), new NodeId("node-1"), "rack-1", jar.resolveSibling("node"), new OnePackage(jar),
-                Programs.STORAGE, new RoleNetwork(Programs.HOST, URI.create("http://127.0.0.1:1"))));
+                Programs.STORAGE, new RoleNetwork(Programs.HOST, URI.create("http://127.0.0.1:1")), NodeServices.NONE));
         RoleManifest role = RolePackage.read(jar).deployedWith(Map.of(), Map.of("web", settings)).roles().getFirst();
         String digest = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar)));
         assign(new InstanceSpec(

@@ -11,6 +11,7 @@ import io.lazuli.host.RoleOptions;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.link.LinkAddress;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.RoleJars;
 import java.io.IOException;
@@ -216,7 +217,8 @@ class ProgramRunTest {
         CodeSpec code = new CodeSpec(
                 KEY, 1, 1, port == 0 ? RoleKind.WORKER : RoleKind.WEB, "", settings, 0, 0, new RoleJars(jar, List.of()),
                 new RoleOptions(List.of(command), "", 0, 0, List.of(), true), 32,
-                new CodePlace(Programs.HOST, port, Files.createDirectory(directory.resolve("work")), URI.create("/roles/")));
+                new CodePlace(Programs.HOST, port, Files.createDirectory(directory.resolve("work")), URI.create("/roles/"),
+                        LinkAddress.NONE));
         run = ProgramRun.start(code, logs(), Programs.STORAGE, events.getRef()::tell, machine);
     }
 

@@ -23,6 +23,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.agent.NodeAgent;
+import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageSource.Stored;
 import io.lazuli.host.packages.RolePackage;
@@ -256,7 +257,8 @@ class StoredPackagesTest {
         URI unused = URI.create("http://" + HOST + ":1");
         return compute.kit.spawn(NodeAgent.create(
                 HostSettings.of(CONFIG), new NodeId("compute"), "rack", node, compute.packages(node, FormatLevel.UPDATES),
-                new StorageAccess("", List.of(unused), DEVELOPMENT_ACCOUNT, DEVELOPMENT_KEY), new RoleNetwork(HOST, unused)));
+                new StorageAccess("", List.of(unused), DEVELOPMENT_ACCOUNT, DEVELOPMENT_KEY), new RoleNetwork(HOST, unused),
+                NodeServices.NONE));
     }
 
     private static String store(int formatLevel, Path jar) throws IOException {

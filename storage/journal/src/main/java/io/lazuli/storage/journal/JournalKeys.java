@@ -45,19 +45,9 @@ final class JournalKeys {
         return ByteBuffer.allocate(25).put(DATA).putLong(save.sequenceNr()).putLong(save.epoch()).putInt(save.number()).putInt(part).array();
     }
 
-    /** Before the first part of whatever attempt at this sequence number. */
-    static byte[] partsStart(long sequenceNr) {
-        return key(DATA, sequenceNr);
-    }
-
     /** Behind the last part of the attempt. */
     static byte[] partsEnd(Save save) {
         return part(new Save(save.sequenceNr(), save.epoch(), save.number() + 1), 0);
-    }
-
-    /** Behind the last part of whatever attempt at this sequence number. */
-    static byte[] partsEnd(long sequenceNr) {
-        return sequenceNr == Long.MAX_VALUE ? new byte[] {DATA + 1} : key(DATA, sequenceNr + 1);
     }
 
     static byte[] intent(Save save) {

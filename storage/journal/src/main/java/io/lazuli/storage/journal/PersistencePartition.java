@@ -28,7 +28,7 @@ final class PersistencePartition {
         return new PartitionId(GROUP, PartitionKind.JOURNAL, plain ? persistenceId : HASHED + hashOf(persistenceId));
     }
 
-    private static String hashOf(String persistenceId) {
+    static String hashOf(String persistenceId) {
         try {
             byte[] utf16 = new byte[persistenceId.length() * 2];
             for (int i = 0; i < persistenceId.length(); i++) {

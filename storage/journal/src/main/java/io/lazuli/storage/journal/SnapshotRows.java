@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Snapshots as rows (see {@link JournalKeys}). A small one is written in one batch. A large one is cut into parts that are
@@ -22,7 +23,7 @@ import java.util.concurrent.Executor;
  * exist, and removes the intent and what it replaces. What a crash leaves of an attempt is removed by the next recovery,
  * when no attempt can be under way. One snapshot is in memory at a time per call, at most {@code max-snapshot} bytes.
  */
-final class SnapshotRows {
+public final class SnapshotRows {
 
     private final JournalStore store;
     private final Writers writers;
@@ -35,7 +36,7 @@ final class SnapshotRows {
     }
 
     /** Bounds, all inclusive, of sequence numbers and epoch milliseconds. */
-    record Selection(long minSequenceNr, long maxSequenceNr, long minTimestampMillis, long maxTimestampMillis) {
+    public record Selection(long minSequenceNr, long maxSequenceNr, long minTimestampMillis, long maxTimestampMillis) {
 
         boolean includes(StoredSnapshot snapshot) {
             return snapshot.timestampMillis() >= minTimestampMillis && snapshot.timestampMillis() <= maxTimestampMillis;
@@ -62,6 +63,12 @@ final class SnapshotRows {
             return new Described(JournalKeys.sequenceNrOf(row.key()), StoredSnapshot.decode(row.value()));
         }
 
+        /** No range where one row will do: many deleted ranges slow down every read of RocksDB. */
+        RowOp deleteData() {
+            return stored.lengthBytes() <= JournalLimits.SNAPSHOT_PART_BYTES ? new RowOp.Delete(JournalKeys.part(save(), 0))
+                    : new RowOp.DeleteRange(JournalKeys.part(save(), 0), JournalKeys.partsEnd(save()));
+        }
+
         JournalKeys.Save save() {
             return new JournalKeys.Save(sequenceNr, stored.epoch(), stored.save());
         }
@@ -69,12 +76,30 @@ final class SnapshotRows {
 
     /** Claims the epoch, clears away unfinished attempts, and reads the newest snapshot of the selection. */
     CompletionStage<Optional<Found>> load(PartitionId partition, Selection selection) {
-        return writers.recover(partition).thenCompose(highest -> writers.whenOpen(partition, (open, rows) -> {
-            ReadPoint at = open.writer().at();
-            return removeUnfinished(open, rows, partition, at).thenCompose(done -> selection.isEmpty()
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : newest(rows, partition, at, selection, selection.end()));
-        }));
+        return writers.recover(partition).thenCompose(highest -> writers.whenOpen(
+                partition, (open, rows) -> load(of(open, rows, partition, open.writer().at()), selection)));
+    }
+
+    /** Only while no attempt to save is under way. */
+    static CompletionStage<Optional<Found>> load(JournalRows rows, Selection selection) {
+        return removeUnfinished(rows).thenCompose(done -> selection.isEmpty()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : newest(rows, selection, selection.end()));
+    }
+
+    private JournalRows of(Writers.Open open, RowStore rows, PartitionId partition, ReadPoint first) {
+        AtomicReference<ReadPoint> at = new AtomicReference<>(first);
+        return new JournalRows() {
+            @Override
+            public CompletionStage<RowPage> scan(RowRange range) {
+                return rows.scan(partition, range, at.get()).thenApplyAsync(page -> page, executor);
+            }
+
+            @Override
+            public CompletionStage<?> commit(List<RowOp> ops) {
+                return open.commit(ops).thenAcceptAsync(done -> at.accumulateAndGet(done, ReadPoint::later), executor);
+            }
+        };
     }
 
     /** Fails if the data are larger than {@code max-snapshot}. */
@@ -87,7 +112,7 @@ final class SnapshotRows {
         }
         return writers.whenOpen(partition, (open, rows) -> {
             JournalKeys.Save save = open.writer().nextSave(sequenceNr);
-            return open.inTurn(() -> write(open, save, timestampMillis, snapshot, metadata));
+            return open.inTurn(() -> write(of(open, rows, partition, ReadPoint.latest()), save, timestampMillis, snapshot, metadata));
         });
     }
 
@@ -95,58 +120,68 @@ final class SnapshotRows {
         if (selection.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        return writers.whenOpen(partition, (open, rows) -> open.inTurn(() -> deletePage(open, rows, partition, selection, selection.start())));
+        return writers.whenOpen(partition, (open, rows) -> open.inTurn(
+                () -> deletePage(of(open, rows, partition, ReadPoint.latest()), selection, selection.start())));
     }
 
-    private CompletionStage<Void> write(
-            Writers.Open open, JournalKeys.Save save, long timestampMillis, StoredPayload snapshot, Optional<StoredPayload> metadata) {
+    static CompletionStage<Void> write(
+            JournalRows rows, JournalKeys.Save save, long timestampMillis, StoredPayload snapshot, Optional<StoredPayload> metadata) {
         byte[] data = snapshot.bytes();
         long sequenceNr = save.sequenceNr();
         StoredSnapshot stored = new StoredSnapshot(
                 timestampMillis, save.epoch(), save.number(), data.length, snapshot.serializerId(), snapshot.manifest(), metadata);
-        List<RowOp> last = new ArrayList<>();
-        last.add(new RowOp.Put(JournalKeys.snapshot(sequenceNr), stored.encode()));
-        last.add(new RowOp.DeleteRange(JournalKeys.partsStart(sequenceNr), JournalKeys.part(save, 0)));
-        last.add(new RowOp.DeleteRange(JournalKeys.partsEnd(save), JournalKeys.partsEnd(sequenceNr)));
+        byte[] key = JournalKeys.snapshot(sequenceNr);
+        byte[] description = stored.encode();
+        if (sequenceNr < 0 || description.length > JournalLimits.MAX_EVENT_BYTES) {
+            throw new IllegalArgumentException("snapshot " + sequenceNr + " with a description of " + description.length + " bytes");
+        }
+        return rows.scan(RowRange.ascending(key, Arrays.copyOf(key, key.length + 1), 1)).thenCompose(replaced -> {
+            List<RowOp> last = new ArrayList<>(List.of(new RowOp.Put(key, description)));
+            replaced.rows().forEach(row -> last.add(Described.of(row).deleteData()));
+            return writeData(rows, save, data, last);
+        });
+    }
+
+    private static CompletionStage<Void> writeData(JournalRows rows, JournalKeys.Save save, byte[] data, List<RowOp> last) {
         if (data.length <= JournalLimits.SNAPSHOT_PART_BYTES) {
             last.add(new RowOp.Put(JournalKeys.part(save, 0), data));
-            return open.commit(last).thenApply(at -> null);
+            return rows.commit(last).thenApply(at -> null);
         }
         last.add(new RowOp.Delete(JournalKeys.intent(save)));
-        return open.commit(List.of(new RowOp.Put(JournalKeys.intent(save), new byte[0])))
-                .thenCompose(at -> saveParts(open, save, data, 0))
-                .thenCompose(at -> open.commit(last))
+        return rows.commit(List.of(new RowOp.Put(JournalKeys.intent(save), new byte[0])))
+                .thenCompose(at -> saveParts(rows, save, data, 0))
+                .thenCompose(at -> rows.commit(last))
                 .thenApply(at -> null);
     }
 
-    private CompletionStage<ReadPoint> saveParts(Writers.Open open, JournalKeys.Save save, byte[] data, int part) {
+    private static CompletionStage<?> saveParts(JournalRows rows, JournalKeys.Save save, byte[] data, int part) {
         int from = part * JournalLimits.SNAPSHOT_PART_BYTES;
         int to = Math.min(data.length, from + JournalLimits.SNAPSHOT_PART_BYTES);
-        CompletionStage<ReadPoint> written = open.commit(List.of(new RowOp.Put(JournalKeys.part(save, part), Arrays.copyOfRange(data, from, to))));
-        return to == data.length ? written : written.thenComposeAsync(at -> saveParts(open, save, data, part + 1), executor);
+        CompletionStage<?> written = rows.commit(List.of(new RowOp.Put(JournalKeys.part(save, part), Arrays.copyOfRange(data, from, to))));
+        return to == data.length ? written : written.thenCompose(at -> saveParts(rows, save, data, part + 1));
     }
 
-    private CompletionStage<Void> deletePage(Writers.Open open, RowStore rows, PartitionId partition, Selection selection, byte[] start) {
+    static CompletionStage<Void> deletePage(JournalRows rows, Selection selection, byte[] start) {
         RowRange range = RowRange.ascending(start, selection.end(), JournalLimits.SNAPSHOT_PAGE_ROWS);
-        return rows.scan(partition, range, ReadPoint.latest()).thenComposeAsync(page -> {
+        return rows.scan(range).thenCompose(page -> {
             List<RowOp> ops = new ArrayList<>();
             for (Row row : page.rows()) {
                 Described snapshot = Described.of(row);
                 if (selection.includes(snapshot.stored())) {
                     ops.add(new RowOp.Delete(row.key()));
-                    ops.add(new RowOp.DeleteRange(JournalKeys.part(snapshot.save(), 0), JournalKeys.partsEnd(snapshot.save())));
+                    ops.add(snapshot.deleteData());
                 }
             }
-            CompletionStage<ReadPoint> deleted = ops.isEmpty() ? CompletableFuture.completedFuture(null) : open.commit(ops);
+            CompletionStage<?> deleted = ops.isEmpty() ? CompletableFuture.completedFuture(null) : rows.commit(ops);
             return page.more()
-                    ? deleted.thenCompose(at -> deletePage(open, rows, partition, selection, behind(page)))
+                    ? deleted.thenCompose(at -> deletePage(rows, selection, behind(page)))
                     : deleted.thenApply(at -> null);
-        }, executor);
+        });
     }
 
-    private CompletionStage<Void> removeUnfinished(Writers.Open open, RowStore rows, PartitionId partition, ReadPoint at) {
+    private static CompletionStage<Void> removeUnfinished(JournalRows rows) {
         RowRange range = RowRange.ascending(JournalKeys.intentsStart(), JournalKeys.intentsEnd(), JournalLimits.SNAPSHOT_PAGE_ROWS);
-        return rows.scan(partition, range, at).thenComposeAsync(page -> {
+        return rows.scan(range).thenCompose(page -> {
             if (page.rows().isEmpty()) {
                 return CompletableFuture.completedFuture(null);
             }
@@ -156,52 +191,52 @@ final class SnapshotRows {
                 ops.add(new RowOp.Delete(row.key()));
                 ops.add(new RowOp.DeleteRange(JournalKeys.part(save, 0), JournalKeys.partsEnd(save)));
             }
-            return open.commit(ops).thenCompose(
-                    done -> page.more() ? removeUnfinished(open, rows, partition, done) : CompletableFuture.completedFuture(null));
-        }, executor);
+            return rows.commit(ops).thenCompose(
+                    done -> page.more() ? removeUnfinished(rows) : CompletableFuture.completedFuture(null));
+        });
     }
 
-    private CompletionStage<Optional<Found>> newest(RowStore rows, PartitionId partition, ReadPoint at, Selection selection, byte[] end) {
+    private static CompletionStage<Optional<Found>> newest(JournalRows rows, Selection selection, byte[] end) {
         RowRange range = new RowRange(selection.start(), end, JournalLimits.SNAPSHOT_PAGE_ROWS, StoreLimits.MAX_PAGE_BYTES, true);
-        return rows.scan(partition, range, at).thenComposeAsync(page -> {
+        return rows.scan(range).thenCompose(page -> {
             for (Row row : page.rows()) {
                 Described snapshot = Described.of(row);
                 if (selection.includes(snapshot.stored())) {
-                    return data(rows, partition, at, snapshot).thenApply(
+                    return data(rows, snapshot).thenApply(
                             data -> Optional.of(new Found(snapshot.sequenceNr(), snapshot.stored(), data)));
                 }
             }
             return page.more()
-                    ? newest(rows, partition, at, selection, page.rows().getLast().key())
+                    ? newest(rows, selection, page.rows().getLast().key())
                     : CompletableFuture.completedFuture(Optional.empty());
-        }, executor);
+        });
     }
 
-    private CompletionStage<byte[]> data(RowStore rows, PartitionId partition, ReadPoint at, Described snapshot) {
+    private static CompletionStage<byte[]> data(JournalRows rows, Described snapshot) {
         byte[] data = new byte[snapshot.stored().lengthBytes()];
-        return fill(rows, partition, at, snapshot.save(), data, 0);
+        return fill(rows, snapshot.save(), data, 0);
     }
 
-    private CompletionStage<byte[]> fill(RowStore rows, PartitionId partition, ReadPoint at, JournalKeys.Save save, byte[] data, int filled) {
+    private static CompletionStage<byte[]> fill(JournalRows rows, JournalKeys.Save save, byte[] data, int filled) {
         int part = (filled + JournalLimits.SNAPSHOT_PART_BYTES - 1) / JournalLimits.SNAPSHOT_PART_BYTES;
         RowRange range = RowRange.ascending(JournalKeys.part(save, part), JournalKeys.partsEnd(save), JournalLimits.SNAPSHOT_PAGE_ROWS);
-        return rows.scan(partition, range, at).thenComposeAsync(page -> {
+        return rows.scan(range).thenCompose(page -> {
             int length = filled;
             for (Row row : page.rows()) {
                 if (row.value().length > data.length - length) {
-                    throw new IllegalStateException("snapshot " + save + " of " + partition + " is longer than described");
+                    throw new IllegalStateException("snapshot " + save + " is longer than described");
                 }
                 System.arraycopy(row.value(), 0, data, length, row.value().length);
                 length += row.value().length;
             }
             if (page.more()) {
-                return fill(rows, partition, at, save, data, length);
+                return fill(rows, save, data, length);
             }
             if (length != data.length) {
-                throw new IllegalStateException("snapshot " + save + " of " + partition + " lacks " + (data.length - length) + " bytes");
+                throw new IllegalStateException("snapshot " + save + " lacks " + (data.length - length) + " bytes");
             }
             return CompletableFuture.completedFuture(data);
-        }, executor);
+        });
     }
 
     private static byte[] behind(RowPage page) {

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param adapterManifest what the event adapter noted, empty without one
  * @param tags what the actor tagged it with, for queries
  */
-record StoredEvent(
+public record StoredEvent(
         long timestampMillis, String writerUuid, String adapterManifest, List<String> tags, StoredPayload payload,
         Optional<StoredPayload> metadata) {
 

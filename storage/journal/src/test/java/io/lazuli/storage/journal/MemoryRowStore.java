@@ -16,6 +16,7 @@ import io.lazuli.storage.store.RowsWanted;
 import io.lazuli.storage.store.StoreLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +144,9 @@ final class MemoryRowStore implements RowStore, AutoCloseable {
 
     @Override
     public CompletionStage<List<PartitionId>> partitions(int group, PartitionKind kind, String afterName, int max) {
-        throw new UnsupportedOperationException("the journal lists no partitions");
+        return CompletableFuture.supplyAsync(() -> partitions.keySet().stream()
+                .filter(id -> id.group() == group && id.name().compareTo(afterName) > 0 && !partitions.get(id).rows.isEmpty())
+                .sorted(Comparator.comparing(PartitionId::name)).limit(max).toList(), thread);
     }
 
     @Override

@@ -1,0 +1,171 @@
+package io.lazuli.host.link;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Frames as bytes, by their declared types: components in their order, a sealed type's subtype by its position. Role code
+ * writes what a node reads, so nothing but these types is ever made, and a length is believed only up to the bytes at hand.
+ */
+final class FrameCodec {
+
+    private static final int MAX_ELEMENTS = 10_000;
+    /** In a whole frame, so that small elements cannot make it many times as large in memory. */
+    private static final int MAX_VALUES = 200_000;
+
+    private interface Writer {
+        void write(DataOutputStream out, Object value) throws IOException, ReflectiveOperationException;
+    }
+
+    private interface Reader {
+        Object read(Input in) throws ReflectiveOperationException;
+    }
+
+    private record Codec(Writer writer, Reader reader) {}
+
+    private static final class Input {
+        private final ByteBuffer bytes;
+        private int values;
+
+        Input(byte[] frame) {
+            bytes = ByteBuffer.wrap(frame);
+        }
+
+        Object read(Codec codec) throws ReflectiveOperationException {
+            Objects.checkIndex(values++, MAX_VALUES);
+            return codec.reader().read(this);
+        }
+
+        ByteBuffer slice(int bytesEach) {
+            int length = bytesEach * Objects.checkIndex(bytes.getInt(), bytes.remaining() / bytesEach + 1);
+            ByteBuffer slice = bytes.slice(bytes.position(), length);
+            bytes.position(bytes.position() + length);
+            return slice;
+        }
+    }
+
+    private static final Map<Type, Codec> PLAIN = Map.of(
+            long.class, new Codec((out, value) -> out.writeLong((Long) value), in -> in.bytes.getLong()),
+            int.class, new Codec((out, value) -> out.writeInt((Integer) value), in -> in.bytes.getInt()),
+            boolean.class, new Codec((out, value) -> out.writeBoolean((Boolean) value), in -> in.bytes.get() != 0),
+            byte[].class, new Codec((out, value) -> {
+                out.writeInt(((byte[]) value).length);
+                out.write((byte[]) value);
+            }, in -> {
+                ByteBuffer slice = in.slice(1);
+                byte[] bytes = new byte[slice.remaining()];
+                slice.get(bytes);
+                return bytes;
+            }),
+            // UTF-16, since a persistence id may be any Java string.
+            String.class, new Codec((out, value) -> {
+                String text = (String) value;
+                byte[] bytes = new byte[Character.BYTES * text.length()];
+                ByteBuffer.wrap(bytes).asCharBuffer().put(text);
+                out.writeInt(text.length());
+                out.write(bytes);
+            }, in -> in.slice(Character.BYTES).asCharBuffer().toString()));
+    private static final Codec FRAME = of(Frame.class);
+
+    private FrameCodec() {}
+
+    static byte[] write(Frame frame) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            FRAME.writer().write(new DataOutputStream(bytes), frame);
+        } catch (IOException | ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    static Frame read(byte[] bytes) throws IOException {
+        Input in = new Input(bytes);
+        try {
+            Frame frame = (Frame) in.read(FRAME);
+            if (in.bytes.hasRemaining()) {
+                throw new IOException("a frame is longer than its content");
+            }
+            return frame;
+        } catch (BufferUnderflowException | IndexOutOfBoundsException | ReflectiveOperationException e) {
+            throw new IOException("a frame is malformed", e);
+        }
+    }
+
+    private static Codec of(Type type) {
+        if (type instanceof ParameterizedType generic) {
+            Codec list = ofList(of(generic.getActualTypeArguments()[0]));
+            return generic.getRawType() == List.class ? list : new Codec(
+                    (out, value) -> list.writer().write(out, ((Optional<?>) value).stream().toList()),
+                    in -> ((List<?>) in.read(list)).stream().findFirst());
+        }
+        Class<?> plain = (Class<?>) type;
+        if (plain.isEnum()) {
+            Object[] constants = plain.getEnumConstants();
+            return new Codec((out, value) -> out.writeByte(((Enum<?>) value).ordinal()), in -> constants[in.bytes.get()]);
+        }
+        if (plain.isSealed()) {
+            return ofSealed(List.of(plain.getPermittedSubclasses()));
+        }
+        return plain.isRecord() ? ofRecord(plain) : Objects.requireNonNull(PLAIN.get(plain), plain.getName());
+    }
+
+    private static Codec ofList(Codec element) {
+        return new Codec((out, value) -> {
+            out.writeInt(((List<?>) value).size());
+            for (Object each : (List<?>) value) {
+                element.writer().write(out, each);
+            }
+        }, in -> {
+            List<Object> list = new ArrayList<>();
+            for (int left = Objects.checkIndex(in.bytes.getInt(), MAX_ELEMENTS + 1); left > 0; left--) {
+                list.add(in.read(element));
+            }
+            return list;
+        });
+    }
+
+    private static Codec ofSealed(List<Class<?>> subtypes) {
+        List<Codec> codecs = subtypes.stream().map(FrameCodec::of).toList();
+        return new Codec((out, value) -> {
+            int position = 0;
+            while (!subtypes.get(position).isInstance(value)) {
+                position++;
+            }
+            out.writeByte(position);
+            codecs.get(position).writer().write(out, value);
+        }, in -> in.read(codecs.get(in.bytes.get())));
+    }
+
+    private static Codec ofRecord(Class<?> type) {
+        List<Method> accessors = Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
+        List<Codec> codecs = accessors.stream().map(accessor -> of(accessor.getGenericReturnType())).toList();
+        Constructor<?> constructor = Stream.of(type.getDeclaredConstructors())
+                .filter(candidate -> candidate.getParameterCount() == accessors.size()).findFirst().orElseThrow();
+        return new Codec((out, value) -> {
+            for (int i = 0; i < codecs.size(); i++) {
+                codecs.get(i).writer().write(out, accessors.get(i).invoke(value));
+            }
+        }, in -> {
+            Object[] components = new Object[codecs.size()];
+            for (int i = 0; i < components.length; i++) {
+                components[i] = in.read(codecs.get(i));
+            }
+            return constructor.newInstance(components);
+        });
+    }
+}

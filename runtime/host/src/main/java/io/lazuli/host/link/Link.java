@@ -1,0 +1,212 @@
+package io.lazuli.host.link;
+
+import io.lazuli.support.link.Endpoint;
+import io.lazuli.support.link.Reply;
+import io.lazuli.support.link.Request;
+import io.lazuli.support.link.RequestException;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * One end of the connection between a run of role code and its node. Either end asks the other. Nothing is sent twice: when
+ * the link closes, all open requests fail. {@link Credit} bounds what is under way, and a side that exceeds it loses the link.
+ */
+public final class Link implements Endpoint {
+
+    private static final int BUFFER_BYTES = 16 << 10;
+    /** Requests that wait for credit. Each belongs to an actor that waits for it. */
+    private static final int MAX_WAITING_REQUESTS = 100_000;
+    /** Bytes that the other side has not read, in frames of the largest size. */
+    private static final int MAX_UNREAD_FRAMES = 16;
+    private static final int MAX_FAILURE_CHARS = 2_000;
+
+    private record Open(long costBytes, CompletableFuture<Reply> reply) {}
+
+    /** @param onWrite runs with the lock, before the other side can see the frame */
+    private record Outgoing(byte[] bytes, long costBytes, Runnable onWrite) {}
+
+    private final int maxFrameBytes;
+    private final CompletableFuture<String> closed = new CompletableFuture<>();
+    private final BlockingQueue<Outgoing> outgoing = new LinkedBlockingQueue<>();
+    private final AtomicLong numbers = new AtomicLong();
+    private final Map<Long, Open> open = new HashMap<>();
+    private final Queue<Outgoing> waiting = new ArrayDeque<>();
+    private final Credit ownCredit = new Credit();
+    private final Credit othersCredit = new Credit();
+    private long unreadBytes;
+    /** Null while the link is open. */
+    private String closedBecause;
+
+    Link(int maxFrameBytes) {
+        this.maxFrameBytes = maxFrameBytes;
+    }
+
+    /** Requests may be made before. The server is called by one thread, in the order of the other side's requests. */
+    void start(Callable<Socket> connection, Endpoint server) {
+        run("link-writer", () -> {
+            try (Socket socket = connection.call()) {
+                socket.setTcpNoDelay(true);
+                DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
+                run("link-reader", () -> read(in, server));
+                return write(new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES)));
+            }
+        });
+    }
+
+    @Override
+    public CompletionStage<Reply> ask(Request request) {
+        long number = numbers.incrementAndGet();
+        byte[] frame = FrameCodec.write(new Frame.Asked(number, request));
+        if (frame.length > maxFrameBytes) {
+            return RequestException.failed(tooLarge(frame));
+        }
+        Open asked = new Open(Credit.costBytes(request, frame.length), new CompletableFuture<>());
+        synchronized (this) {
+            if (closedBecause != null || waiting.size() >= MAX_WAITING_REQUESTS) {
+                return RequestException.failed(Objects.requireNonNullElse(closedBecause, "too many requests wait for the node"));
+            }
+            open.put(number, asked);
+            waiting.add(new Outgoing(frame, asked.costBytes(), () -> {}));
+            sendWaiting();
+        }
+        return asked.reply();
+    }
+
+    /** Completes with the reason, before the open requests fail. */
+    public CompletionStage<String> closed() {
+        return closed;
+    }
+
+    /** The first reason counts. */
+    public void close(String why) {
+        List<Open> failed;
+        synchronized (this) {
+            if (closedBecause != null) {
+                return;
+            }
+            closedBecause = why;
+            failed = List.copyOf(open.values());
+            open.clear();
+            waiting.clear();
+            outgoing.clear();
+        }
+        closed.complete(why);
+        failed.forEach(request -> request.reply().completeExceptionally(new RequestException(why)));
+    }
+
+    private void sendWaiting() {
+        while (!waiting.isEmpty() && ownCredit.take(waiting.peek().costBytes())) {
+            send(waiting.remove());
+        }
+    }
+
+    /** @return whether the other side reads enough */
+    private synchronized boolean send(Outgoing frame) {
+        if (closedBecause == null) {
+            unreadBytes += frame.bytes().length;
+            outgoing.add(frame);
+        }
+        return unreadBytes <= (long) MAX_UNREAD_FRAMES * maxFrameBytes;
+    }
+
+    private Void write(DataOutputStream out) throws IOException, InterruptedException {
+        while (true) {
+            Outgoing frame = outgoing.take();
+            synchronized (this) {
+                unreadBytes -= frame.bytes().length;
+                frame.onWrite().run();
+            }
+            out.writeInt(frame.bytes().length);
+            out.write(frame.bytes());
+            if (outgoing.isEmpty()) {
+                out.flush();
+            }
+        }
+    }
+
+    private Void read(DataInputStream in, Endpoint server) throws IOException {
+        while (true) {
+            int length = in.readInt();
+            if (length < 0 || length > maxFrameBytes) {
+                throw new IOException("a frame claims to have " + length + " bytes");
+            }
+            switch (FrameCodec.read(in.readNBytes(length))) {
+                case Frame.Asked asked -> serve(asked, length, server);
+                case Frame.Answered answered -> settle(answered.number()).complete(answered.reply());
+                case Frame.Failed failed -> settle(failed.number()).completeExceptionally(new RequestException(failed.message()));
+            }
+        }
+    }
+
+    private synchronized CompletableFuture<Reply> settle(long number) throws IOException {
+        Open request = open.remove(number);
+        if (request == null) {
+            throw new IOException("an answer to no request");
+        }
+        ownCredit.giveBack(request.costBytes());
+        sendWaiting();
+        return request.reply();
+    }
+
+    private void serve(Frame.Asked asked, int frameBytes, Endpoint server) throws IOException {
+        long number = asked.number();
+        long costBytes = Credit.costBytes(asked.request(), frameBytes);
+        synchronized (this) {
+            if (!othersCredit.take(costBytes)) {
+                throw new IOException("a request without credit");
+            }
+        }
+        CompletableFuture.completedFuture(asked.request()).thenCompose(server::ask)
+                .thenApply(reply -> FrameCodec.write(new Frame.Answered(number, reply)))
+                .thenApply(frame -> frame.length > maxFrameBytes ? failure(number, tooLarge(frame)) : frame)
+                .exceptionally(failure -> failure(number, RequestException.messageOf(failure)))
+                .thenAccept(frame -> {
+                    if (!send(new Outgoing(frame, 0, () -> othersCredit.giveBack(costBytes)))) {
+                        close("the answers on the link between role and node are not read");
+                    }
+                });
+    }
+
+    private static byte[] failure(long number, String message) {
+        return FrameCodec.write(new Frame.Failed(number, message.substring(0, Math.min(message.length(), MAX_FAILURE_CHARS))));
+    }
+
+    private String tooLarge(byte[] frame) {
+        return frame.length + " bytes cannot pass between this role and its node at once; at most " + maxFrameBytes;
+    }
+
+    /** An interrupt ends a virtual thread's wait on a socket, and closes the socket. */
+    private void run(String name, Callable<Void> work) {
+        Thread thread = Thread.ofVirtual().name(name).inheritInheritableThreadLocals(false).start(() -> {
+            try {
+                work.call();
+            } catch (EOFException e) {
+                close("the link between role and node was closed");
+            } catch (Throwable e) {
+                close("the link between role and node has failed: " + RequestException.messageOf(e));
+            }
+        });
+        closed.thenRun(() -> {
+            if (thread != Thread.currentThread()) {
+                thread.interrupt();
+            }
+        });
+    }
+}

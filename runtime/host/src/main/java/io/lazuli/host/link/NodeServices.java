@@ -1,0 +1,15 @@
+package io.lazuli.host.link;
+
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.support.link.Endpoint;
+import io.lazuli.support.link.RequestException;
+
+/** What a node does for role code beside running it. Methods return at once. */
+public interface NodeServices {
+
+    /** For an agent without a cloud around it. */
+    NodeServices NONE = (instance, link) -> request -> RequestException.failed("this node has no store");
+
+    /** What answers the requests of a run that has connected. Its code is not trusted, but the instance is the true one. */
+    Endpoint connect(InstanceSpec instance, Link link);
+}

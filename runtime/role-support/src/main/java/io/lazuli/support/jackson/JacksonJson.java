@@ -1,0 +1,83 @@
+package io.lazuli.support.jackson;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import com.fasterxml.jackson.databind.util.LRUMap;
+import com.fasterxml.jackson.databind.util.LookupCache;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.lazuli.support.json.Json;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The stored form of role objects, so its settings never change. It has to work with every Jackson from 2.15 on. */
+public final class JacksonJson implements Json {
+
+    private static final int MAX_CACHED_TYPES = 200;
+
+    private final ObjectMapper mapper;
+
+    /** @param loader of the role's classes */
+    public JacksonJson(ClassLoader loader) {
+        // The default cache is static, and would keep the classes of ended runs.
+        LookupCache<Object, JavaType> types = new LRUMap<>(MAX_CACHED_TYPES, MAX_CACHED_TYPES);
+        mapper = JsonMapper.builder()
+                .typeFactory(TypeFactory.defaultInstance().withCache(types).withClassLoader(loader))
+                .annotationIntrospector(new SealedTypes())
+                .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
+                .addModules(new JavaTimeModule(), new Jdk8Module())
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.ACCEPT_FLOAT_AS_INT,
+                        DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS, SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+                        SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+                .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+                .disable(MapperFeature.USE_GETTERS_AS_SETTERS)
+                .build();
+        for (Class<?> collection : List.of(List.class, Set.class, Map.class)) {
+            mapper.configOverride(collection).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
+        }
+    }
+
+    @Override
+    public byte[] write(Object value, Type declared) {
+        try {
+            return mapper.writerFor(mapper.constructType(declared)).writeValueAsBytes(value);
+        } catch (IOException e) {
+            throw refusal(e);
+        }
+    }
+
+    @Override
+    public Object read(byte[] json, Type declared) {
+        try {
+            return mapper.readValue(json, mapper.constructType(declared));
+        } catch (IOException e) {
+            throw refusal(e);
+        }
+    }
+
+    private static IllegalArgumentException refusal(IOException e) {
+        String message = e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
+        String path = e instanceof JsonMappingException mapping ? mapping.getPath().stream()
+                .map(step -> Objects.requireNonNullElse(step.getFieldName(), String.valueOf(step.getIndex())))
+                .collect(Collectors.joining(".")) : "";
+        return new IllegalArgumentException(path.isEmpty() ? message : "'" + path + "': " + message, e);
+    }
+}

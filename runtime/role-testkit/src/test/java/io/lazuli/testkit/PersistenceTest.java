@@ -1,0 +1,187 @@
+package io.lazuli.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.lazuli.role.ActorRole;
+import io.lazuli.role.EventUpgrade;
+import io.lazuli.role.RoleContext;
+import io.lazuli.role.StoredEvent;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.japi.Procedure;
+import org.apache.pekko.persistence.AbstractPersistentActor;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class PersistenceTest {
+
+    sealed interface Payment {}
+
+    record Cash(BigDecimal amount) implements Payment {}
+
+    enum Gift implements Payment { VOUCHER }
+
+    record Paid(List<Payment> payments, Optional<String> note, ZonedDateTime at, Map<UUID, Duration> waits, double share) {}
+
+    record Added(@JsonAlias("thing") String item, int count, List<String> tags) {}
+
+    record Unreadable(Runnable code) {}
+
+    static final class Annotated {
+        private final String text;
+
+        @JsonCreator
+        Annotated(@JsonProperty("text") String text) {
+            this.text = text;
+        }
+    }
+
+    /** @param event null to store nothing */
+    record Store(Object event, ActorRef<List<Object>> replyTo) {}
+
+    static class Diary implements ActorRole<Store> {
+        @Override
+        public Behavior<Store> behavior(RoleContext context) {
+            return new EventSourcedBehavior<Store, Object, List<Object>>(PersistenceId.ofUniqueId("diary")) {
+                @Override
+                public List<Object> emptyState() {
+                    return List.of();
+                }
+
+                @Override
+                public CommandHandler<Store, Object, List<Object>> commandHandler() {
+                    return (state, store) -> Effect().persist(Stream.ofNullable(store.event()).toList())
+                            .thenReply(store.replyTo(), all -> all);
+                }
+
+                @Override
+                public EventHandler<List<Object>, Object> eventHandler() {
+                    return (state, event) -> Stream.concat(state.stream(), Stream.of(event)).toList();
+                }
+            };
+        }
+    }
+
+    static final class UpgradedDiary extends Diary implements EventUpgrade {
+        @Override
+        public StoredEvent upgrade(StoredEvent event) {
+            return event.type().equals("shop.Put") ? event.as(Added.class).renamed("what", "item").with("count", 1) : event;
+        }
+    }
+
+    public static final class Classic extends AbstractPersistentActor {
+        private final List<Object> seen = new ArrayList<>();
+
+        @Override
+        public String persistenceId() {
+            return "diary";
+        }
+
+        @Override
+        public Receive createReceiveRecover() {
+            return receiveBuilder().build();
+        }
+
+        @Override
+        public Receive createReceive() {
+            return receiveBuilder().match(Store.class, store -> {
+                ((List<?>) store.event()).forEach(event -> persistAsync((Object) event, (Procedure<Object>) seen::add));
+                deferAsync("end", (Procedure<String>) end -> store.replyTo().tell(List.copyOf(seen)));
+            }).build();
+        }
+    }
+
+    private final TestCloud cloud = new TestCloud();
+
+    @AfterEach
+    void close() {
+        cloud.close();
+    }
+
+    @Test
+    void eventsComeBackAsTheyWereStored() {
+        List<Object> events = List.of("plain", 7L, Gift.VOUCHER, List.of("a"), new Paid(
+                List.of(new Cash(new BigDecimal("0.10")), Gift.VOUCHER), Optional.of("größer 😀"),
+                ZonedDateTime.parse("2030-03-31T03:00+02:00[Europe/Berlin]"), Map.of(new UUID(1, 2), Duration.ofNanos(1)), 0.1));
+        TestActor<Store> first = cloud.role("diary").start(new Diary());
+        events.forEach(event -> store(first, event));
+        store(first, new Annotated("private"));
+        first.crash();
+        List<Object> recovered = store(cloud.role("diary").start(new Diary()), null);
+        assertEquals(events, recovered.subList(0, events.size()));
+        assertEquals("private", ((Annotated) recovered.getLast()).text);
+        assertEquals(Paid.class.getName() + """
+                 {"payments":[{"type":"Cash","amount":0.10},["Gift","VOUCHER"]],"note":"größer \\uD83D\\uDE00",\
+                "at":"2030-03-31T03:00:00+02:00[Europe/Berlin]",\
+                "waits":{"00000000-0000-0001-0000-000000000002":"PT0.000000001S"},"share":0.1}""",
+                cloud.journal("diary").events().get(4));
+    }
+
+    @Test
+    void newCodeReadsWhatOldCodeWrote() {
+        cloud.journal("diary").add(Added.class.getName(), "{\"thing\": \"pen\", \"colour\": \"red\"}")
+                .add("shop.Put", "{\"what\": \"book\"}");
+        assertEquals(List.of(new Added("pen", 0, List.of()), new Added("book", 1, List.of())),
+                store(cloud.role("diary").start(new UpgradedDiary()), null));
+        assertFails(cloud.role("diary").start(new Diary()), "cannot read event 2 (shop.Put): the package has no class shop.Put");
+    }
+
+    @Test
+    void whatCouldNotBeRecoveredIsNotStored() {
+        for (Object event : List.of(new Unreadable(() -> {}), List.of(new Cash(BigDecimal.ONE)), "x".repeat(1 << 20))) {
+            TestActor<Store> diary = cloud.role("diary").start(new Diary());
+            diary.tell(new Store(event, null));
+            assertFails(diary, "cannot be stored");
+        }
+        assertEquals(List.of(), cloud.journal("diary").events());
+    }
+
+    @Test
+    void aClassicChildGoesOnAfterARejectedEventAndWritesMoreThanOneBatch() {
+        ActorRole<Store> parent = role -> Behaviors.setup(context -> {
+            ActorRef<Store> child = Adapter.toTyped(Adapter.actorOf(context, Props.create(Classic.class)));
+            return Behaviors.receiveMessage(store -> {
+                child.tell(store);
+                return Behaviors.same();
+            });
+        });
+        TestActor<Store> diary = cloud.role("diary").start(parent);
+        String large = "x".repeat(900_000);
+        store(diary, List.of(large, large, new Unreadable(() -> {}), large));
+        List<String> expected = List.of(large, large, large, "last");
+        assertTrue(expected.equals(store(diary, List.of("last"))));
+        assertTrue(expected.equals(cloud.journal("diary").events()));
+    }
+
+    private static List<Object> store(TestActor<Store> diary, Object event) {
+        return diary.ask(replyTo -> new Store(event, replyTo));
+    }
+
+    private void assertFails(TestActor<Store> diary, String reason) {
+        cloud.await(() -> !diary.isRunning());
+        String message = diary.failure().orElseThrow().getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+}

@@ -1,0 +1,65 @@
+package io.lazuli.storage.conformance.state;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Actor roles of both isolations, with and without a Jackson of their own. They choose the ids of the cloud's own actors. */
+class PersistenceIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final TestPackage PACKAGE = TestPackage.of("""
+            roles.hosted { kind = actor, class = "%1$s", settings.id = "fabric|controller" }
+            roles.trusted { kind = actor, class = "%1$s", settings.id = "deployment|one", isolation = node }
+            """.formatted(CountingActor.class.getName()), CountingActor.class);
+
+    private LazuliCloud cloud;
+    private int round;
+
+    @Test
+    void stateBelongsToItsDeploymentAndOutlivesItOnRequest(@TempDir Path files) throws IOException {
+        String plain = PACKAGE.write(files.resolve("plain.jar"));
+        String jackson =
+                PACKAGE.withLibraries(JsonCreator.class, JsonParser.class, ObjectMapper.class).write(files.resolve("own.jar"));
+        try (LazuliCloud started = LazuliCloud.start(1)) {
+            cloud = started;
+            cloud.keepLogs();
+            deploy(plain, "one", 1);
+            cloud.kill("node-1");
+            cloud.up();
+            awaitStarts("one", 2);
+            assertTrue(cloud.command("rm", "one", "--keep-state").text().contains("is kept"));
+            deploy(plain, "two", 1);
+            deploy(jackson, "one", 3);
+            assertTrue(cloud.command("rm", "one").text().contains("is deleted"));
+            deploy(plain, "one", 1);
+            cloud.deleteLogs();
+        }
+    }
+
+    private void deploy(String jar, String name, int starts) {
+        round++;
+        cloud.command("deploy", jar, "--name", name, "--set", "hosted.round=" + round, "--set", "trusted.round=" + round);
+        awaitStarts(name, starts);
+    }
+
+    private void awaitStarts(String name, int starts) {
+        long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+        for (String role : List.of("hosted", "trusted")) {
+            String log = "";
+            while (!log.contains(round + ": events " + starts + ", state " + starts)) {
+                assertTrue(System.nanoTime() - deadlineNanos < 0, log);
+                log = cloud.run("logs", name + "/" + role + "/0").text();
+            }
+        }
+    }
+}
