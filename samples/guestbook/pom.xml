@@ -9,7 +9,7 @@
   </parent>
   <artifactId>lazuli-sample-guestbook</artifactId>
   <name>Lazuli sample-guestbook</name>
-  <description>A web role where people sign with a picture, and a worker role that makes thumbnails.</description>
+  <description>A web role where people sign with a picture, and a queue role that makes thumbnails.</description>
 
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-api</artifactId><scope>provided</scope></dependency>

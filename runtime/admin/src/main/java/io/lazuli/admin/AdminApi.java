@@ -131,6 +131,7 @@ public final class AdminApi {
         routes(router, "/queues/:queue/messages", Map.of(HttpMethod.POST, queues::put));
         routes(router, "/queues/:queue/receive", Map.of(HttpMethod.POST, queues::receive));
         routes(router, "/queues/:queue/peek", Map.of(HttpMethod.GET, queues::peek));
+        routes(router, "/queues/:queue/requeue", Map.of(HttpMethod.POST, queues::requeue));
         routes(router, "/accounts", Map.of(HttpMethod.GET, accounts::list));
         routes(router, "/accounts/:account", Map.of(HttpMethod.PUT, accounts::create, HttpMethod.DELETE, accounts::delete));
         routes(router, "/accounts/:account/blob-settings", Map.of(

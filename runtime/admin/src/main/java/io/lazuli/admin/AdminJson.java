@@ -117,10 +117,15 @@ final class AdminJson {
     }
 
     static JsonObject messages(List<QueueMessage> messages) {
-        return new JsonObject().put("messages", array(messages, message -> new JsonObject()
+        return new JsonObject().put("messages", array(messages, AdminJson::message));
+    }
+
+    private static JsonObject message(QueueMessage message) {
+        JsonObject json = new JsonObject()
                 .put("id", message.id()).put("popReceipt", message.popReceipt()).put("text", message.text())
                 .put("dequeueCount", message.dequeueCount()).put("insertedAtMillis", message.insertedAtMillis())
-                .put("expiresAtMillis", message.expiresAtMillis())));
+                .put("expiresAtMillis", message.expiresAtMillis());
+        return message.error().isEmpty() ? json : json.put("error", message.error());
     }
 
     static JsonObject accounts(AccountPage page) {

@@ -39,7 +39,8 @@ public interface QueueOperations {
 
     record QueueInfo(String name, long approximateMessageCount) {}
 
-    /** @param popReceipt empty if peeked */
+    /** @param popReceipt empty if peeked; @param error empty unless a queue role has given the message up */
     record QueueMessage(
-            String id, String popReceipt, String text, int dequeueCount, long insertedAtMillis, long expiresAtMillis) {}
+            String id, String popReceipt, String text, int dequeueCount, long insertedAtMillis, long expiresAtMillis,
+            String error) {}
 }

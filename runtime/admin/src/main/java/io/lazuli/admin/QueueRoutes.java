@@ -1,5 +1,6 @@
 package io.lazuli.admin;
 
+import io.lazuli.role.delivery.QueueOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -59,6 +60,20 @@ final class QueueRoutes {
     CompletionStage<Answer> peek(RoutingContext request) {
         int count = (int) Parameters.number(request, "count", 1, 1, MAX_MESSAGES);
         return queues.peek(queue(request), count).thenApply(messages -> Answer.ok(AdminJson.messages(messages)));
+    }
+
+    /** Moves the oldest poison messages back. Each is put before it is deleted, so a failure can double it but not lose it. */
+    CompletionStage<Answer> requeue(RoutingContext request) {
+        String queue = queue(request);
+        String poison = Parameters.queue(queue + QueueOptions.POISON_SUFFIX);
+        int count = (int) Parameters.number(request, "count", 1, 1, MAX_MESSAGES);
+        return queues.peek(queue, 1)
+                .thenCompose(exists -> queues.receive(poison, count, DEFAULT_VISIBILITY_SECONDS * 1_000))
+                .thenCompose(messages -> CompletableFuture.allOf(messages.stream()
+                                .map(message -> queues.put(queue, message.text())
+                                        .thenCompose(id -> queues.deleteMessage(poison, message.id(), message.popReceipt())))
+                                .map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new))
+                        .thenApply(done -> Answer.ok(new JsonObject().put("requeued", messages.size()))));
     }
 
     private static String queue(RoutingContext request) {

@@ -198,7 +198,7 @@ final class FakeCloud implements CloudView, FabricService, QueueOperations, Node
 
     private static List<QueueMessage> messages(String popReceipt) {
         List<QueueMessage> messages = new ArrayList<>();
-        messages.add(new QueueMessage("id-1", popReceipt, "ein Wört", 1, 10, 20));
+        messages.add(new QueueMessage("id-1", popReceipt, "ein Wört", 1, 10, 20, ""));
         return messages;
     }
 

@@ -90,7 +90,7 @@ final class AccountQueues implements QueueOperations {
     private static QueueMessage shown(QueueService.QueueMessage message, String popReceipt) {
         return new QueueMessage(
                 message.messageId(), popReceipt, new String(message.text(), StandardCharsets.UTF_8), message.dequeueCount(),
-                message.insertedAtMillis(), message.expiresAtMillis());
+                message.insertedAtMillis(), message.expiresAtMillis(), message.error());
     }
 
     private static <T> CompletionStage<T> answered(CompletionStage<T> stage) {

@@ -1,9 +1,11 @@
 package io.lazuli.role;
 
+import java.util.Optional;
+
 /**
  * A role that is called for each message of a queue. The cloud creates the queue, receives, and keeps a message hidden while its
  * handler runs. Each instance is one object of the class. Up to {@code concurrency} calls (default 16) run on it at once, each
- * on a virtual thread.
+ * on a thread that may block or compute.
  *
  * <p>Delivery is at least once and in no promised order. After a crash, a message that was handled can come again.
  */
@@ -12,6 +14,15 @@ public non-sealed interface QueueRole extends Role {
 
     /** Prepares, within the role's start timeout; no message arrives before it returns. An exception recycles the instance. */
     default void onStart(RoleContext context) throws Exception {}
+
+    /**
+     * For a queue whose name depends on the deployment or a setting. Called once, before {@link #onStart}.
+     *
+     * @return 3 to 56 characters of a-z, 0-9 and single hyphens; empty for the {@code queue} of {@code service.conf}
+     */
+    default Optional<String> queueName(RoleContext context) {
+        return Optional.empty();
+    }
 
     /**
      * Handles one message, which is deleted when this method returns. The thread is interrupted if the message cannot be kept

@@ -29,11 +29,14 @@ final class TestLog implements System.Logger {
 
     @Override
     public boolean isLoggable(Level level) {
-        return level != Level.OFF;
+        return level.getSeverity() >= Level.INFO.getSeverity() && level != Level.OFF;
     }
 
     @Override
     public synchronized void log(Level level, ResourceBundle bundle, String message, Throwable thrown) {
+        if (!isLoggable(level)) {
+            return;
+        }
         if (lines.size() == MAX_LINES) {
             lines.removeFirst();
         }

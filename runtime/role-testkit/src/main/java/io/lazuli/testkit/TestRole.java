@@ -87,11 +87,11 @@ public final class TestRole {
 
     /** Starts a queue role and creates its queue. */
     public TestInstance start(QueueRole role) {
-        QueueOptions.checkName(queue, QueueOptions.POISON_SUFFIX);
         QueueOptions options = new QueueOptions(
                 queue, concurrency, maxAttempts, base64, retryDelayMillis, QueueOptions.NONE.visibilityTimeoutMillis());
         TestContext context = context(Optional.empty());
-        return started(new TestInstance(context), new QueueHandlers(role, options, context));
+        QueueOptions named = options.withName(role.queueName(context).orElse(queue));
+        return started(new TestInstance(context), new QueueHandlers(role, named, context));
     }
 
     /** Starts a web role on a free port of the loopback address. */

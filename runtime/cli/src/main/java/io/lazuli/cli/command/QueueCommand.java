@@ -23,12 +23,12 @@ import picocli.CommandLine.Spec;
         description = "Manages queues and their messages.",
         subcommands = {
             QueueCommand.ListQueues.class, QueueCommand.Create.class, QueueCommand.Delete.class, QueueCommand.Put.class,
-            QueueCommand.Get.class, QueueCommand.Peek.class
+            QueueCommand.Get.class, QueueCommand.Peek.class, PoisonCommands.Show.class, PoisonCommands.Requeue.class
         })
 public final class QueueCommand implements Runnable {
 
     private static final int MAX_MESSAGE_BYTES = 64 * 1024;
-    private static final int MAX_MESSAGES = 32;
+    static final int MAX_MESSAGES = 32;
 
     @Spec
     private CommandSpec spec;
@@ -38,7 +38,7 @@ public final class QueueCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "'queue' needs a command");
     }
 
-    private static String path(String queue) {
+    static String path(String queue) {
         return "/queues/" + AdminClient.encode(queue);
     }
 
@@ -61,7 +61,7 @@ public final class QueueCommand implements Runnable {
             return 0;
         }
 
-        private static ArrayNode all(AdminClient admin) {
+        static ArrayNode all(AdminClient admin) {
             ArrayNode queues = JsonNodeFactory.instance.arrayNode();
             String marker = "";
             do {

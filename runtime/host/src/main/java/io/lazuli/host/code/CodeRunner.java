@@ -31,7 +31,7 @@ public final class CodeRunner {
         return switch (spec.kind()) {
             case WORKER, JOB -> WorkerCode.start(spec, context, log, watched, WorkerRole.class::cast);
             case WEB -> WorkerCode.start(spec, context, log, watched, role -> new WebWorker(spec, (HttpHandler) role, log));
-            case QUEUE -> throw new UnsupportedOperationException("queue roles");
+            case QUEUE -> QueueWorker.start(spec, context, log, watched, queues);
             case ACTOR -> ActorCode.start(spec, context, log, watched, spawner);
         };
     }

@@ -43,6 +43,7 @@ final class HeartbeatWatch implements CodeEvents {
     @Override
     public synchronized void hung() {
         if (!ended) {
+            context.markHung();
             events.hung();
         }
     }

@@ -32,6 +32,7 @@ final class InstanceContext implements RoleContext {
     private final QueueClient queues;
     private final CodePlace place;
     private final AtomicBoolean heartbeat = new AtomicBoolean();
+    private volatile boolean hung;
     private volatile int exitCode;
     private volatile boolean stopping;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -156,6 +157,14 @@ final class InstanceContext implements RoleContext {
         // Within its own deployment the URL tells whether the caller is staged.
         String other = deployment.equals(deployment()) ? "" : "../" + InstanceKey.checkedName(deployment) + "/";
         return place.rolesUrl().resolve(other + InstanceKey.checkedName(role) + "/");
+    }
+
+    void markHung() {
+        hung = true;
+    }
+
+    boolean isHung() {
+        return hung;
     }
 
     /** Whether there was a heartbeat since the last call. */

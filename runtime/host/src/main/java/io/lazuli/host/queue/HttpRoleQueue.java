@@ -2,6 +2,7 @@ package io.lazuli.host.queue;
 
 import io.lazuli.role.RoleQueue;
 import io.lazuli.role.RoleStorageException;
+import io.lazuli.role.delivery.QueueOptions;
 import io.lazuli.security.PercentCoding;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** One queue by the Azure Queue REST protocol ("Queue service REST API" of the Azure Storage reference). */
-final class HttpRoleQueue implements RoleQueue {
+final class HttpRoleQueue implements RoleQueue, MessageSource {
 
     private static final byte[] NO_BODY = new byte[0];
     private static final int MAX_COUNT = 32;
@@ -44,7 +45,24 @@ final class HttpRoleQueue implements RoleQueue {
 
     @Override
     public void put(String text) {
-        HttpResponse<byte[]> response = client.send("POST", name + "/messages", QueueXml.message(text));
+        post("", QueueXml.message(text));
+    }
+
+    @Override
+    public void putPoison(String text, String error) {
+        HttpRoleQueue poison = new HttpRoleQueue(name + QueueOptions.POISON_SUFFIX, client, stopped);
+        poison.createIfAbsent();
+        poison.post("?messagettl=-1", QueueXml.message(text, error));
+    }
+
+    @Override
+    public boolean awaitMessage(Duration maxWait) {
+        return client.sendPatiently(name + "/messages?peekonly=true&lazuli-maxwait=" + maxWait.toSeconds(), maxWait, stopped)
+                .filter(response -> !received(response).isEmpty()).isPresent();
+    }
+
+    private void post(String query, byte[] body) {
+        HttpResponse<byte[]> response = client.send("POST", name + "/messages" + query, body);
         if (!isOk(response)) {
             throw refused("put to", response);
         }
@@ -110,8 +128,21 @@ final class HttpRoleQueue implements RoleQueue {
 
     @Override
     public Message extend(Message message, Duration visibilityTimeout) {
-        HttpResponse<byte[]> response = client.send(
-                "PUT", pathOf(message) + "&visibilitytimeout=" + seconds(visibilityTimeout), QueueXml.message(message.text()));
+        return update(message, "&visibilitytimeout=" + seconds(visibilityTimeout), QueueXml.message(message.text()));
+    }
+
+    @Override
+    public Message hide(Message message, Duration duration) {
+        return update(message, "&visibilitytimeout=" + duration.toSeconds(), NO_BODY);
+    }
+
+    @Override
+    public void release(Message message, Duration delay) {
+        update(message, "&lazuli-release=true&visibilitytimeout=" + delay.toSeconds(), NO_BODY);
+    }
+
+    private Message update(Message message, String query, byte[] body) {
+        HttpResponse<byte[]> response = client.send("PUT", pathOf(message) + query, body);
         if (!isOk(response)) {
             throw refused("extend a message of", response);
         }

@@ -5,6 +5,7 @@ import io.lazuli.host.StorageAccess;
 import io.lazuli.kernel.Clock;
 import io.lazuli.role.RoleQueue;
 import io.lazuli.role.RoleStorageException;
+import io.lazuli.role.delivery.QueueOptions;
 import io.lazuli.security.HttpDates;
 import io.lazuli.security.SharedKeyScheme;
 import io.lazuli.security.SharedKeySigner;
@@ -28,7 +29,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -46,8 +46,6 @@ public final class QueueClient {
 
     private static final String VERSION = "2021-12-02";
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
-    private static final int MAX_NAME_CHARS = 63;
-    private static final Pattern NAME = Pattern.compile("[a-z0-9](-?[a-z0-9]){2,62}");
     private static final Set<Integer> RETRIED = Set.of(408, 429, 500, 502, 503, 504);
     private static final int FORBIDDEN = 403;
     /** Of a date with seconds, which was on its way. A service forgives 15 minutes. */
@@ -120,10 +118,7 @@ public final class QueueClient {
      * @throws IllegalArgumentException if no queue can have this name
      */
     public RoleQueue queue(String name, CompletableFuture<Void> stopped) {
-        if (!NAME.matcher(name).matches() || name.length() > MAX_NAME_CHARS) {
-            throw new IllegalArgumentException("the name of a queue must have 3 to " + MAX_NAME_CHARS
-                    + " characters: a-z, 0-9 and single hyphens, none at its start or end, not '" + name + "'");
-        }
+        QueueOptions.checkName(name, "");
         return new HttpRoleQueue(name, this, stopped);
     }
 

@@ -28,9 +28,20 @@ final class QueueXml {
 
     /** @throws IllegalArgumentException if the text has a character that XML cannot carry */
     static byte[] message(String text) {
+        return message(text, "");
+    }
+
+    /** @param error empty unless it is a poison message */
+    static byte[] message(String text, String error) {
         StringBuilder xml = new StringBuilder(text.length() + 80).append("<QueueMessage><MessageText>");
         text.codePoints().forEach(c -> append(xml, c));
-        return xml.append("</MessageText></QueueMessage>").toString().getBytes(StandardCharsets.UTF_8);
+        xml.append("</MessageText>");
+        if (!error.isEmpty()) {
+            xml.append("<LazuliError>");
+            error.codePoints().forEach(c -> append(xml, c));
+            xml.append("</LazuliError>");
+        }
+        return xml.append("</QueueMessage>").toString().getBytes(StandardCharsets.UTF_8);
     }
 
     static List<Message> messages(byte[] body) {

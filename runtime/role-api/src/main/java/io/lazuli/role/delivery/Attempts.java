@@ -39,9 +39,13 @@ public final class Attempts {
         return handler.apply(new RoleMessage(received.id(), text, received.dequeueCount(), options.maxAttempts()));
     }
 
-    /** What follows an exception of the handler. The delay doubles with each attempt. */
-    public static Outcome failed(QueueOptions options, RoleMessage message, Throwable failure, boolean plannedStop) {
-        if (plannedStop) {
+    /**
+     * What follows an exception of the handler. The delay doubles with each attempt.
+     *
+     * @param blameless whether the cloud has cut the handler short, as in a planned stop
+     */
+    public static Outcome failed(QueueOptions options, RoleMessage message, Throwable failure, boolean blameless) {
+        if (blameless) {
             return new Outcome.Release(Duration.ZERO);
         }
         if (message.isLastAttempt()) {

@@ -24,6 +24,12 @@ public record QueueOptions(
     private static final int MAX_NAME_CHARS = 63;
     private static final Pattern NAME = Pattern.compile("[a-z0-9](-?[a-z0-9]){2,62}");
 
+    /** The same for another queue. Throws as {@link #checkName}. */
+    public QueueOptions withName(String other) {
+        checkName(other, POISON_SUFFIX);
+        return new QueueOptions(other, concurrency, maxAttempts, base64, retryDelayMillis, visibilityTimeoutMillis);
+    }
+
     /** Where messages go after their last attempt. */
     public String poisonQueue() {
         return name + POISON_SUFFIX;

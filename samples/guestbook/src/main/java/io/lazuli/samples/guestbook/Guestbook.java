@@ -33,8 +33,12 @@ record Guestbook(Storage storage, RoleQueue queue) {
     private static final Duration RETRY_TIME = Duration.ofSeconds(25);
 
     /** Each deployment has a book of its own. Its name may have hyphens, which that of a table may not. */
+    static String nameOf(RoleContext context) {
+        return context.deployment().equals(NAME) ? NAME : NAME + Integer.toHexString(context.deployment().hashCode());
+    }
+
     static Guestbook of(RoleContext context) {
-        String name = context.deployment().equals(NAME) ? NAME : NAME + Integer.toHexString(context.deployment().hashCode());
+        String name = nameOf(context);
         StorageAccount account = new StorageAccount(context.storageConnectionString(), RETRY_TIME);
         return new Guestbook(new RestStorage(account, name), context.queue(name));
     }

@@ -3,51 +3,44 @@ package io.lazuli.samples.guestbook;
 import static java.lang.System.Logger.Level.INFO;
 import static java.lang.System.Logger.Level.WARNING;
 
+import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
-import io.lazuli.role.RoleQueue;
-import io.lazuli.role.WorkerRole;
+import io.lazuli.role.RoleMessage;
 import io.lazuli.samples.guestbook.Entry.Thumbnail;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 
-/**
- * The role {@code worker}: makes the thumbnail of each entry that a message names. The message is deleted last, so after a
- * crash another instance receives it. If storage stays away, the exception ends the instance and the cloud starts it again.
- */
-public final class ThumbnailWorker implements WorkerRole {
+/** The role {@code worker}: makes the thumbnail of each entry that a message names. A message that comes twice does no harm. */
+public final class ThumbnailWorker implements QueueRole {
 
-    /** A message that comes back more often is a poison message: its picture ends or hangs every worker that tries it. */
-    static final int MAX_DELIVERIES = 5;
-
-    /** If the work takes longer, two workers make the same thumbnail, which does no harm. */
-    private static final Duration VISIBILITY = Duration.ofSeconds(10);
-    /** Well below {@code heartbeat} in service.conf. */
-    private static final Duration MAX_WAIT = Duration.ofSeconds(20);
+    private Guestbook guestbook;
 
     @Override
-    public void run(RoleContext context) throws IOException {
-        Guestbook book = Guestbook.of(context);
-        book.queue().createIfAbsent();
-        while (!context.stopping()) {
-            context.heartbeat();
-            for (RoleQueue.Message message : book.queue().receive(1, VISIBILITY, MAX_WAIT)) {
-                process(message, book, context.logger());
-            }
-        }
+    public Optional<String> queueName(RoleContext context) {
+        return Optional.of(Guestbook.nameOf(context));
     }
 
-    static void process(RoleQueue.Message message, Guestbook book, System.Logger log) throws IOException {
+    @Override
+    public void onStart(RoleContext context) {
+        guestbook = Guestbook.of(context);
+    }
+
+    @Override
+    public void onMessage(RoleMessage message, RoleContext context) throws IOException {
+        process(message, guestbook, context.logger());
+    }
+
+    static void process(RoleMessage message, Guestbook book, System.Logger log) throws IOException {
         Optional<Entry> entry = book.entry(message.text());
         if (entry.isEmpty()) {
             log.log(WARNING, "dropped message " + message.id() + ", which names no entry");
         } else if (entry.get().thumbnail() == Thumbnail.PENDING) {
-            Thumbnail result = message.dequeueCount() > MAX_DELIVERIES
-                    ? giveUp(entry.get(), MAX_DELIVERIES + " attempts did not finish", log)
+            // The picture may end every process that reads it. The last attempt only tells the page to stop waiting.
+            Thumbnail result = message.isLastAttempt()
+                    ? giveUp(entry.get(), (message.attempt() - 1) + " attempts did not finish", log)
                     : makeThumbnail(entry.get(), book.storage(), log);
             book.update(entry.get().with(result));
         }
-        book.queue().delete(message);
     }
 
     private static Thumbnail makeThumbnail(Entry entry, Storage storage, System.Logger log) throws IOException {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.lazuli.role.RoleMessage;
+import io.lazuli.role.RoleQueue;
 import io.lazuli.samples.guestbook.Entry.Thumbnail;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Signing a picture makes four writes, its thumbnail three more. */
 class GuestbookTest {
 
+    private static final int MAX_ATTEMPTS = 6;
     private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
 
     private final MemoryStorage storage = new MemoryStorage();
@@ -113,7 +116,7 @@ class GuestbookTest {
         book.sign(ada, NOW);
         storage.put("what's this?");
         storage.put("no-such-entry");
-        for (int i = 0; i < ThumbnailWorker.MAX_DELIVERIES; i++) {
+        for (int i = 0; i < MAX_ATTEMPTS - 1; i++) {
             storage.receive(1, Duration.ZERO);
         }
         work();
@@ -132,7 +135,10 @@ class GuestbookTest {
 
     private void work() throws IOException {
         for (long left = storage.approximateMessageCount(); left > 0; left--) {
-            ThumbnailWorker.process(storage.receive(1, Duration.ZERO).getFirst(), book, System.getLogger("worker"));
+            RoleQueue.Message received = storage.receive(1, Duration.ZERO).getFirst();
+            RoleMessage message = new RoleMessage(received.id(), received.text(), received.dequeueCount(), MAX_ATTEMPTS);
+            ThumbnailWorker.process(message, book, System.getLogger("worker"));
+            storage.delete(received);
         }
         assertEquals(0, storage.approximateMessageCount());
     }

@@ -58,6 +58,7 @@ class UpdateIT {
             update();
             failedUpdates();
             stageAndSwap();
+            new QueueRoleTrial(cloud, files).checkPoisonAndStops();
             cloud.command("rollback", "shop", "--to", "1", "--pause-after", "1");
             observe("kill -9 of the controller's node in an update", false, () -> {
                 cloud.command("resume", "shop", "--no-wait");

@@ -26,7 +26,8 @@ final class LastReceived {
     /** Nothing happens unless it is a call that received messages. */
     void add(long call, QueueReply answer, long nowNanos) {
         if (call != 0 && answer instanceof QueueReply.Messages received && !received.messages().isEmpty()) {
-            int size = received.messages().stream().mapToInt(message -> MESSAGE_BYTES + message.text().length).sum();
+            int size = received.messages().stream()
+                    .mapToInt(message -> MESSAGE_BYTES + message.text().length + message.error().length()).sum();
             Received before = calls.put(call, new Received(received, size, nowNanos));
             bytes += size - (before == null ? 0 : before.bytes);
             forget(nowNanos);

@@ -1,10 +1,12 @@
 package io.lazuli.storage.partition.queue;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
  * A message's row as it is stored; fields are read from the bytes, so that a message in memory is one array.
  * Layout: version 1, flags 1, tag 8, nonce 8, insertedAt 8, expiresAt 8, text.
+ * From format level 6 on a flag can say that an error and its length (4) follow the text.
  *
  * @param value never changed
  */
@@ -15,6 +17,7 @@ record MessageRow(byte[] value) {
 
     private static final int TEXT_AT = 34;
     private static final byte LEASED = 1;
+    private static final byte WITH_ERROR = 2;
 
     MessageRow {
         QueueRows.checkVersion(value, TEXT_AT, "message");
@@ -40,6 +43,29 @@ record MessageRow(byte[] value) {
         return new MessageRow(leased);
     }
 
+    /** For a row that has none. An empty error changes nothing. */
+    MessageRow withError(String error) {
+        if (error.isEmpty()) {
+            return this;
+        }
+        byte[] added = error.getBytes(StandardCharsets.UTF_8);
+        byte[] longer = Arrays.copyOf(value, value.length + added.length + Integer.BYTES);
+        longer[1] |= WITH_ERROR;
+        System.arraycopy(added, 0, longer, value.length, added.length);
+        QueueRows.putInt(longer, longer.length - Integer.BYTES, added.length);
+        return new MessageRow(longer);
+    }
+
+    String error() {
+        int from = textEnd();
+        return from == value.length ? "" : new String(value, from, value.length - Integer.BYTES - from, StandardCharsets.UTF_8);
+    }
+
+    private int textEnd() {
+        int lengthAt = value.length - Integer.BYTES;
+        return (value[1] & WITH_ERROR) == 0 ? value.length : lengthAt - QueueRows.getInt(value, lengthAt);
+    }
+
     boolean leased() {
         return (value[1] & LEASED) != 0;
     }
@@ -62,7 +88,7 @@ record MessageRow(byte[] value) {
     }
 
     byte[] text() {
-        return Arrays.copyOfRange(value, TEXT_AT, value.length);
+        return Arrays.copyOfRange(value, TEXT_AT, textEnd());
     }
 
     int bytes() {

@@ -64,9 +64,15 @@ public sealed interface QueueRequest extends QueueCommand, WireMessage, Bounceab
      * Answered with {@link QueueReply.Updated}.
      *
      * @param text null keeps it
+     * @param release whether the last receive is taken off the dequeue count
      */
     record Update(String entityId, String messageId, String popReceipt, byte[] text, long visibilityTimeoutMillis,
-            ActorRef<QueueReply> replyTo, long call) implements QueueRequest {
+            ActorRef<QueueReply> replyTo, long call, boolean release) implements QueueRequest {
+
+        public Update(String entityId, String messageId, String popReceipt, byte[] text, long visibilityTimeoutMillis,
+                ActorRef<QueueReply> replyTo, long call) {
+            this(entityId, messageId, popReceipt, text, visibilityTimeoutMillis, replyTo, call, false);
+        }
 
         public Update(String entityId, String messageId, String popReceipt, byte[] text, long visibilityTimeoutMillis,
                 ActorRef<QueueReply> replyTo) {

@@ -62,6 +62,10 @@ public interface QueueService {
     CompletionStage<UpdatedMessage> update(
             String account, String queue, String messageId, String popReceipt, byte[] text, long visibilityTimeoutMillis);
 
+    /** As {@link #update} without a text, and takes the last receive off the message's dequeue count. */
+    CompletionStage<UpdatedMessage> release(
+            String account, String queue, String messageId, String popReceipt, long visibilityTimeoutMillis);
+
     CompletionStage<Void> delete(String account, String queue, String messageId, String popReceipt);
 
     CompletionStage<Void> clear(String account, String queue);
@@ -74,14 +78,38 @@ public interface QueueService {
 
     record QueueProperties(Map<String, String> metadata, long approximateMessageCount) {}
 
-    /** @param timeToLiveMillis -1 for never; {@code text} is the message's UTF-8 text, at most 64 KiB, given away */
-    record MessageDraft(byte[] text, long timeToLiveMillis, long visibilityTimeoutMillis) {}
+    /**
+     * @param timeToLiveMillis -1 for never; {@code text} is the message's UTF-8 text, at most 64 KiB, given away
+     * @param error why it is a poison message, at most 4 KiB; else empty. Kept until the text is replaced.
+     */
+    record MessageDraft(byte[] text, long timeToLiveMillis, long visibilityTimeoutMillis, String error) {
+
+        public MessageDraft {
+            // A node of an earlier version sends none.
+            error = error == null ? "" : error;
+        }
+
+        public MessageDraft(byte[] text, long timeToLiveMillis, long visibilityTimeoutMillis) {
+            this(text, timeToLiveMillis, visibilityTimeoutMillis, "");
+        }
+    }
 
     record EnqueuedMessage(String messageId, String popReceipt, long insertedAtMillis, long expiresAtMillis, long nextVisibleAtMillis) {}
 
     record QueueMessage(
             String messageId, String popReceipt, long insertedAtMillis, long expiresAtMillis, long nextVisibleAtMillis,
-            int dequeueCount, byte[] text) {}
+            int dequeueCount, byte[] text, String error) {
+
+        public QueueMessage {
+            error = error == null ? "" : error;
+        }
+
+        public QueueMessage(
+                String messageId, String popReceipt, long insertedAtMillis, long expiresAtMillis, long nextVisibleAtMillis,
+                int dequeueCount, byte[] text) {
+            this(messageId, popReceipt, insertedAtMillis, expiresAtMillis, nextVisibleAtMillis, dequeueCount, text, "");
+        }
+    }
 
     record UpdatedMessage(String popReceipt, long nextVisibleAtMillis) {}
 }

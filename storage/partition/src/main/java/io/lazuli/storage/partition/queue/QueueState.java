@@ -103,7 +103,7 @@ final class QueueState {
         long sequence = reads.takeSequence();
         boolean delayed = draft.visibilityTimeoutMillis() > 0;
         MessageRow row = MessageRow.of(delayed, random.getAsLong(), random.getAsLong(), now.dateMillis(),
-                expiryOf(draft.timeToLiveMillis(), now.dateMillis()), draft.text());
+                expiryOf(draft.timeToLiveMillis(), now.dateMillis()), draft.text()).withError(draft.error());
         long receiptMillis = now.dateMillis();
         changes.put(QueueRows.messageKey(sequence), row.value());
         reads.messageWritten(sequence, row);
@@ -134,7 +134,8 @@ final class QueueState {
             Lease lease = relet(message.sequence, message.row, message.lease, now.orderMillis() + visibilityTimeoutMillis, dequeueCount);
             messages.add(new QueueMessage(
                     new MessageId(lease.sequence(), lease.tag()).text(), lease.receipt().text(), lease.insertedAtMillis(),
-                    lease.expiresAtMillis(), now.dateOf(lease.visibleAtMillis()), dequeueCount, message.row.text()));
+                    lease.expiresAtMillis(), now.dateOf(lease.visibleAtMillis()), dequeueCount, message.row.text(),
+                    message.row.error()));
         }
         return new Answer(new QueueReply.Messages(messages));
     }
@@ -153,7 +154,7 @@ final class QueueState {
             int dequeueCount = message.lease == null ? 0 : message.lease.dequeueCount();
             messages.add(new QueueMessage(
                     new MessageId(message.sequence, message.row.tag()).text(), "", message.row.insertedAtMillis(),
-                    message.row.expiresAtMillis(), 0, dequeueCount, message.row.text()));
+                    message.row.expiresAtMillis(), 0, dequeueCount, message.row.text(), message.row.error()));
         }
         return new Answer(new QueueReply.Messages(messages));
     }
@@ -164,7 +165,8 @@ final class QueueState {
      * @param text null keeps it
      * @param found null, or what the {@link Decision.LookUp} that this request was answered with has found just now
      */
-    Decision update(String messageId, String popReceipt, byte[] text, long visibilityTimeoutMillis, RowRead.Rows.Found found, QueueTime now) {
+    Decision update(String messageId, String popReceipt, byte[] text, long visibilityTimeoutMillis, boolean release,
+            RowRead.Rows.Found found, QueueTime now) {
         if (header != QueueHeader.LIVE) {
             return notServing();
         }
@@ -182,15 +184,16 @@ final class QueueState {
                     rewrite(former.sequence(), MessageRow.of(true, former.tag(), former.nonce(), former.insertedAtMillis(),
                             former.expiresAtMillis(), text));
                 }
-                yield updated(relet(former.sequence(), null, former, now.orderMillis() + visibilityTimeoutMillis, former.dequeueCount()), now);
+                int dequeueCount = Math.max(0, former.dequeueCount() - (release ? 1 : 0));
+                yield updated(relet(former.sequence(), null, former, now.orderMillis() + visibilityTimeoutMillis, dequeueCount), now);
             }
             case Target.Fresh message -> {
                 MessageRow former = message.row();
                 if (former.expiresAtMillis() < now.dateMillis() + visibilityTimeoutMillis) {
                     yield refused(StorageErrorCode.OUT_OF_RANGE_QUERY_PARAMETER_VALUE);
                 }
-                MessageRow row = MessageRow.of(true, former.tag(), former.nonce(), former.insertedAtMillis(),
-                        former.expiresAtMillis(), text == null ? former.text() : text);
+                MessageRow row = text == null ? former.asLeased() : MessageRow.of(
+                        true, former.tag(), former.nonce(), former.insertedAtMillis(), former.expiresAtMillis(), text);
                 rewrite(message.sequence(), row);
                 yield updated(relet(message.sequence(), row, null, now.orderMillis() + visibilityTimeoutMillis, 0), now);
             }

@@ -232,7 +232,7 @@ final class ServingQueue {
             case QueueRequest.Receive receive -> state.receive(receive.count(), receive.visibilityTimeoutMillis(), now);
             case QueueRequest.Peek peek -> state.peek(peek.count(), now);
             case QueueRequest.Update update -> state.update(update.messageId(), update.popReceipt(), update.text(),
-                    update.visibilityTimeoutMillis(), found, now);
+                    update.visibilityTimeoutMillis(), update.release(), found, now);
             case QueueRequest.Delete delete -> state.delete(delete.messageId(), delete.popReceipt(), found, now);
             case QueueRequest.Clear clear -> state.clear();
             case QueueRequest.Count count -> state.count();

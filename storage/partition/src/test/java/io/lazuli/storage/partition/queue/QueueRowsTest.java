@@ -52,7 +52,15 @@ class QueueRowsTest {
                 .add("header importing", QueueHeader.IMPORTING.value())
                 .add("refused hand-over key", QueueRows.refusedKey())
                 .add("refused hand-over", QueueRows.refusedValue(17))
+                .add("message with error", MESSAGE.withError("bad").value())
                 .check();
+    }
+
+    @Test
+    void anErrorStaysApartFromTheText() {
+        MessageRow row = new MessageRow(MESSAGE.withError("böse").asLeased().value());
+        assertArrayEquals(MESSAGE.text(), row.text());
+        assertEquals(List.of("", "böse"), List.of(MESSAGE.error(), row.error()));
     }
 
     @Test

@@ -172,7 +172,7 @@ class QueueStatePropertyTest {
                 byte[] bytes = text == null ? null : text.getBytes(StandardCharsets.UTF_8);
                 long visibilityTimeoutMillis = random.nextInt(50);
                 QueueReply reply = queue.ask(found -> queue.state.update(
-                        receipt[0], receipt[1], bytes, visibilityTimeoutMillis, found, now()), this::meanwhile, now());
+                        receipt[0], receipt[1], bytes, visibilityTimeoutMillis, false, found, now()), this::meanwhile, now());
                 var refusal = model.refusal(receipt[0], receipt[1], date());
                 if (refusal.isPresent()) {
                     assertEquals(new QueueReply.Refused(refusal.get()), reply);

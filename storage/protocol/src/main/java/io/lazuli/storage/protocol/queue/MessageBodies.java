@@ -1,9 +1,11 @@
 package io.lazuli.storage.protocol.queue;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.HttpDates;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.queue.QueueService.EnqueuedMessage;
+import io.lazuli.storage.partition.queue.QueueService.MessageDraft;
 import io.lazuli.storage.partition.queue.QueueService.QueueMessage;
 import io.lazuli.storage.protocol.http.BadRequests;
 import io.lazuli.storage.protocol.http.ServiceVersion;
@@ -24,15 +26,29 @@ final class MessageBodies {
     static final int MAX_BODY_BYTES = 6 * MAX_TEXT_BYTES + 4 * 1024;
 
     private static final String LARGE_SINCE = "2011-08-18";
+    private static final int MAX_ERROR_BYTES = 4 * 1024;
     private static final int LIST_BYTES = 160;
     private static final int MESSAGE_BYTES = 512;
 
     private MessageBodies() {}
 
-    /** The new message's text. @throws StorageException also MissingRequiredXmlNode without a MessageText */
-    static byte[] readText(byte[] body, ServiceVersion version) {
-        XmlElement text = XmlBodies.required(XmlBodies.root(body, "QueueMessage"), "MessageText");
-        return checked(text, version);
+    /** A new message. @throws StorageException also MissingRequiredXmlNode without a MessageText */
+    static MessageDraft readDraft(byte[] body, ServiceVersion version, long timeToLiveMillis, long visibilityTimeoutMillis) {
+        XmlElement message = XmlBodies.root(body, "QueueMessage");
+        byte[] text = checked(XmlBodies.required(message, "MessageText"), version);
+        return new MessageDraft(text, timeToLiveMillis, visibilityTimeoutMillis, error(message));
+    }
+
+    /** Ours, for poison messages. It is ignored while a node might be unable to read it. */
+    private static String error(XmlElement message) {
+        XmlElement error = message.child("LazuliError");
+        if (error == null || FormatLevel.current() < FormatLevel.ROLE_STATE) {
+            return "";
+        }
+        if (error.textLengthBytes() > MAX_ERROR_BYTES) {
+            throw BadRequests.invalidXml("LazuliError has more than " + MAX_ERROR_BYTES + " bytes");
+        }
+        return error.text();
     }
 
     /** The text that an update sets, or null if it sets none. */

@@ -36,6 +36,8 @@ final class MessageRequests {
     private static final String TIME_TO_LIVE = "messagettl";
     /** Ours: for so many seconds an answer without messages waits for one. Azure ignores it, and answers at once. */
     private static final String MAX_WAIT = "lazuli-maxwait";
+    /** Ours: an update without a text takes the last receive off the dequeue count. */
+    private static final String RELEASE = "lazuli-release";
 
     private final QueueService queues;
 
@@ -52,8 +54,8 @@ final class MessageRequests {
         }
         long timeToLiveMillis = timeToLiveSeconds == NEVER ? NEVER : timeToLiveSeconds * 1000L;
         return new PlannedRequest(MessageBodies.MAX_BODY_BYTES, body -> {
-            byte[] text = MessageBodies.readText(body, request.version());
-            return queues.put(request.account(), queue, new MessageDraft(text, timeToLiveMillis, visibilitySeconds * 1000L))
+            MessageDraft draft = MessageBodies.readDraft(body, request.version(), timeToLiveMillis, visibilitySeconds * 1000L);
+            return queues.put(request.account(), queue, draft)
                     .thenApply(message -> request.version().isSince(ANSWER_TO_PUT_SINCE)
                             ? Reply.xml(201, MessageBodies.write(message))
                             : Reply.empty(201));
@@ -84,16 +86,22 @@ final class MessageRequests {
         PlannedRequest receive = new PlannedRequest(0, MessageBodies.answerBytes(count),
                 body -> queues.receive(request.account(), queue, count, visibilitySeconds * 1000L)
                         .thenApply(messages -> Reply.xml(200, MessageBodies.writeReceived(messages))));
+        return waiting(receive, request, queue);
+    }
+
+    private PlannedRequest waiting(PlannedRequest read, ServiceRequest request, String queue) {
         long maxWaitMillis = Parameters.numberWithin(request, MAX_WAIT, 0, MAX_WAIT_SECONDS, 0) * 1000L;
         return maxWaitMillis == 0
-                ? receive
-                : receive.after(maxWaitMillis, () -> queues.awaitMessage(request.account(), queue, maxWaitMillis));
+                ? read
+                : read.after(maxWaitMillis, () -> queues.awaitMessage(request.account(), queue, maxWaitMillis));
     }
 
     PlannedRequest peek(ServiceRequest request, String queue) {
         int count = count(request);
-        return new PlannedRequest(0, MessageBodies.answerBytes(count), body -> queues.peek(request.account(), queue, count)
-                .thenApply(messages -> Reply.xml(200, MessageBodies.writePeeked(messages))));
+        PlannedRequest peek = new PlannedRequest(0, MessageBodies.answerBytes(count),
+                body -> queues.peek(request.account(), queue, count)
+                        .thenApply(messages -> Reply.xml(200, MessageBodies.writePeeked(messages))));
+        return waiting(peek, request, queue);
     }
 
     PlannedRequest update(ServiceRequest request, String queue, String messageId) {
@@ -108,7 +116,9 @@ final class MessageRequests {
         }
         return new PlannedRequest(MessageBodies.MAX_BODY_BYTES, body -> {
             byte[] text = MessageBodies.readOptionalText(body, request.version());
-            return queues.update(request.account(), queue, messageId, popReceipt, text, visibilitySeconds * 1000L)
+            return (text == null && "true".equals(request.query().first(RELEASE))
+                    ? queues.release(request.account(), queue, messageId, popReceipt, visibilitySeconds * 1000L)
+                    : queues.update(request.account(), queue, messageId, popReceipt, text, visibilitySeconds * 1000L))
                     .thenApply(updated -> Reply.empty(204)
                             .header("x-ms-popreceipt", updated.popReceipt())
                             .header("x-ms-time-next-visible", HttpDates.format(updated.nextVisibleAtMillis())));

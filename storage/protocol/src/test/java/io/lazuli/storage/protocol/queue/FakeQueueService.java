@@ -217,6 +217,13 @@ public final class FakeQueueService extends FakeService implements QueueService 
     }
 
     @Override
+    public CompletionStage<UpdatedMessage> release(
+            String account, String queue, String messageId, String popReceipt, long visibilityTimeoutMillis) {
+        return answer(() -> held(find(account, queue), messageId, popReceipt).dequeueCount--)
+                .thenCompose(count -> update(account, queue, messageId, popReceipt, null, visibilityTimeoutMillis));
+    }
+
+    @Override
     public CompletionStage<Void> delete(String account, String queue, String messageId, String popReceipt) {
         return answer(() -> {
             Queue found = find(account, queue);

@@ -174,6 +174,15 @@ public final class PartitionedQueueService implements QueueService {
     }
 
     @Override
+    public CompletionStage<UpdatedMessage> release(
+            String account, String queue, String messageId, String popReceipt, long visibilityTimeoutMillis) {
+        long call = partitions.newCall();
+        return askQueue(account, queue, (id, replyTo) ->
+                new QueueRequest.Update(id, messageId, popReceipt, null, visibilityTimeoutMillis, replyTo, call, true))
+                .thenApply(reply -> ((QueueReply.Updated) reply).message());
+    }
+
+    @Override
     public CompletionStage<Void> delete(String account, String queue, String messageId, String popReceipt) {
         long call = partitions.newCall();
         return done(askQueue(account, queue, (id, replyTo) -> new QueueRequest.Delete(id, messageId, popReceipt, replyTo, call)));

@@ -1,0 +1,113 @@
+package io.lazuli.storage.conformance.fault;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Long runs of queue roles, on as many nodes as {@code -Dlazuli.fault.queueRoleNodes} says. Times are printed, not asserted. */
+@EnabledIfSystemProperty(named = QueueRoleIT.NODES_PROPERTY, matches = "[0-9]+")
+class QueueRoleIT {
+
+    static final String NODES_PROPERTY = "lazuli.fault.queueRoleNodes";
+
+    private static final int NODES = Integer.getInteger(NODES_PROPERTY, 1);
+    private static final int BACKLOG = NODES == 1 ? 80_000 : 30_000;
+    private static final int SENDERS = 64;
+    private static final int TIMED_MESSAGES = 300;
+    private static final long PACE_NANOS = 40_000_000;
+
+    @TempDir
+    private Path files;
+    @AutoClose
+    private final LazuliCloud cloud = LazuliCloud.start(NODES);
+    private QueueRoleTrial trial;
+
+    @BeforeEach
+    void connect() {
+        trial = new QueueRoleTrial(cloud, files);
+    }
+
+    @Test
+    void speed() throws IOException {
+        trial.queue.createIfAbsent();
+        for (int loops : List.of(1, 16)) {
+            measureRate("kind = worker, settings.loops = " + loops);
+            trial.remove();
+        }
+        measureRate("kind = queue");
+        trial.awaitEmpty();
+        for (int i = 0; i < TIMED_MESSAGES; i++) {
+            LockSupport.parkNanos(PACE_NANOS);
+            // On Linux all processes have the same nanoTime.
+            trial.queue.put("time " + System.nanoTime());
+        }
+        trial.awaitEmpty();
+        double[] millis = trial.notes("time").stream().mapToDouble(nanos -> Long.parseLong(nanos) / 1e6).sorted().toArray();
+        assertEquals(TIMED_MESSAGES, millis.length);
+        System.out.printf(Locale.ROOT, "from put to handler: p50 %.1f ms, p99 %.1f ms%n",
+                millis[millis.length / 2], millis[millis.length * 99 / 100 - 1]);
+    }
+
+    @Test
+    void nothingIsLostOrHandledByTwoAtOnceWhileNodesAreKilled() throws IOException {
+        trial.checkPoisonAndStops();
+        trial.deploy("kind = queue, visibility-timeout = 10 s, instances = " + NODES);
+        Set<String> sent = new HashSet<>();
+        for (String node : cloud.nodeIds()) {
+            for (int i = 0; i < 1_000; i++) {
+                sent.add(node + "-" + i);
+                // Some outlast their visibility timeout.
+                trial.queue.put("work " + node + "-" + i + " " + (i % 50 == 0 ? 12_000 : 300));
+            }
+            cloud.kill(node);
+            cloud.awaitWhole(180_000);
+        }
+        trial.awaitEmpty();
+        assertEquals(sent, Set.copyOf(trial.notes("done")));
+        assertEquals(List.of(), trial.notes("overlap"));
+        System.out.printf(Locale.ROOT, "%d messages, %d handlers begun, %d finished%n",
+                sent.size(), trial.notes("begun").size(), trial.notes("done").size());
+    }
+
+    private void measureRate(String keys) throws IOException {
+        AtomicLong missing = new AtomicLong(BACKLOG - trial.queue.approximateMessageCount());
+        try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < SENDERS; i++) {
+                senders.execute(() -> {
+                    while (missing.getAndDecrement() > 0) {
+                        trial.queue.put("nothing");
+                    }
+                });
+            }
+        }
+        trial.deploy(keys);
+        long before = workOff(BACKLOG / 2, 12);
+        long fromNanos = System.nanoTime();
+        long handled = before - workOff(BACKLOG / 20, 8);
+        System.out.printf(Locale.ROOT, "%s: %.0f messages/s%n", keys, handled * 1e9 / (System.nanoTime() - fromNanos));
+    }
+
+    /** Returns how many messages are left. */
+    private long workOff(long downTo, int maxSeconds) {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(maxSeconds);
+        WebFaultIT.await("the role has worked",
+                () -> System.nanoTime() - endNanos > 0 || trial.queue.approximateMessageCount() <= downTo);
+        return trial.queue.approximateMessageCount();
+    }
+}
