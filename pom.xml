@@ -27,6 +27,7 @@
     <module>samples/word-count</module>
     <module>samples/guestbook</module>
     <module>runtime/node</module>
+    <module>runtime/dist</module>
     <module>storage/conformance</module>
     <module>runtime/bench</module>
   </modules>

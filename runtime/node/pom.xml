@@ -25,10 +25,13 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-admin</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cli</artifactId></dependency>
-    <!-- Not needed by the node: it makes the sample be built before, because it is part of the distribution. -->
+    <!-- Not needed by the node: they make samples and testkit be built before, which are part of the distribution. -->
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-word-count</artifactId><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-guestbook</artifactId><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-testkit</artifactId><version>${project.version}</version>
+      <type>pom</type><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
@@ -44,7 +47,7 @@
 
   <build>
     <plugins>
-      <!-- The distribution that runtime/bin/lazuli runs: bin/, lib/, samples/, feeder-lib/, conf/. -->
+      <!-- The distribution that runtime/bin/lazuli runs: bin/, lib/, samples/, feeder-lib/, conf/, repository/. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -83,6 +86,10 @@
               <copy todir="${lazuli.distribution}" preservelastmodified="true"><fileset dir="${root}" includes="LICENSE,README.md,runtime/docs/*.md,samples/*/README.md"/></copy>
               <copy todir="${lazuli.distribution}/bin" preservelastmodified="true"><fileset dir="${root}/runtime/bin"/></copy>
               <chmod file="${lazuli.distribution}/bin/lazuli" perm="755"/>
+              <exec executable="sh" failonerror="true">
+                <arg file="${root}/runtime/dist/make-repository"/><arg value="${project.version}"/><arg file="${lazuli.distribution}"/>
+                <env key="MAVEN_JDK" value="${java.home}"/>
+              </exec>
               <touch file="${lazuli.distribution}/built"/>
             </target>
           </configuration>

@@ -5,13 +5,17 @@ import io.lazuli.cli.blob.BlobCommand;
 import io.lazuli.cli.command.AccountCommand;
 import io.lazuli.cli.command.BuildCommand;
 import io.lazuli.cli.command.DeployCommand;
+import io.lazuli.cli.command.DevCommand;
 import io.lazuli.cli.command.DiffCommand;
 import io.lazuli.cli.command.DownCommand;
 import io.lazuli.cli.command.GlobalOptions;
 import io.lazuli.cli.command.HistoryCommand;
+import io.lazuli.cli.command.JavaHomeCommand;
 import io.lazuli.cli.command.JobsCommand;
 import io.lazuli.cli.command.LogsCommand;
+import io.lazuli.cli.command.NewCommand;
 import io.lazuli.cli.command.NodeCommand;
+import io.lazuli.cli.command.PrepareCommand;
 import io.lazuli.cli.command.PsCommand;
 import io.lazuli.cli.command.QueueCommand;
 import io.lazuli.cli.command.RehearseCommand;
@@ -30,6 +34,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -56,9 +61,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
             UpCommand.class, DownCommand.class, StatusCommand.class, DeployCommand.class, PsCommand.class, ScaleCommand.class,
             SetCommand.class, DiffCommand.class, SwapCommand.class, ResumeCommand.class, RollbackCommand.class, HistoryCommand.class,
-            RunCommand.class, JobsCommand.class,
+            RunCommand.class, JobsCommand.class, NewCommand.class, DevCommand.class,
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
-            DemoCommand.class, NodeCommand.class, BuildCommand.class, RehearseCommand.class
+            DemoCommand.class, NodeCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
+            RehearseCommand.class
         })
 public final class Main implements Runnable, GlobalOptions {
 
@@ -134,6 +140,15 @@ public final class Main implements Runnable, GlobalOptions {
     @Override
     public Console console() {
         return console;
+    }
+
+    @Override
+    public int execute(String... command) {
+        List<String> line = new ArrayList<>(List.of(command));
+        line.add("--data=" + data());
+        endpoints.forEach(endpoint -> line.add("--endpoint=" + endpoint));
+        token().ifPresent(given -> line.add("--token=" + given));
+        return run(console, line.toArray(String[]::new));
     }
 
     @Override

@@ -116,6 +116,26 @@ class LauncherTest {
         }
     }
 
+    @Test
+    void theDistributionsOwnJdkGoesBeforeThatOfTheMachine() throws Exception {
+        Files.move(jdk("own", "21"), launcher.resolveSibling("../jdk"));
+        assertTrue(run(launcher, Map.of("JAVA_HOME", jdk("newer", "99").toString()), "ps").output().contains("jdk own"));
+    }
+
+    @Test
+    void anInstalledDistributionKeepsArchivesInTheUsersCacheUntilAnUpgrade() throws Exception {
+        Map<String, String> environment = Map.of("LAZULI_JAVA_HOME", jdk("asked", "25").toString(), "XDG_CACHE_HOME", "");
+        Files.createFile(launcher.resolveSibling("../managed"));
+        Path built = Files.writeString(launcher.resolveSibling("../built"), "first");
+        run(launcher, environment, "node");
+        Path archive = Files.createFile(home.resolve(".cache/lazuli").toFile().listFiles()[0].toPath().resolve("node.jsa"));
+        assertTrue(run(launcher, environment, "node").output().contains("SharedArchiveFile=" + archive));
+
+        Files.writeString(built, "second");
+        assertFalse(run(launcher, environment, "node").output().contains("SharedArchiveFile"));
+        assertFalse(Files.exists(launcher.resolveSibling("../archives")));
+    }
+
     /** A JDK whose java prints the JDK's name and its arguments, each in brackets. */
     private Path jdk(String name, String version) throws IOException {
         Path jdk = home.resolve(name);
@@ -134,7 +154,7 @@ class LauncherTest {
     private Run run(Path script, Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(script.toString()).redirectErrorStream(true);
         builder.command().addAll(List.of(arguments));
-        builder.environment().keySet().removeAll(List.of("LAZULI_JAVA_HOME", "JAVA_HOME", "LAZULI_NODE_OPTS"));
+        builder.environment().keySet().removeAll(List.of("LAZULI_JAVA_HOME", "JAVA_HOME", "LAZULI_NODE_OPTS", "LAZULI_CACHE"));
         builder.environment().put("HOME", home.toString());
         builder.environment().putAll(environment);
         Process process = builder.start();

@@ -21,4 +21,7 @@ public interface GlobalOptions {
     Optional<String> token();
 
     Console console();
+
+    /** Runs another command for the same cloud. It tells its failures itself. Returns its exit status. */
+    int execute(String... command);
 }

@@ -16,6 +16,11 @@ final class InstanceWatch {
 
     /** @return whether all became ready in time */
     static boolean awaitReady(AdminClient admin, Console console, String deployment, long timeoutMillis) {
+        return awaitReady(admin, console, deployment, timeoutMillis, false);
+    }
+
+    /** @param failFast whether an instance that has failed ends the wait, with a {@link CliException} */
+    static boolean awaitReady(AdminClient admin, Console console, String deployment, long timeoutMillis, boolean failFast) {
         long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
         while (true) {
             try {
@@ -29,6 +34,9 @@ final class InstanceWatch {
                     console.clearProgress();
                     return true;
                 }
+                if (failFast) {
+                    instances(admin, deployment).forEach(InstanceWatch::requireNoFailure);
+                }
                 console.progress(ready + " of " + wanted + " instances ready" + states(admin, deployment));
             } catch (AdminException e) {
                 if (e.status() != 503) {
@@ -40,6 +48,13 @@ final class InstanceWatch {
                 return false;
             }
             Processes.pause();
+        }
+    }
+
+    private static void requireNoFailure(JsonNode instance) {
+        String state = instance.path("state").asText();
+        if (state.equals("Cycling") || state.equals("Failed")) {
+            throw new CliException(PsCommand.instanceName(instance) + " has failed: " + instance.path("lastError").asText());
         }
     }
 

@@ -1,14 +1,10 @@
 package io.lazuli.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -18,7 +14,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "logs", description = "Prints the logs of a deployment's instances.")
 public final class LogsCommand extends CloudCommand {
 
-    private static final int PAGE_BYTES = 64 * 1024;
     private static final long FOLLOW_INTERVAL_NANOS = 500_000_000;
 
     @Parameters(paramLabel = "NAME[/ROLE/INDEX]", description = "A deployment, or one of its instances.")
@@ -31,8 +26,6 @@ public final class LogsCommand extends CloudCommand {
             + "duration, instance, request id.")
     private boolean requests;
 
-    private final Map<String, Long> offsets = new LinkedHashMap<>();
-
     @Override
     public Integer call() {
         AdminClient admin = admin();
@@ -41,13 +34,14 @@ public final class LogsCommand extends CloudCommand {
         admin.get(deploymentPath(address.deployment()));
         Optional<String> instance = one ? Optional.of(address.role() + "/" + address.index()) : Optional.empty();
         RequestLogPrinter requestLog = new RequestLogPrinter(admin, console(), address.deployment(), instance);
+        InstanceLogPrinter logs = new InstanceLogPrinter(admin, console(), address.deployment());
         while (true) {
             try {
                 if (requests) {
                     requestLog.printNew();
                 } else {
-                    List<String> instances = instance.map(List::of).orElseGet(() -> instances(admin, name));
-                    instances.forEach(each -> printNew(admin, address.deployment(), each, instances.size() > 1 ? each + " | " : ""));
+                    List<String> instances = instance.map(List::of).orElseGet(logs::instances);
+                    instances.forEach(each -> logs.printNew(each, instances.size() > 1 ? each + " | " : ""));
                 }
             } catch (AdminException | CliException e) {
                 if (!follow) {
@@ -60,30 +54,6 @@ public final class LogsCommand extends CloudCommand {
             }
             LockSupport.parkNanos(FOLLOW_INTERVAL_NANOS);
             Processes.pause();
-        }
-    }
-
-    private static List<String> instances(AdminClient admin, String deployment) {
-        List<String> names = new ArrayList<>();
-        admin.get("/instances?deployment=" + AdminClient.encode(deployment)).path("instances")
-                .forEach(instance -> names.add(PsCommand.instanceName(instance)));
-        return names;
-    }
-
-    private void printNew(AdminClient admin, String deployment, String instance, String prefix) {
-        while (true) {
-            long offset = offsets.getOrDefault(instance, 0L);
-            JsonNode page = admin.get(deploymentPath(deployment) + "/logs?instance=" + AdminClient.encode(instance)
-                    + "&offset=" + offset + "&maxBytes=" + PAGE_BYTES);
-            String text = page.path("text").asText("");
-            long next = page.path("nextOffset").asLong(offset);
-            offsets.put(instance, next);
-            if (!text.isEmpty()) {
-                console().printRaw(prefix.isEmpty() ? text : text.lines().map(line -> prefix + line + "\n").reduce("", String::concat));
-            }
-            if (text.isEmpty() || next == offset) {
-                return;
-            }
         }
     }
 }

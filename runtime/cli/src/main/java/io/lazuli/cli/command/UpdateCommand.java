@@ -20,6 +20,10 @@ abstract class UpdateCommand extends CloudCommand {
             + DEFAULT_TIMEOUT_SECONDS + " for a first deploy). An update goes on afterwards.")
     private Integer timeoutSeconds;
 
+    /** For {@link DevCommand}, whose user mends a first version that fails instead of waiting for it. */
+    @Option(names = "--fail-fast", hidden = true)
+    private boolean failFast;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -77,7 +81,7 @@ abstract class UpdateCommand extends CloudCommand {
     }
 
     private boolean isReadyInTime(AdminClient admin, String name) {
-        return noWait || InstanceWatch.awaitReady(admin, console(), name, readySeconds() * 1000L);
+        return noWait || InstanceWatch.awaitReady(admin, console(), name, readySeconds() * 1000L, failFast);
     }
 
     private int readySeconds() {

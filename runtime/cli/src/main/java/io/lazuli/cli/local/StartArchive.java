@@ -39,9 +39,14 @@ public final class StartArchive {
 
     /** @param note is told, in a line for people, that it takes a moment */
     public static void recordIfMissing(Consumer<String> note) {
+        recordIfMissing(true, note);
+    }
+
+    /** @param ofNodes false to record only that of role hosts, which needs no cloud */
+    public static void recordIfMissing(boolean ofNodes, Consumer<String> note) {
         String directory = System.getProperty("lazuli.archives");
         String home = System.getProperty("lazuli.home");
-        if (directory == null || home == null) {
+        if (directory == null || home == null || !Files.isWritable(Path.of(directory))) {
             return;
         }
         Path archive = Path.of(directory, NAME);
@@ -49,12 +54,12 @@ public final class StartArchive {
         Path libraries = Path.of(home, "lib");
         try (FileChannel lock = FileChannel.open(
                 Path.of(directory, "lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            if (lock.tryLock() == null || (isCurrent(archive, libraries) && isCurrent(roleHostArchive, libraries))) {
+            if (lock.tryLock() == null || ((!ofNodes || isCurrent(archive, libraries)) && isCurrent(roleHostArchive, libraries))) {
                 return;
             }
             note.accept("lazuli: preparing fast starts for this JDK (once)");
             deleteUnfinished(Path.of(directory));
-            if (!isCurrent(archive, libraries)) {
+            if (ofNodes && !isCurrent(archive, libraries)) {
                 record(archive);
             }
             if (!isCurrent(roleHostArchive, libraries)) {

@@ -1,0 +1,16 @@
+package io.lazuli.cli.project;
+
+import java.util.Locale;
+
+/** What {@code lazuli new} can write. Each has a folder of its name among the {@link Templates}. */
+public enum ProjectKind {
+    WORKER,
+    QUEUE,
+    WEB,
+    ACTOR;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,15 @@
+# kubectl apply -k kubernetes; the manual's page kubernetes.md has the steps around it.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - nodes.yaml
+  - network.yaml
+configMapGenerator:
+  - name: lazuli
+    files:
+      - node.conf
+images:
+  # Name the image that you have built from the Containerfile.
+  - name: lazuli
+    newName: localhost/lazuli
+    newTag: "0.1"

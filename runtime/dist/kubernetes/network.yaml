@@ -1,0 +1,40 @@
+# Gives each pod its DNS name, also while it starts and stops.
+apiVersion: v1
+kind: Service
+metadata:
+  name: lazuli-nodes
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {app.kubernetes.io/name: lazuli}
+  ports:
+    - {name: cluster, port: 25520}
+---
+# For clients: the nodes that are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: lazuli
+spec:
+  selector: {app.kubernetes.io/name: lazuli}
+  ports:
+    - {name: blob, port: 10000}
+    - {name: queue, port: 10001}
+    - {name: table, port: 10002}
+    - {name: admin, port: 10080}
+    - {name: gateway, port: 10088}
+---
+# The ports between nodes have no authentication, so only nodes may reach them.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: lazuli
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/name: lazuli}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels: {app.kubernetes.io/name: lazuli}
+    - ports: [{port: 10000}, {port: 10001}, {port: 10002}, {port: 10080}, {port: 10088}]

@@ -1,0 +1,98 @@
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: lazuli
+spec:
+  serviceName: lazuli-nodes
+  replicas: 3
+  # After a stop of all pods, none is ready before most of them run.
+  podManagementPolicy: Parallel
+  # Time for a node's replicas to catch up before an update stops the next node.
+  minReadySeconds: 30
+  selector:
+    matchLabels: {app.kubernetes.io/name: lazuli}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: lazuli}
+    spec:
+      # A node takes at most about 120 s to hand over its instances and what it leads.
+      terminationGracePeriodSeconds: 150
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      dnsConfig:
+        # The names of nodes are complete, so the search domains are tried last.
+        options: [{name: ndots, value: "2"}]
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+          nodeTaintsPolicy: Honor
+          labelSelector:
+            matchLabels: {app.kubernetes.io/name: lazuli}
+      containers:
+        - name: node
+          image: lazuli
+          env:
+            - name: POD_NAME
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: POD_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            - name: LAZULI_NODE_OPTS
+              value: -Xmx1g
+          envFrom:
+            - secretRef: {name: lazuli}
+          ports:
+            - {name: blob, containerPort: 10000}
+            - {name: queue, containerPort: 10001}
+            - {name: table, containerPort: 10002}
+            - {name: admin, containerPort: 10080}
+            - {name: gateway, containerPort: 10088}
+            - {name: cluster, containerPort: 25520}
+          # There is no liveness probe: a node that waits for the others must not be restarted.
+          readinessProbe:
+            httpGet: {path: /ready, port: admin}
+            periodSeconds: 2
+            timeoutSeconds: 2
+          lifecycle:
+            # Services go on sending new connections for a moment after a pod is deleted.
+            preStop:
+              exec: {command: [sleep, "5"]}
+          # Roles run in this container, too. Add what they need.
+          resources:
+            requests: {cpu: 500m, memory: 2Gi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/lazuli}
+            - {name: configuration, mountPath: /etc/lazuli}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - name: configuration
+          configMap: {name: lazuli}
+        - name: tmp
+          emptyDir: {}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 20Gi}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: lazuli
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app.kubernetes.io/name: lazuli}
