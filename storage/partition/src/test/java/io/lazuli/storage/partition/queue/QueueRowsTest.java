@@ -1,5 +1,6 @@
 package io.lazuli.storage.partition.queue;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -52,7 +53,15 @@ class QueueRowsTest {
                 .add("header importing", QueueHeader.IMPORTING.value())
                 .add("refused hand-over key", QueueRows.refusedKey())
                 .add("refused hand-over", QueueRows.refusedValue(17))
+                .add("message with error", MESSAGE.withError("bad").value())
                 .check();
+    }
+
+    @Test
+    void anErrorStaysApartFromTheText() {
+        MessageRow row = new MessageRow(MESSAGE.withError("böse").asLeased().value());
+        assertArrayEquals(MESSAGE.text(), row.text());
+        assertEquals(List.of("", "böse"), List.of(MESSAGE.error(), row.error()));
     }
 
     @Test
