@@ -1,7 +1,5 @@
 package io.lazuli.testkit;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.role.delivery.QueueOptions;
 import io.lazuli.support.persistence.PersistenceScopes;

@@ -10,6 +10,7 @@ import io.lazuli.role.ActorRole;
 import io.lazuli.role.EventUpgrade;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.StoredEvent;
+import io.lazuli.support.persistence.PersistenceFailures;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.ZonedDateTime;
@@ -181,7 +182,7 @@ class PersistenceTest {
 
     private void assertFails(TestActor<Store> diary, String reason) {
         cloud.await(() -> !diary.isRunning());
-        String message = diary.failure().orElseThrow().getMessage();
+        String message = PersistenceFailures.describe(diary.failure().orElseThrow());
         assertTrue(message.contains(reason), message);
     }
 }

@@ -1,5 +1,7 @@
 package io.lazuli.host.code;
 
+import io.lazuli.support.persistence.PersistenceFailures;
+
 /** Says in one line what went wrong in role code. */
 public final class Errors {
 
@@ -11,7 +13,7 @@ public final class Errors {
     public static String describe(Throwable thrown) {
         String line;
         try {
-            line = String.valueOf(thrown).strip().replaceAll("\\s+", " ");
+            line = PersistenceFailures.describe(thrown).strip().replaceAll("\\s+", " ");
         } catch (RuntimeException e) {
             line = thrown.getClass().getName();
         }
