@@ -123,6 +123,8 @@ public final class AdminApi {
         routes(router, "/deployments/:name/jobs/:role/runs", Map.of(HttpMethod.POST, jobs::start));
         routes(router, "/deployments/:name/jobs/:role/runs/:number", Map.of(HttpMethod.GET, jobs::read));
         routes(router, "/deployments/:name/jobs/:role/runs/:number/stop", Map.of(HttpMethod.POST, jobs::stop));
+        EntityRoutes entities = new EntityRoutes(managed.entities(), settings.requestTimeoutMillis());
+        routes(router, "/deployments/:name/entities/:role", Map.of(HttpMethod.GET, entities::list, HttpMethod.POST, entities::ask));
         routes(router, "/instances", Map.of(HttpMethod.GET, deployments::instances));
         router.put(BASE + "/packages/:digest").handler(context -> serve(context, packages::put, 2 * settings.uploadTimeoutMillis()));
         routes(router, "/packages/:digest", Map.of(HttpMethod.GET, packages::find), "PUT");

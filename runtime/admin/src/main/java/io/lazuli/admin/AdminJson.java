@@ -89,6 +89,9 @@ final class AdminJson {
                 .put("instances", role.instances()).put("ready", role.ready());
         if (role.kind() == RoleKind.WEB) {
             json.put("urls", new JsonArray(gateways.urls(new WebRoleInfo(deployment, role.name(), role.routes(), ""))));
+        } else if (!role.routes().isEmpty()) {
+            json.put("urls", new JsonArray(gateways.urls(new WebRoleInfo(deployment, WebRoleInfo.MAIN_ROLE, List.of(), "")).stream()
+                    .map(site -> site + role.name() + "/").toList()));
         }
         return json;
     }

@@ -3,11 +3,13 @@ package io.lazuli.cli;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.blob.BlobCommand;
 import io.lazuli.cli.command.AccountCommand;
+import io.lazuli.cli.command.AskCommand;
 import io.lazuli.cli.command.BuildCommand;
 import io.lazuli.cli.command.DeployCommand;
 import io.lazuli.cli.command.DevCommand;
 import io.lazuli.cli.command.DiffCommand;
 import io.lazuli.cli.command.DownCommand;
+import io.lazuli.cli.command.EntitiesCommand;
 import io.lazuli.cli.command.GlobalOptions;
 import io.lazuli.cli.command.HistoryCommand;
 import io.lazuli.cli.command.JavaHomeCommand;
@@ -61,7 +63,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
             UpCommand.class, DownCommand.class, StatusCommand.class, DeployCommand.class, PsCommand.class, ScaleCommand.class,
             SetCommand.class, DiffCommand.class, SwapCommand.class, ResumeCommand.class, RollbackCommand.class, HistoryCommand.class,
-            RunCommand.class, JobsCommand.class, NewCommand.class, DevCommand.class,
+            RunCommand.class, JobsCommand.class, AskCommand.class, EntitiesCommand.class, NewCommand.class, DevCommand.class,
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
             DemoCommand.class, NodeCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
             RehearseCommand.class

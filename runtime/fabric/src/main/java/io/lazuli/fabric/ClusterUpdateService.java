@@ -18,6 +18,7 @@ import io.lazuli.fabric.api.UpdateService.IfExists;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
+import io.lazuli.fabric.deployment.CallableRoles;
 import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
@@ -27,10 +28,12 @@ import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.deployment.WebRoles;
+import io.lazuli.host.CallableRole;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.FormatLevel;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -170,6 +173,18 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     @Override
+    public CompletionStage<Collection<CallableRole>> callableRoles(String name) {
+        return answering(name, () -> actors.reached(FormatLevel.ROLE_STATE, "commands to actors")
+                .thenCompose(level -> actors.existing(actors.deadlineNanos(), name)).thenApply(CallableRoles::of));
+    }
+
+    @Override
+    public CompletionStage<Void> noteNewEventType(String name, String packageDigest, String className) {
+        return answering(name, () -> actors.change(name, new DeploymentRequest.NoteNewEventType(packageDigest, className))
+                .thenApply(changed -> null));
+    }
+
+    @Override
     public CompletionStage<History> history(String name) {
         return answering(name, () -> actors.existing(actors.deadlineNanos(), name).thenApply(DeploymentInfos::history));
     }
@@ -198,7 +213,7 @@ final class ClusterUpdateService implements UpdateService {
 
     private CompletionStage<?> claimRoutes(DeploymentState state, DeployablePackage checked, boolean staging) {
         List<WebRoleInfo> own = checked.webRoles(state.name());
-        if (staging && own.isEmpty()) {
+        if (staging && own.stream().allMatch(WebRoleInfo::entities)) {
             throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the package has no web role, so nothing can be staged");
         }
         List<WebRoleInfo> wanted = staging ? WebRoles.beside(own, own) : own;

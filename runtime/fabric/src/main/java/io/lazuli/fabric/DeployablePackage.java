@@ -72,13 +72,14 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
     }
 
     List<WebRoleInfo> webRoles(String deployment) {
-        return roles.stream().filter(role -> role.kind() == RoleKind.WEB)
-                .map(role -> new WebRoleInfo(deployment, role.name(), role.options().routes(), "")).toList();
+        return roles.stream().filter(role -> role.options().servesHttp(role.kind()))
+                .map(role -> new WebRoleInfo(deployment, role.name(), role.options().routes(), "", false, List.of(),
+                        role.kind() == RoleKind.ENTITY)).toList();
     }
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
-        if (roles.stream().anyMatch(role -> role.kind() == RoleKind.QUEUE)) {
+        if (roles.stream().anyMatch(role -> role.kind() == RoleKind.QUEUE || role.kind() == RoleKind.ENTITY)) {
             return FormatLevel.ROLE_STATE;
         }
         if (!overrides.memoryMib().isEmpty() || roles.stream().anyMatch(role -> role.kind() == RoleKind.JOB || role.options().maxUnavailable() > 0)) {
@@ -89,7 +90,7 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     static void checkRoutes(List<WebRoleInfo> webRoles, Set<String> routedRoles) {
         for (String routed : routedRoles) {
-            if (webRoles.stream().noneMatch(role -> role.role().equals(routed))) {
+            if (webRoles.stream().noneMatch(role -> role.role().equals(routed) && !role.entities())) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the package has no web role '" + routed + "' to route to");
             }
         }

@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.UpdateService.Change;
 import io.lazuli.fabric.api.UpdateService.Difference;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.EntityOptions;
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -136,6 +137,11 @@ final class RoleValues {
             values.putAll(Map.of("schedule", job.schedule(), "time-zone", job.timeZone(),
                     "overlap", String.valueOf(job.overlap()),
                     "retries", unlessZero(job.retries(), ""), "timeout", unlessZero(job.timeoutMillis(), " ms")));
+        }
+        if (role.kind() == RoleKind.ENTITY) {
+            EntityOptions entity = options.entity();
+            values.putAll(Map.of("http", String.join(", ", entity.httpCommands()), "state", entity.stateCommand(),
+                    "idle-timeout", entity.idleTimeoutMillis() + " ms", "max-live", String.valueOf(entity.maxLive())));
         }
         QueueOptions queue = options.queue();
         if (!queue.equals(QueueOptions.NONE)) {

@@ -131,7 +131,7 @@ final class Exchange {
             client.resumeBody();
             forward(replay.content(), client.requestComplete());
         }
-        if (!request.idempotent() || request.bodyBytes() > loop.limits.replayBodyBytes()
+        if (!request.idempotent() || role.info().entities() || request.bodyBytes() > loop.limits.replayBodyBytes()
                 || attempts.sends() == Attempts.MAX_SENDS) {
             replay.discard();
         }

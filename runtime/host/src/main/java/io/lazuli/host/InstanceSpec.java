@@ -40,6 +40,10 @@ public record InstanceSpec(
                 key, generation, packageDigest, RoleKind.JOB, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, options);
     }
 
+    public boolean servesHttp() {
+        return options.servesHttp(kind);
+    }
+
     public CopyId copy() {
         return new CopyId(key, generation);
     }

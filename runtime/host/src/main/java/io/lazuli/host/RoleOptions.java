@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
-        boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue) {
+        boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue, EntityOptions entity) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -28,13 +28,14 @@ public record RoleOptions(
         // A node of an earlier version sends none.
         job = job == null ? JobOptions.DEFAULT : job;
         queue = queue == null ? QueueOptions.NONE : queue;
+        entity = entity == null ? EntityOptions.DEFAULT : entity;
     }
 
     public RoleOptions(
             List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
             boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
         this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate, job,
-                QueueOptions.NONE);
+                QueueOptions.NONE, EntityOptions.DEFAULT);
     }
 
     public RoleOptions(
@@ -51,24 +52,35 @@ public record RoleOptions(
     public RoleOptions withRoutes(List<Route> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue);
+                job, queue, entity);
     }
 
     public RoleOptions withOwnHeap() {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job,
-                queue);
+                queue, entity);
     }
 
     public RoleOptions withBeforeUpdate(int position) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job,
-                queue);
+                queue, entity);
     }
 
     public RoleOptions withQueue(QueueOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, other);
+                job, other, entity);
+    }
+
+    public RoleOptions withEntity(EntityOptions other) {
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
+                job, queue, other);
+    }
+
+    /** Whether the instances of a role of this kind listen behind the gateway. */
+    public boolean servesHttp(RoleKind kind) {
+        return kind == RoleKind.WEB || !entity.httpCommands().isEmpty();
     }
 }

@@ -10,8 +10,10 @@ import java.util.Set;
  * @param version grows with each change within the controller's epoch
  * @param roles all web roles of the cloud, those of older deployments first
  * @param drainedNodes that a person has drained
+ * @param callableRoles for the nodes themselves
  */
-public record WebCatalog(long controllerEpoch, long version, List<WebRoleInfo> roles, Set<NodeId> drainedNodes) {
+public record WebCatalog(
+        long controllerEpoch, long version, List<WebRoleInfo> roles, Set<NodeId> drainedNodes, List<CallableRole> callableRoles) {
 
     /** Until a controller has been heard. */
     public static final WebCatalog UNKNOWN = new WebCatalog(0, 0, List.of(), Set.of());
@@ -19,6 +21,11 @@ public record WebCatalog(long controllerEpoch, long version, List<WebRoleInfo> r
     public WebCatalog {
         roles = List.copyOf(roles);
         drainedNodes = Set.copyOf(drainedNodes);
+        callableRoles = List.copyOf(callableRoles);
+    }
+
+    public WebCatalog(long controllerEpoch, long version, List<WebRoleInfo> roles, Set<NodeId> drainedNodes) {
+        this(controllerEpoch, version, roles, drainedNodes, List.of());
     }
 
     public boolean isNewerThan(WebCatalog other) {
@@ -26,8 +33,9 @@ public record WebCatalog(long controllerEpoch, long version, List<WebRoleInfo> r
     }
 
     /** This one if it says the same, otherwise its next version. */
-    public WebCatalog with(long epoch, List<WebRoleInfo> currentRoles, Set<NodeId> drained) {
-        boolean same = epoch == controllerEpoch && roles.equals(currentRoles) && drainedNodes.equals(drained);
-        return same ? this : new WebCatalog(epoch, version + 1, currentRoles, drained);
+    public WebCatalog with(long epoch, List<WebRoleInfo> currentRoles, Set<NodeId> drained, List<CallableRole> callable) {
+        boolean same = epoch == controllerEpoch && roles.equals(currentRoles) && drainedNodes.equals(drained)
+                && callableRoles.equals(callable);
+        return same ? this : new WebCatalog(epoch, version + 1, currentRoles, drained, callable);
     }
 }

@@ -13,9 +13,11 @@ import java.util.Set;
  * @param staged whether it belongs to the staged version, which has names of its own and no custom hosts
  * @param roleGenerations of the instances that serve it; of two Ready copies of an instance, the one that comes first here.
  *     Empty for all
+ * @param entities whether its requests are commands to entities, which a gateway never sends twice
  */
 public record WebRoleInfo(
-        String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations) {
+        String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
+        boolean entities) {
 
     /** The role that has the deployment's name for itself. */
     public static final String MAIN_ROLE = "web";
@@ -32,9 +34,14 @@ public record WebRoleInfo(
         this(deployment, role, routes, problem, false, List.of());
     }
 
+    public WebRoleInfo(
+            String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations) {
+        this(deployment, role, routes, problem, staged, roleGenerations, false);
+    }
+
     /** The same role as a part of the staged version. */
     public WebRoleInfo asStaged() {
-        return new WebRoleInfo(deployment, role, routes, problem, true, roleGenerations);
+        return new WebRoleInfo(deployment, role, routes, problem, true, roleGenerations, entities);
     }
 
     private String site() {

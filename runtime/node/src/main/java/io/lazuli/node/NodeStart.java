@@ -25,11 +25,11 @@ import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.TimeMemory;
+import io.lazuli.node.entity.Entities;
 import io.lazuli.node.membership.Downing;
 import io.lazuli.node.membership.Entering;
 import io.lazuli.node.membership.OtherClusters;
 import io.lazuli.node.packages.StoredPackages;
-import io.lazuli.node.state.ActorJournals;
 import io.lazuli.node.state.RoleState;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
@@ -47,7 +47,6 @@ import io.lazuli.storage.store.Stores;
 import io.lazuli.storage.store.raft.RaftHost;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import io.lazuli.storage.store.raft.transport.Starts;
-import io.lazuli.support.link.JournalRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -178,18 +177,15 @@ final class NodeStart {
         FabricSettings fabricSettings = FabricSettings.of(config);
         RoleState roleState = new RoleState(system, stores.rowStore(), stores.leaderBoard());
         FabricService fabric = Fabric.start(system, fabricSettings, packages, roleState, clock, blocking);
+        Entities entities = new Entities(system, facts.node(), roleState, fabric.updates(), clock);
         Accounts cloudAccounts = Accounts.start(
                 system, AccountSettings.of(config), accounts.names(), new StoredAccountData(services),
                 clock, new SecureRandom());
         services.blobUpkeep().start(chunks.upkeep());
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
         if (settings.isCompute()) {
-            NodeServices roleServices = (instance, link) -> {
-                ActorJournals journals = roleState.of(instance);
-                return request -> journals.serve((JournalRequest) request);
-            };
             NodeExits.watch(facts.node(), directory.host().resolve("exits"), fabric::noteExit, Clock.system());
-            InstanceShutdown.register(system, spawn(system, agent(packages, roleServices), "agent", DispatcherSelector.defaultDispatcher()));
+            InstanceShutdown.register(system, spawn(system, agent(packages, entities), "agent", DispatcherSelector.defaultDispatcher()));
         }
         if (settings.isEdge()) {
             AccountKeyCache cache = cloudAccounts.newCache();
@@ -206,7 +202,7 @@ final class NodeStart {
                     view, fabric, new AccountQueues(services.queues(), home), all,
                     new TablePartitions(services.tables(), all, stores.leaderBoard()),
                     new StoredChunks(chunks.upkeep()), new AccountBlobSettings(services.blobs(), all),
-                    new NodeRetirements(view, stores), gateway, packages));
+                    new NodeRetirements(view, stores), gateway, packages, entities.operations()));
             shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
         }
         storeNode.ifPresent(replicas -> shutdown.addTask(

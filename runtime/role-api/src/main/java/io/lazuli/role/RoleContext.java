@@ -91,6 +91,27 @@ public interface RoleContext {
         throw new UnsupportedOperationException("this context has no gateway");
     }
 
+    /**
+     * A key of the entity role of this deployment that has this class. Nothing is started or sent by this call.
+     *
+     * @param key 1 to 512 bytes in UTF-8; letter case counts
+     * @throws IllegalArgumentException if no entity can have this key, or not exactly one role has this class
+     * @throws UnsupportedOperationException in a context that is neither the cloud's nor the testkit's
+     */
+    default <C> EntityRef<C> entity(Class<? extends EntityRole<C>> role, String key) {
+        throw new UnsupportedOperationException("this context has no entities");
+    }
+
+    /** As {@link #entity(Class, String)}, by the role's name. This call does not check that the role exists. */
+    default <C> EntityRef<C> entity(String role, String key) {
+        throw new UnsupportedOperationException("this context has no entities");
+    }
+
+    /** An instance of an actor role of this deployment. This call does not check that it exists. */
+    default <M> EntityRef<M> actor(String role, int index) {
+        return entity(role, Integer.toString(index));
+    }
+
     /** Whether this is a run of a job, which is done when it returns. Also true for a worker under {@code lazuli run}. */
     default boolean isJob() {
         return false;

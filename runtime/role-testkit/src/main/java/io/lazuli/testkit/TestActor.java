@@ -1,17 +1,22 @@
 package io.lazuli.testkit;
 
 import io.lazuli.role.ActorRole;
+import io.lazuli.role.EntityException;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.WorkerRole;
-import io.lazuli.support.jackson.JacksonJson;
+import io.lazuli.support.entity.Commands;
+import io.lazuli.support.entity.Mailbox;
 import io.lazuli.support.json.Json;
-import io.lazuli.support.link.Endpoint;
+import io.lazuli.support.link.CopyRequest;
 import io.lazuli.support.link.JournalRequest;
+import io.lazuli.support.link.Reply;
 import io.lazuli.support.persistence.PayloadCodec;
+import io.lazuli.support.persistence.PersistenceFailures;
 import io.lazuli.support.persistence.PersistenceScope;
 import io.lazuli.support.persistence.PersistenceScopes;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -34,6 +39,7 @@ public final class TestActor<M> extends TestInstance {
 
     private final ActorSystem<Void> system;
     private volatile ActorRef<M> actor;
+    private volatile Mailbox mailbox;
     private volatile boolean terminated;
     private volatile Throwable cause;
 
@@ -103,12 +109,18 @@ public final class TestActor<M> extends TestInstance {
     }
 
     private Behavior<M> persistent(ActorRole<M> role) {
-        Json json = new JacksonJson(role.getClass().getClassLoader());
-        Endpoint node = request -> CompletableFuture.completedFuture((JournalRequest) request)
-                .thenApply(asked -> context.cloud.journal(asked.id().persistenceId()).serve(asked));
-        PersistenceScope scope =
-                new PersistenceScope(node, 0, new PayloadCodec(system, () -> json, role), system.executionContext());
-        return PersistenceScopes.within(actor -> scope, role.behavior(context).unsafeCast()).unsafeCast();
+        Json json = context.node().json;
+        mailbox = new Mailbox(() -> Commands.of(role.getClass()), () -> json, clock::millis);
+        PersistenceScope scope = new PersistenceScope(request -> context.node().store((JournalRequest) request),
+                CopyRequest.ACTOR, new PayloadCodec(system, () -> json, role), system.executionContext());
+        return mailbox.around(PersistenceScopes.within(scoped -> scope, role.behavior(context).unsafeCast())).unsafeCast();
+    }
+
+    /** A command of another role. */
+    CompletionStage<Reply> deliver(byte[] command, long timeoutMillis) {
+        return mailbox.deliver(new CopyRequest.Deliver(CopyRequest.ACTOR, command, timeoutMillis))
+                .thenApply(reply -> reply instanceof Reply.Result ? reply
+                        : Reply.Result.failed(EntityException.Reason.UNAVAILABLE, "the actor has ended"));
     }
 
     private Behavior<End> parentOf(Behavior<M> behavior) {
@@ -122,6 +134,7 @@ public final class TestActor<M> extends TestInstance {
                 return Behaviors.same();
             }).onSignal(Terminated.class, signal -> {
                 cause = signal instanceof ChildFailed failed ? failed.getCause() : null;
+                mailbox.end(cause == null ? "" : PersistenceFailures.describe(cause));
                 clock.change(() -> terminated = true);
                 return Behaviors.stopped();
             }).build();

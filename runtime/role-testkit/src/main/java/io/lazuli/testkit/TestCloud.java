@@ -33,6 +33,7 @@ public final class TestCloud implements AutoCloseable {
     final List<TestInstance> instances = new CopyOnWriteArrayList<>();
     private final Map<String, TestQueue> queues = new ConcurrentHashMap<>();
     private final Map<String, TestJournal> journals = new ConcurrentHashMap<>();
+    final TestReminders reminders = new TestReminders(this);
     /** Null until an actor role starts. */
     private TestActors actors;
 

@@ -1,5 +1,7 @@
 package io.lazuli.testkit;
 
+import io.lazuli.role.EntityRef;
+import io.lazuli.role.EntityRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleQueue;
 import java.io.IOException;
@@ -35,6 +37,7 @@ final class TestContext implements RoleContext {
     private final Optional<String> connectionString;
     private final Optional<List<String>> jobArguments;
     private final TestLog log;
+    private TestNode node;
     private final CompletableFuture<Void> stopped = new Stopped();
     /** Guarded by the clock. */
     private final Set<Thread> interruptible = new HashSet<>();
@@ -162,6 +165,25 @@ final class TestContext implements RoleContext {
     public void setExitCode(int code) {
         TestRole.checkRange("an exit code", code, 0, MAX_EXIT_CODE);
         exitCode = code;
+    }
+
+    @Override
+    public <C> EntityRef<C> entity(Class<? extends EntityRole<C>> roleClass, String key) {
+        return entity(cloud.instances.stream().filter(other -> other instanceof TestEntities<?> of && of.roleClass == roleClass)
+                .map(other -> other.context.role).findFirst().orElseThrow(() -> new IllegalArgumentException(
+                        "start " + roleClass.getName() + " before a role asks for its entities")), key);
+    }
+
+    @Override
+    public <C> EntityRef<C> entity(String roleName, String key) {
+        return node().client.ref(roleName, key);
+    }
+
+    synchronized TestNode node() {
+        if (node == null) {
+            node = new TestNode(cloud);
+        }
+        return node;
     }
 
     int exitCode() {

@@ -2,15 +2,18 @@ package io.lazuli.testkit;
 
 import com.sun.net.httpserver.HttpHandler;
 import io.lazuli.role.ActorRole;
+import io.lazuli.role.EntityRole;
 import io.lazuli.role.QueueRole;
 import io.lazuli.role.WorkerRole;
 import io.lazuli.role.delivery.QueueOptions;
+import io.lazuli.support.entity.QueueFeed;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +27,7 @@ public final class TestRole {
     private final Map<String, String> settings = new HashMap<>();
     private Optional<String> connectionString = Optional.empty();
     private String queue;
+    private boolean queueNamed;
     private int concurrency = 1;
     private int maxAttempts = QueueOptions.NONE.maxAttempts();
     private long retryDelayMillis = QueueOptions.NONE.retryDelayMillis();
@@ -50,6 +54,7 @@ public final class TestRole {
     /** The queue of a queue role. The default is the role's name. */
     public TestRole queue(String queueName) {
         queue = queueName;
+        queueNamed = true;
         return this;
     }
 
@@ -87,11 +92,8 @@ public final class TestRole {
 
     /** Starts a queue role and creates its queue. */
     public TestInstance start(QueueRole role) {
-        QueueOptions options = new QueueOptions(
-                queue, concurrency, maxAttempts, base64, retryDelayMillis, QueueOptions.NONE.visibilityTimeoutMillis());
         TestContext context = context(Optional.empty());
-        QueueOptions named = options.withName(role.queueName(context).orElse(queue));
-        return started(new TestInstance(context), new QueueHandlers(role, named, context));
+        return started(new TestInstance(context), handlers(role, context));
     }
 
     /** Starts a web role on a free port of the loopback address. */
@@ -106,9 +108,30 @@ public final class TestRole {
         return started(actor, actor.running(role));
     }
 
+    /**
+     * Starts the only instance of an entity role. It takes commands from a queue if {@link #queue} has named one.
+     *
+     * @param role is called for each start of a key, such as {@code Cart::new}
+     */
+    public <C> TestEntities<C> startEntities(Supplier<? extends EntityRole<C>> role) {
+        TestContext context = context(Optional.empty());
+        if (context.number > 0) {
+            throw new IllegalStateException("the entity role '" + name + "' runs already");
+        }
+        TestEntities<C> entities = new TestEntities<>(context, role);
+        QueueFeed feed = new QueueFeed(context.node().client, context.node().json);
+        return started(entities, entities.running(queueNamed ? Optional.of(handlers(feed, context)) : Optional.empty()));
+    }
+
     /** Starts a run of a job. {@link TestInstance#exitCode} waits for its end. */
     public TestInstance startJob(WorkerRole job, String... arguments) {
         return started(new TestInstance(context(Optional.of(List.of(arguments)))), job);
+    }
+
+    private WorkerRole handlers(QueueRole role, TestContext context) {
+        QueueOptions options = new QueueOptions(
+                queue, concurrency, maxAttempts, base64, retryDelayMillis, QueueOptions.NONE.visibilityTimeoutMillis());
+        return new QueueHandlers(role, options.withName(role.queueName(context).orElse(queue)), context);
     }
 
     static void checkRange(String what, long value, long min, long max) {

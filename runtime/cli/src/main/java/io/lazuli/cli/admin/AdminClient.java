@@ -107,6 +107,11 @@ public final class AdminClient {
         return call("POST", path, text(body), "application/json", quickTimeout);
     }
 
+    /** For a body that is JSON already. */
+    public JsonNode postJson(String path, String body) {
+        return call("POST", path, BodyPublishers.ofString(body), "application/json", quickTimeout);
+    }
+
     public JsonNode put(String path) {
         return call("PUT", path, BodyPublishers.noBody(), "", quickTimeout);
     }

@@ -82,6 +82,9 @@ final class UpdateWatch {
             }
             show(update, entry);
             if (update.path("stage").asText().equals("paused")) {
+                if (!entry.path("error").asText().isEmpty()) {
+                    throw new CliException("the update to version " + version + " has stopped: " + entry.path("error").asText());
+                }
                 console.print("Paused. 'lazuli resume " + name + "' goes on, 'lazuli rollback " + name + "' goes back.");
                 return;
             }

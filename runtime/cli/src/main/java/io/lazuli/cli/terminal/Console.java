@@ -30,7 +30,7 @@ public final class Console {
     }
 
     /** The same text without characters that a terminal would obey: names and messages may be anybody's. Keeps line ends. */
-    static String plain(String text) {
+    public static String plain(String text) {
         return CONTROL.matcher(text).replaceAll(" ");
     }
 

@@ -1,7 +1,9 @@
 package io.lazuli.fabric.api;
 
+import io.lazuli.host.CallableRole;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.WebRoleInfo;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +45,15 @@ public interface UpdateService {
     CompletionStage<Void> discardStaged(String name);
 
     CompletionStage<History> history(String name);
+
+    /** Its entity and actor roles. */
+    CompletionStage<Collection<CallableRole>> callableRoles(String name);
+
+    /**
+     * Says that code of the package is about to store an event which the current package lacks, so that its update cannot be
+     * undone any more. Fails if that has begun.
+     */
+    CompletionStage<Void> noteNewEventType(String name, String packageDigest, String className);
 
     /** What {@link #deploy} would change, and which overrides it would keep, in the order of keys. */
     CompletionStage<List<Difference>> diff(String name, String packageDigest, Change change);

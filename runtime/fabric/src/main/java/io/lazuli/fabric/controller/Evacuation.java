@@ -7,7 +7,6 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.NodeReport;
-import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.NodeId;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  * the nodes report, so a new controller goes on where the former one ended.
  *
  * <ul>
- * <li>A web instance starts on its new node first. The old copy serves until the new one is Ready.
+ * <li>A web or entity instance starts on its new node first. The old copy serves until the new one is Ready.
  * <li>Any other instance stops first, so that its id stays unique.
  * <li>What no other node has room for stays on a drained node.
  * </ul>
@@ -48,7 +47,7 @@ final class Evacuation {
         kept.values().removeAll(emptying);
         Plan moved = Reconciler.plan(desired, kept, nodes);
 
-        Set<CopyId> web = desired.stream().filter(spec -> spec.kind() == RoleKind.WEB).map(InstanceSpec::copy)
+        Set<CopyId> web = desired.stream().filter(spec -> spec.kind().overlaps()).map(InstanceSpec::copy)
                 .collect(Collectors.toSet());
         Set<CopyId> stopping = new HashSet<>();
         for (InstanceSpec spec : desired) {
@@ -59,7 +58,7 @@ final class Evacuation {
             NodeReport report = reports.get(node);
             if (moved.unplaced().containsKey(spec.key()) && !report.leaving()) {
                 kept.put(spec.key(), node);
-            } else if (spec.kind() != RoleKind.WEB && report.instances().stream()
+            } else if (!spec.kind().overlaps() && report.instances().stream()
                     .anyMatch(one -> one.key().equals(spec.key()) && !web.contains(one.copy()))) {
                 kept.put(spec.key(), node);
                 stopping.add(spec.copy());
@@ -84,7 +83,7 @@ final class Evacuation {
     private static Map<CopyId, InstanceSpec> awaitedWebInstances(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, Map<NodeId, NodeReport> reports) {
         Map<CopyId, InstanceSpec> awaited = new HashMap<>();
-        desired.stream().filter(spec -> spec.kind() == RoleKind.WEB && placement.containsKey(spec.key()))
+        desired.stream().filter(spec -> spec.kind().overlaps() && placement.containsKey(spec.key()))
                 .forEach(spec -> awaited.put(spec.copy(), spec));
         reports.forEach((node, report) -> readyAmong(awaited, report).map(InstanceSpec::copy)
                 .filter(copy -> placement.get(copy.key()).equals(node)).toList().forEach(awaited::remove));

@@ -4,12 +4,14 @@ import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.Reconciler.Plan;
+import io.lazuli.fabric.deployment.CallableRoles;
 import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.DesiredCopy;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.fabric.job.JobBooks;
+import io.lazuli.host.CallableRole;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
@@ -236,7 +238,15 @@ final class Fleet {
     private Stream<WebRoleInfo> webRoles(DeploymentState state) {
         List<DesiredCopy> copies = state.desiredCopies();
         return WebRoles.served(state).stream().map(role -> new WebRoleInfo(
-                role.deployment(), role.role(), role.routes(), problem(role, copies), role.staged(), role.roleGenerations()));
+                role.deployment(), role.role(), role.routes(), problem(role, copies), role.staged(), role.roleGenerations(),
+                role.entities()));
+    }
+
+    /** Those of older deployments first. */
+    List<CallableRole> callableRoles() {
+        return deployments.values().stream().filter(state -> state.phase() == Phase.ACTIVE)
+                .sorted(Comparator.comparingLong(DeploymentState::createdAtMillis))
+                .flatMap(state -> CallableRoles.of(state).stream()).limit(CallableRoles.MAX_IN_CLOUD).toList();
     }
 
     /** With the routes that they have now or will have. */

@@ -96,7 +96,7 @@ final class UpdateJudge {
         long stepMillis = step.millis(List.of(update.target().number(), update.stage(), update.step()), nowMillis);
         Optional<Verdict> bad = verdicts.stream().filter(verdict -> verdict.health() == Health.BAD).findFirst();
         // On the way back nothing better is left, so a bad old copy does not hold the others up.
-        if (bad.isPresent() && update.stage() != UpdateStage.REVERTING) {
+        if (bad.isPresent() && update.stage() != UpdateStage.REVERTING && !update.halted()) {
             return Optional.of(new DeploymentRequest.AbortUpdate(update.target().number(), bad.get().error()));
         }
         boolean done = switch (update.stage()) {

@@ -61,6 +61,11 @@ public sealed interface DeploymentEvent extends DurableRecord {
     /** Its last step is done, or its first one undone. */
     record UpdateEnded() implements UpdateEvent {}
 
+    /** From now on the update cannot be undone. This and the next from the format level {@code ROLE_STATE} on. */
+    record NewEventTypeNoted(String className) implements UpdateEvent {}
+
+    record UpdateHalted(String error) implements UpdateEvent {}
+
     record StagedDiscarded() implements UpdateEvent {}
 
     record RemovalRequested(long atMillis, Disposal disposal) implements DeploymentEvent {

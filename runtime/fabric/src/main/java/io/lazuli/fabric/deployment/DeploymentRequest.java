@@ -48,6 +48,9 @@ public sealed interface DeploymentRequest extends WireMessage {
 
     record ResumeUpdate(int version) implements UpdateRequest {}
 
+    /** Code of this package is about to store an event that the current package lacks. From {@code ROLE_STATE} on. */
+    record NoteNewEventType(String packageDigest, String className) implements UpdateRequest {}
+
     record DiscardStaged() implements UpdateRequest {}
 
     /** Sets the named roles' instance counts. */

@@ -57,7 +57,8 @@ final class Rollout {
 
     private static int stepOf(DesiredCopy copy) {
         int index = copy.spec().key().index();
-        int batch = copy.isWeb() ? 0 : index / UpdatePolicy.UPDATE_DOMAINS / Math.max(1, copy.spec().options().maxUnavailable());
+        int batch = copy.spec().kind().overlaps() ? 0
+                : index / UpdatePolicy.UPDATE_DOMAINS / Math.max(1, copy.spec().options().maxUnavailable());
         return index % UpdatePolicy.UPDATE_DOMAINS * STEPS_PER_DOMAIN + batch;
     }
 
@@ -92,11 +93,12 @@ final class Rollout {
             if (old != null && reverting) {
                 primary.put(old.spec().key(), old.as(Use.PRIMARY, true));
             }
-            if (old != null && update.stage() != UpdateStage.PAUSED && mayRun.test(copy)) {
+            if (old != null && (update.stage() != UpdateStage.PAUSED || update.halted()) && mayRun.test(copy)) {
                 outgoing.add(reverting ? copy : old);
             }
         }
-        return Stream.concat(primary.values().stream(), web(outgoing, Use.OUTGOING, false));
+        return Stream.concat(primary.values().stream(),
+                outgoing.stream().filter(copy -> copy.spec().kind().overlaps()).map(copy -> copy.as(Use.OUTGOING, false)));
     }
 
     /** The update at its first step. */
@@ -109,7 +111,7 @@ final class Rollout {
         int next = stepAfter(update.step());
         return switch (update.stage()) {
             case MIGRATING -> Optional.of(begun());
-            case PAUSED -> Optional.of(update.at(UpdateStage.ROLLING, next));
+            case PAUSED -> Optional.of(update.at(UpdateStage.ROLLING, update.halted() ? update.step() : next));
             case REVERTING -> revertingAt(newCopiesByStep.lowerKey(update.step()));
             case ROLLING -> update.step() == LAST_STEP ? Optional.empty() : Optional.of(
                     pausesBefore(next) ? update.at(UpdateStage.PAUSED, update.step()) : update.at(UpdateStage.ROLLING, next));

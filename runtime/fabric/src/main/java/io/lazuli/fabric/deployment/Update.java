@@ -9,19 +9,41 @@ import io.lazuli.fabric.api.UpdateStage;
  *
  * @param step as {@link Rollout} numbers them. Rolling, its instances are being replaced; paused, they are replaced;
  *     reverting, they are being put back
+ * @param newEventType the class of a stored event that the current version lacks; empty while there is none
+ * @param halted whether it is paused because it has failed and cannot be undone
  */
-public record Update(HistoryEntry.Cause cause, Version target, UpdatePolicy policy, UpdateStage stage, int step) {
+public record Update(
+        HistoryEntry.Cause cause, Version target, UpdatePolicy policy, UpdateStage stage, int step, String newEventType,
+        boolean halted) {
+
+    public Update {
+        // A node of an earlier version sends none.
+        newEventType = newEventType == null ? "" : newEventType;
+    }
+
+    boolean isReversible() {
+        return newEventType.isEmpty();
+    }
+
+    Update withNewEventType(String className) {
+        return new Update(cause, target, policy, stage, step, className, halted);
+    }
+
+    Update halt() {
+        return new Update(cause, target, policy, UpdateStage.PAUSED, step, newEventType, true);
+    }
 
     Update at(UpdateStage otherStage, int otherStep) {
-        return new Update(cause, target, policy, otherStage, otherStep);
+        return new Update(cause, target, policy, otherStage, otherStep, newEventType, false);
     }
 
     Update withTarget(Version other) {
-        return new Update(cause, other, policy, stage, step);
+        return new Update(cause, other, policy, stage, step, newEventType, halted);
     }
 
     /** Its number of domains has passed, so it does not pause again. */
     Update withoutPause() {
-        return new Update(cause, target, new UpdatePolicy(0, policy.minReadyMillis(), policy.healthTimeoutMillis()), stage, step);
+        return new Update(cause, target, new UpdatePolicy(0, policy.minReadyMillis(), policy.healthTimeoutMillis()), stage, step,
+                newEventType, halted);
     }
 }

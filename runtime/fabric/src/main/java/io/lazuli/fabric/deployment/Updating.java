@@ -5,8 +5,10 @@ import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.HistoryEntry.Outcome;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.deployment.DeploymentEvent.NewEventTypeNoted;
 import io.lazuli.fabric.deployment.DeploymentEvent.StagedDiscarded;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateEnded;
+import io.lazuli.fabric.deployment.DeploymentEvent.UpdateHalted;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateMoved;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateReversed;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
@@ -22,6 +24,8 @@ import java.util.function.Supplier;
  *                 │          │  ⇅ PAUSED
  *                 └──────────┴─ failed or cancelled ─▶ REVERTING, step by step ─▶ ended: as before
  * </pre>
+ *
+ * Once entities have stored an event that the current version lacks, a failure pauses the update. Another deploy may replace it.
  */
 final class Updating {
 
@@ -48,9 +52,20 @@ final class Updating {
                     updateTo(abort.version()).map(update -> reverse(update, abort.error(), "")).orElseGet(Decision::nothing);
             case DeploymentRequest.CancelUpdate cancel -> once(cancel.requestId(), () -> updateTo(cancel.version())
                     .map(update -> reverse(update, "", cancel.requestId())).orElseGet(this::changedMeanwhile));
+            case DeploymentRequest.NoteNewEventType note -> note(note);
             case DeploymentRequest.DiscardStaged discard -> versions.update().map(this::busy)
                     .orElseGet(() -> versions.staged().isEmpty() ? Decision.nothing() : Decision.persist(new StagedDiscarded()));
         };
+    }
+
+    private Decision note(DeploymentRequest.NoteNewEventType note) {
+        if (note.packageDigest().equals(state.packageDigest())) {
+            return Decision.nothing();
+        }
+        return versions.update().filter(update -> update.stage() != UpdateStage.REVERTING)
+                .filter(update -> update.target().packageDigest().equals(note.packageDigest()) || !update.isReversible())
+                .map(update -> update.isReversible() ? Decision.persist(new NewEventTypeNoted(note.className())) : Decision.nothing())
+                .orElseGet(() -> conflict("this code is being replaced by a version that lacks " + note.className()));
     }
 
     private Decision once(String requestId, Supplier<Decision> decision) {
@@ -69,7 +84,10 @@ final class Updating {
     }
 
     private Decision start(DeploymentRequest.StartUpdate start, long nowMillis) {
-        if (versions.update().isPresent()) {
+        Optional<Update> replaced = versions.update().filter(update -> start.cause() == Cause.DEPLOY && !update.isReversible()
+                && update.stage() == UpdateStage.PAUSED && !update.target().spec().equals(start.target())
+                && !start.target().packageDigest().equals(state.packageDigest()));
+        if (versions.update().isPresent() && replaced.isEmpty()) {
             Update running = versions.update().get();
             // Whoever repeats a command that was interrupted follows its update.
             boolean same = running.cause() == start.cause() && running.target().spec().equals(start.target());
@@ -89,7 +107,8 @@ final class Updating {
                     + "run 'lazuli swap " + name + "' or 'lazuli swap " + name + " --discard' first");
         }
         Version target = current.successor(versions.nextNumber(), start.target(), staging, state.revision() + 1);
-        Update update = new Update(start.cause(), target, start.policy(), UpdateStage.MIGRATING, 0);
+        Update update = new Update(start.cause(), target, start.policy(), UpdateStage.MIGRATING, 0,
+                replaced.map(Update::newEventType).orElse(""), false);
         return Decision.persist(new UpdateStarted(
                 start.requestId(), needsMigration(update) ? update : rollout(update).begun(), current.overrides(), nowMillis));
     }
@@ -105,7 +124,7 @@ final class Updating {
         }
         return versions.staged().filter(staged -> staged.number() == swap.staged())
                 .map(staged -> staged.swappedIn(versions.nextNumber()))
-                .map(target -> rollout(new Update(Cause.SWAP, target, swap.policy(), UpdateStage.ROLLING, 0)).begun())
+                .map(target -> rollout(new Update(Cause.SWAP, target, swap.policy(), UpdateStage.ROLLING, 0, "", false)).begun())
                 .map(update -> Decision.persist(new UpdateStarted(swap.requestId(), update, versions.overrides(), nowMillis)))
                 .orElseGet(this::changedMeanwhile);
     }
@@ -117,8 +136,19 @@ final class Updating {
 
     /** A late cancellation is stored too, or its repetition would be taken for a rollback of the good version. */
     private Decision reverse(Update update, String error, String requestId) {
+        if (!update.isReversible() && update.stage() != UpdateStage.MIGRATING) {
+            if (!requestId.isEmpty()) {
+                return conflict(irreversible(update));
+            }
+            return update.halted() ? Decision.nothing() : Decision.persist(new UpdateHalted(error + "; " + irreversible(update)));
+        }
         return update.stage() == UpdateStage.REVERTING && requestId.isEmpty() ? Decision.nothing()
                 : Decision.persist(new UpdateReversed(error, requestId, rollout(update).reversed().map(Update::step)));
+    }
+
+    private String irreversible(Update update) {
+        return "the update cannot be undone, because version " + versions.number() + " cannot read the stored "
+                + update.newEventType() + "; deploy a mended package once it has stopped, or go on with 'lazuli resume " + name + "'";
     }
 
     private Rollout rollout(Update update) {
@@ -126,6 +156,9 @@ final class Updating {
     }
 
     private Decision busy(Update update) {
+        if (!update.isReversible()) {
+            return conflict("an update of '" + name + "' is under way; " + irreversible(update));
+        }
         String cancel = "cancel it with 'lazuli rollback " + name
                 + (update.cause() == Cause.ROLLBACK ? " --to " + versions.number() : "") + "'";
         return conflict("the update of '" + name + "' to version " + update.target().number() + switch (update.stage()) {
@@ -147,8 +180,13 @@ final class Updating {
         return switch (event) {
             case UpdateStarted e -> state.next(
                     state.current().withOverrides(e.currentOverrides()),
-                    versions.started(e.update(), e.requestId(), e.atMillis()));
-            case UpdateMoved e -> moved(versions, e.stage(), e.step());
+                    withoutUpdate().started(e.update(), e.requestId(), e.atMillis()));
+            case NewEventTypeNoted e -> changed(versions, update().withNewEventType(e.className()));
+            case UpdateHalted e ->
+                    changed(versions.withLastEntry(entry -> entry.ended(Outcome.RUNNING, e.error())), update().halt());
+            case UpdateMoved e -> moved(
+                    update().halted() ? versions.withLastEntry(entry -> entry.ended(Outcome.RUNNING, "")) : versions,
+                    e.stage(), e.step());
             case UpdateReversed e -> {
                 Versions noted = versions.withLastEntry(entry ->
                         e.requestId().isEmpty() ? entry.ended(Outcome.FAILED, e.error()) : entry.cancelledBy(e.requestId()));
@@ -161,7 +199,17 @@ final class Updating {
 
     private DeploymentState moved(Versions known, UpdateStage stage, int step) {
         Update update = stage == UpdateStage.PAUSED ? update().withoutPause() : update();
-        return state.next(state.current(), known.with(Optional.of(update.at(stage, step)), Optional.empty()));
+        return changed(known, update.at(stage, step));
+    }
+
+    private DeploymentState changed(Versions known, Update update) {
+        return state.next(state.current(), known.with(Optional.of(update), Optional.empty()));
+    }
+
+    /** Ends the entry of an update that is being replaced. */
+    private Versions withoutUpdate() {
+        return versions.update().map(replaced -> versions.withLastEntry(
+                entry -> entry.ended(replaced.halted() ? Outcome.FAILED : Outcome.CANCELLED, entry.error()))).orElse(versions);
     }
 
     private DeploymentState undone(Versions known) {

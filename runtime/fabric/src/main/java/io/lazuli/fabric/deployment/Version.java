@@ -43,10 +43,12 @@ public record Version(
                 .sorted(Comparator.comparingInt(role -> role.options().beforeUpdate())).toList();
     }
 
-    /** Its web roles, served by its own instances. */
+    /** Its web roles, served by its own instances. Commands to entities are passed on by those of any version. */
     public List<WebRoleInfo> webRoles(String deployment) {
-        return roles.stream().filter(role -> role.kind() == RoleKind.WEB).map(role -> new WebRoleInfo(
-                deployment, role.name(), role.options().routes(), "", false, List.of(roleGeneration(role.name())))).toList();
+        return roles.stream().filter(role -> role.options().servesHttp(role.kind())).map(role -> new WebRoleInfo(
+                deployment, role.name(), role.options().routes(), "", false,
+                role.kind() == RoleKind.WEB ? List.of(roleGeneration(role.name())) : List.of(), role.kind() == RoleKind.ENTITY))
+                .toList();
     }
 
     /** In the order of role and index. Jobs have none. */

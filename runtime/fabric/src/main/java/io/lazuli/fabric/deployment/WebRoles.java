@@ -46,7 +46,8 @@ public final class WebRoles {
             Optional<WebRoleInfo> old = Optional.ofNullable(byName.get(next.role()));
             byName.put(next.role(), new WebRoleInfo(
                     next.deployment(), next.role(), old.map(WebRoleInfo::routes).orElse(List.of()), "", false,
-                    Stream.concat(old.stream(), Stream.of(next)).flatMap(role -> role.roleGenerations().stream()).toList()));
+                    Stream.concat(old.stream(), Stream.of(next)).flatMap(role -> role.roleGenerations().stream()).toList(),
+                    next.entities()));
         }
         return List.copyOf(byName.values());
     }

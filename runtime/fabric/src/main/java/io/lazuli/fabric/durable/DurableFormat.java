@@ -266,6 +266,7 @@ final class DurableFormat {
         }
         JobFormat.writeOptions(json, options.job());
         QueueFormat.writeOptions(json, options.queue());
+        EntityFormat.writeOptions(json, options.entity());
     }
 
     private static RoleOptions options(JsonNode json) {
@@ -276,7 +277,7 @@ final class DurableFormat {
         return new RoleOptions(
                 command, text(json, "healthPath"), number(json, "startTimeoutMillis"), number(json, "heartbeatTimeoutMillis"), routes,
                 field(json, "ownHeap").asBoolean(), json.path("maxUnavailable").asInt(), json.path("beforeUpdate").asInt(),
-                JobFormat.options(json), QueueFormat.options(json));
+                JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json));
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

@@ -11,9 +11,11 @@ import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.deployment.DeploymentEvent.NewEventTypeNoted;
 import io.lazuli.fabric.deployment.DeploymentEvent.StagedDiscarded;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateEnded;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateEvent;
+import io.lazuli.fabric.deployment.DeploymentEvent.UpdateHalted;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateMoved;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateReversed;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
@@ -39,6 +41,8 @@ final class UpdateFormat {
             case UpdateMoved e -> "update-moved/1";
             case UpdateReversed e -> "update-reversed/1";
             case UpdateEnded e -> "update-ended/1";
+            case NewEventTypeNoted e -> "update-event-type-noted/1";
+            case UpdateHalted e -> "update-halted/1";
             case StagedDiscarded e -> "update-discarded/1";
         };
     }
@@ -56,6 +60,8 @@ final class UpdateFormat {
                 e.step().ifPresent(step -> json.put("step", step));
             }
             case UpdateEnded e -> { }
+            case NewEventTypeNoted e -> json.put("className", e.className());
+            case UpdateHalted e -> json.put("error", e.error());
             case StagedDiscarded e -> { }
         }
     }
@@ -68,6 +74,8 @@ final class UpdateFormat {
             case "update-reversed/1" -> new UpdateReversed(
                     text(json, "error"), text(json, "requestId"), Optional.ofNullable(json.get("step")).map(JsonNode::asInt));
             case "update-ended/1" -> new UpdateEnded();
+            case "update-event-type-noted/1" -> new NewEventTypeNoted(text(json, "className"));
+            case "update-halted/1" -> new UpdateHalted(text(json, "error"));
             case "update-discarded/1" -> new StagedDiscarded();
             default -> throw DurableFormat.unknown(manifest);
         };
@@ -131,13 +139,17 @@ final class UpdateFormat {
                 .put("pauseAfterDomains", policy.pauseAfterDomains()).put("minReadyMillis", policy.minReadyMillis())
                 .put("healthTimeoutMillis", policy.healthTimeoutMillis());
         writeVersion(json.putObject("target"), update.target());
+        if (!update.newEventType().isEmpty()) {
+            json.put("newEventType", update.newEventType()).put("halted", update.halted());
+        }
     }
 
     private static Update update(JsonNode json) {
         UpdatePolicy policy = new UpdatePolicy(
                 (int) number(json, "pauseAfterDomains"), number(json, "minReadyMillis"), number(json, "healthTimeoutMillis"));
         return new Update(HistoryEntry.Cause.valueOf(text(json, "cause")), version(field(json, "target")), policy,
-                UpdateStage.valueOf(text(json, "stage")), (int) number(json, "step"));
+                UpdateStage.valueOf(text(json, "stage")), (int) number(json, "step"), json.path("newEventType").asText(),
+                json.path("halted").asBoolean());
     }
 
     private static void writeVersion(ObjectNode json, Version version) {

@@ -3,7 +3,6 @@ package io.lazuli.host.agent;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * What a node agent has to do for its node to run what it was assigned. Pure. A copy of an instance starts when the one before
- * it has finished, so that ids are unique. Only a web instance runs beside one of another version.
+ * it has finished, so that ids are unique. Only a web or entity instance runs beside one of another version.
  */
 record AssignmentPlan(List<InstanceSpec> toStart, List<CopyId> toStop) {
 
@@ -43,6 +42,6 @@ record AssignmentPlan(List<InstanceSpec> toStart, List<CopyId> toStop) {
     }
 
     private static boolean mayOverlap(InstanceSpec one, InstanceSpec other) {
-        return one.roleGeneration() != other.roleGeneration() && (one.kind() == RoleKind.WEB || other.kind() == RoleKind.WEB);
+        return one.roleGeneration() != other.roleGeneration() && (one.kind().overlaps() || other.kind().overlaps());
     }
 }

@@ -1,5 +1,7 @@
 package io.lazuli.host.agent;
 
+import io.lazuli.host.CallableRole;
+import io.lazuli.host.EntityOptions;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
@@ -49,6 +51,8 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1320, WebPublisher.Poll.class)
                 .message(1321, WebPublisher.Release.class)
                 .message(1322, NodeAgentProtocol.Suspend.class)
-                .message(1330, QueueOptions.class);
+                .message(1330, QueueOptions.class)
+                .message(1331, EntityOptions.class)
+                .message(1332, CallableRole.class);
     }
 }

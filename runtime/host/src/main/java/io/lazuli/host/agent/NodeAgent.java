@@ -14,7 +14,6 @@ import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageFetcher;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.WebCatalog;
@@ -26,6 +25,7 @@ import io.lazuli.host.link.LinkServer;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.PackageCache;
+import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.place.Places;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.publish.WebPublisher;
@@ -116,6 +116,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final PeerBoard peers = new PeerBoard();
     private final RoleInstance.Surroundings instanceSurroundings;
     private final RoleHosts roleHosts;
+    private final NodeServices services;
     private final LinkServer links;
     private final NodeJobs jobs;
     private final ActorRef<RoleInstance.Event> instanceEvents;
@@ -145,6 +146,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         Path logDirectory = dataDirectory.resolve("log/instances");
         this.logs = new InstanceLogs(logDirectory, settings.logMaxBytes());
         CodeRunner runner = new CodeRunner(logs, peers, new QueueClient(storage, settings.queue()));
+        this.services = services;
         this.links = new LinkServer(services);
         Places places = new Places(settings.ports(), network, links, dataDirectory.resolve("host/instances"), blocking);
         this.instanceSurroundings =
@@ -199,6 +201,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             timers.cancel(Timeout.CONTROLLER);
             if (assign.catalog().isNewerThan(catalog)) {
                 catalog = assign.catalog();
+                services.learn(catalog.callableRoles(), (digest, name) -> instanceSurroundings.packages().open(digest)
+                        .thenApplyAsync(jars -> RoleClassLoader.finds(jars, name), blocking));
                 changed();
             }
             peers.set(assign.peers());
@@ -233,10 +237,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onHandOver(HandOver handOver) {
-        workload.leave(spec -> spec.kind() == RoleKind.WEB && running.containsKey(spec.copy()));
+        workload.leave(spec -> spec.kind().overlaps() && running.containsKey(spec.copy()));
         timers.startSingleTimer(Timeout.CONTROLLER, CONTROLLER_TIMEOUT);
         return answerWhenStopped(
-                jobs.close(Optional.empty(), handOver.replyTo()), spec -> spec.kind() == RoleKind.WEB && !workload.isSuspended());
+                jobs.close(Optional.empty(), handOver.replyTo()), spec -> spec.kind().overlaps() && !workload.isSuspended());
     }
 
     private Behavior<Command> onSuspend(NodeAgentProtocol.Suspend suspend) {
@@ -312,7 +316,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private Behavior<Command> onReportNow(ReportNow now) {
         publisher.tell(new WebPublisher.Publish(catalog, running.values().stream()
-                .filter(instance -> instance.spec().kind() == RoleKind.WEB).map(instance -> instance.published(host)).toList()));
+                .filter(instance -> instance.spec().servesHttp()).map(instance -> instance.published(host)).toList()));
         NodeReport report = report();
         subscribers.forEach(subscriber -> subscriber.tell(report));
         return this;

@@ -1,13 +1,18 @@
 package io.lazuli.host.code;
 
 import io.lazuli.host.Exits;
-import io.lazuli.host.link.LinkClient;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.role.ActorRole;
+import io.lazuli.support.entity.Commands;
+import io.lazuli.support.entity.Mailbox;
+import io.lazuli.support.link.CopyRequest;
+import io.lazuli.support.link.EntityRequest;
 import io.lazuli.support.persistence.PayloadCodec;
 import io.lazuli.support.persistence.PersistenceScope;
 import io.lazuli.support.persistence.PersistenceScopes;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -29,6 +34,8 @@ final class ActorCode implements InstanceCode {
     /** Null until the supervisor has started. Guarded by {@code phase}, as the next. */
     private ActorRef<RoleActorSupervisor.Command> supervisor;
     private boolean stopAsked;
+    /** Null until the role is loaded. */
+    private volatile Mailbox mailbox;
 
     private ActorCode(
             CodeSpec spec, InstanceContext context, InstanceLog log, CodeEvents events,
@@ -52,7 +59,11 @@ final class ActorCode implements InstanceCode {
     @Override
     public void stop() {
         context.stop();
-        tellSupervisor(true, RoleActorSupervisor.Command.STOP);
+        // Commands from other roles that are under way are answered first.
+        CompletableFuture<?> drained = mailbox == null || !mailbox.isUsed() ? CompletableFuture.completedFuture(null)
+                : context.node().link().ask(new EntityRequest.Drain()).toCompletableFuture()
+                        .orTimeout(spec.stopTimeoutMillis() / 2, TimeUnit.MILLISECONDS);
+        drained.whenComplete((done, failure) -> tellSupervisor(true, RoleActorSupervisor.Command.STOP));
     }
 
     @Override
@@ -69,9 +80,12 @@ final class ActorCode implements InstanceCode {
             try {
                 @SuppressWarnings("unchecked")
                 ActorRole<Object> role = (ActorRole<Object>) loaded.role();
-                Behavior<Object> behavior = PersistenceScopes.within(actor -> new PersistenceScope(
-                        new LinkClient(spec.place().link()), 0, new PayloadCodec(actor.getSystem(), new RoleJson(loaded.loader()), role),
-                        actor.getExecutionContext()), role.behavior(context));
+                context.loaded(loaded.loader(), log);
+                NodeAccess node = context.node();
+                mailbox = new Mailbox(() -> Commands.of(role.getClass()), node::json, NodeAccess::nowMillis);
+                Behavior<Object> behavior = mailbox.around(PersistenceScopes.within(actor -> new PersistenceScope(
+                        node.link(), CopyRequest.ACTOR, new PayloadCodec(actor.getSystem(), node::json, role),
+                        actor.getExecutionContext()), role.behavior(context)));
                 spawner.accept(RoleActorSupervisor.create(behavior, role.stopMessage(), loaded.loader(), log, new Life(loaded)));
             } catch (Throwable e) {
                 loaded.close();
@@ -126,19 +140,35 @@ final class ActorCode implements InstanceCode {
         public void ready() {
             if (!ended.get() && !context.stopping()) {
                 events.ready();
+                context.node().link().serve(request -> mailbox.deliver((CopyRequest.Deliver) request));
             }
         }
 
         @Override
         public void stopped() {
-            close();
-            finish(context.stopping() ? "" : "the actor stopped by itself", false);
+            afterAnswers("", () -> {
+                close();
+                finish(context.stopping() ? "" : "the actor stopped by itself", false);
+            });
         }
 
         @Override
         public void failed(Throwable cause) {
-            ActorCode.this.failed(cause);
-            close();
+            afterAnswers(Errors.describe(cause), () -> {
+                ActorCode.this.failed(cause);
+                close();
+            });
+        }
+
+        /** The end of the run closes its link, so the last answers have to reach the node before. */
+        private void afterAnswers(String error, Runnable end) {
+            boolean used = mailbox.isUsed();
+            mailbox.end(error);
+            if (used) {
+                context.node().link().ask(new EntityRequest.Drain()).whenComplete((done, failure) -> end.run());
+            } else {
+                end.run();
+            }
         }
 
         private void close() {

@@ -13,6 +13,9 @@ public sealed interface CodeEvent {
 
     record Ready(long run) implements CodeEvent {}
 
+    /** A part of it has failed, and the rest goes on. */
+    record Problem(long run, String error) implements CodeEvent {}
+
     /** It has given no heartbeat for as long as its role allows. */
     record Hung(long run) implements CodeEvent {}
 

@@ -5,6 +5,9 @@ public interface CodeEvents {
 
     void ready();
 
+    /** A part of it has failed, and the rest goes on. */
+    void problem(String error);
+
     /** It has given no heartbeat for as long as its role allows. */
     void hung();
 

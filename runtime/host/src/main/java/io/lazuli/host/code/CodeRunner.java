@@ -32,6 +32,7 @@ public final class CodeRunner {
             case WORKER, JOB -> WorkerCode.start(spec, context, log, watched, WorkerRole.class::cast);
             case WEB -> WorkerCode.start(spec, context, log, watched, role -> new WebWorker(spec, (HttpHandler) role, log));
             case QUEUE -> QueueWorker.start(spec, context, log, watched, queues);
+            case ENTITY -> EntityWorker.start(spec, context, log, watched, queues, spawner);
             case ACTOR -> ActorCode.start(spec, context, log, watched, spawner);
         };
     }

@@ -41,6 +41,11 @@ final class HeartbeatWatch implements CodeEvents {
     }
 
     @Override
+    public void problem(String error) {
+        events.problem(error);
+    }
+
+    @Override
     public synchronized void hung() {
         if (!ended) {
             context.markHung();

@@ -2,7 +2,11 @@ package io.lazuli.host.code;
 
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.log.InstanceLog;
+import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.queue.QueueClient;
+import io.lazuli.role.EntityRef;
+import io.lazuli.role.EntityRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleQueue;
 import java.io.IOException;
@@ -33,6 +37,8 @@ final class InstanceContext implements RoleContext {
     private final CodePlace place;
     private final AtomicBoolean heartbeat = new AtomicBoolean();
     private volatile boolean hung;
+    /** Set before the role gets this context. */
+    private volatile NodeAccess node;
     private volatile int exitCode;
     private volatile boolean stopping;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -165,6 +171,24 @@ final class InstanceContext implements RoleContext {
 
     boolean isHung() {
         return hung;
+    }
+
+    @Override
+    public <C> EntityRef<C> entity(Class<? extends EntityRole<C>> role, String entityKey) {
+        return entity(node.roleOf(role), entityKey);
+    }
+
+    @Override
+    public <C> EntityRef<C> entity(String role, String entityKey) {
+        return node.entities().ref(InstanceKey.checkedName(role), entityKey);
+    }
+
+    void loaded(RoleClassLoader loader, InstanceLog log) {
+        node = new NodeAccess(spec, loader, log);
+    }
+
+    NodeAccess node() {
+        return node;
     }
 
     /** Whether there was a heartbeat since the last call. */

@@ -22,7 +22,7 @@ final class QueueWorker implements WorkerRole, Supervision {
     private final CompletionStage<InstanceCode> code;
     private QueueReceiver receiver;
 
-    private QueueWorker(
+    QueueWorker(
             CodeSpec spec, QueueRole role, InstanceContext instance, QueueClient queues, CompletionStage<InstanceCode> code) {
         this.spec = spec;
         this.role = role;

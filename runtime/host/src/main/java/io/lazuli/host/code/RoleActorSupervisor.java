@@ -40,7 +40,7 @@ public final class RoleActorSupervisor {
             Behavior<Object> role, Object stopMessage, ClassLoader loader, InstanceLog log, Listener listener) {
         return Behaviors.setup(context -> {
             ActorRef<Object> child = context.spawn(
-                    Behaviors.intercept(() -> new RoleScope(loader, log, listener), role), "role",
+                    scoped(role, loader, log, listener::ready), "role",
                     DispatcherSelector.sameAsParent());
             context.watch(child);
             listener.started(context.getSelf());
@@ -71,6 +71,11 @@ public final class RoleActorSupervisor {
         });
     }
 
+    /** @param started runs when the behavior's setup has returned */
+    static Behavior<Object> scoped(Behavior<Object> role, ClassLoader loader, InstanceLog log, Runnable started) {
+        return Behaviors.intercept(() -> new RoleScope(loader, log, started), role);
+    }
+
     /** An Error of role code, as an exception that ends the actor alone. */
     private static final class RoleError extends RuntimeException {
         RoleError(Throwable cause) {
@@ -83,19 +88,19 @@ public final class RoleActorSupervisor {
 
         private final ClassLoader loader;
         private final InstanceLog log;
-        private final Listener listener;
+        private final Runnable ready;
 
-        RoleScope(ClassLoader loader, InstanceLog log, Listener listener) {
+        RoleScope(ClassLoader loader, InstanceLog log, Runnable ready) {
             super(Object.class);
             this.loader = loader;
             this.log = log;
-            this.listener = listener;
+            this.ready = ready;
         }
 
         @Override
         public Behavior<Object> aroundStart(TypedActorContext<Object> context, PreStartTarget<Object> target) {
             Behavior<Object> started = inScope(() -> target.start(context));
-            listener.ready();
+            ready.run();
             return started;
         }
 

@@ -1,10 +1,12 @@
 package io.lazuli.host.code;
 
 import io.lazuli.host.packages.RoleClassLoader;
+import io.lazuli.role.EntityRef;
 import io.lazuli.support.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -17,9 +19,11 @@ final class RoleJson implements Supplier<Json> {
     private static final ClassLoader HOST = RoleJson.class.getClassLoader();
 
     private final RoleClassLoader role;
+    private final BiFunction<String, String, EntityRef<?>> entities;
     private Json json;
 
-    RoleJson(RoleClassLoader role) {
+    RoleJson(RoleClassLoader role, BiFunction<String, String, EntityRef<?>> entities) {
+        this.entities = entities;
         this.role = role;
     }
 
@@ -28,7 +32,8 @@ final class RoleJson implements Supplier<Json> {
         if (json == null) {
             ClassLoader codecs = role.hasJackson() ? new CodecLoader(role) : HOST;
             try {
-                json = (Json) codecs.loadClass(CODEC_PACKAGE + "JacksonJson").getConstructor(ClassLoader.class).newInstance(role);
+                json = (Json) codecs.loadClass(CODEC_PACKAGE + "JacksonJson").getConstructor(ClassLoader.class, BiFunction.class)
+                        .newInstance(role, entities);
             } catch (ReflectiveOperationException | LinkageError e) {
                 throw new IllegalArgumentException("the package's Jackson does not fit; pack version 2.15 or newer, or none: "
                         + Objects.requireNonNullElse(e.getCause(), e), e);

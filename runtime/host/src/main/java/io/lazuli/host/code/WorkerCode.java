@@ -64,6 +64,7 @@ final class WorkerCode implements InstanceCode {
         }
         String error = "";
         try (LoadedRole<Object> loaded = LoadedRole.load(spec, Object.class)) {
+            context.loaded(loaded.loader(), log);
             WorkerRole role = asWorker.apply(loaded.role());
             role.onStart(context);
             error = work(role);

@@ -92,6 +92,13 @@ public final class InstanceLife {
         }
     }
 
+    /** An error to show, with which the run goes on. */
+    public void note(long run, String error) {
+        if (isWanted(run)) {
+            lastError = oneLine(error);
+        }
+    }
+
     /** The run is to be replaced. @param why stays the last error, however the code ends */
     public List<Step> recycle(long run, String why, long nowMillis) {
         if (!isWanted(run)) {

@@ -34,6 +34,11 @@ final class NodeCodeHost implements CodeHost {
             }
 
             @Override
+            public void problem(String error) {
+                events.accept(new CodeEvent.Problem(code.run(), error));
+            }
+
+            @Override
             public void hung() {
                 events.accept(new CodeEvent.Hung(code.run()));
             }

@@ -233,6 +233,10 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
             }
             case CodeEvent.Ready ready -> judge(ready.run(), RunHealth::codeReady, nowMillis);
             case CodeEvent.Hung hung -> judge(hung.run(), RunHealth::hung, nowMillis);
+            case CodeEvent.Problem problem -> {
+                life.note(problem.run(), problem.error());
+                yield List.of();
+            }
             case CodeEvent.HostSilent heard -> {
                 if (current) {
                     health.hostSilent(heard.silent());

@@ -1,5 +1,7 @@
 package io.lazuli.host.link;
 
+import io.lazuli.support.link.CopyRequest;
+import io.lazuli.support.link.EntityRequest;
 import io.lazuli.support.link.JournalRequest;
 import io.lazuli.support.link.Request;
 
@@ -13,23 +15,45 @@ final class Credit {
     private static final long REQUEST_BYTES = 2 << 10;
     private static final long PAGE_BYTES = 512 << 10;
 
-    private long takenBytes;
+    /** So little that the most copies of an instance never use their window up. */
+    private static final long COPY_BYTES = 16;
 
-    static long costBytes(Request request, int frameBytes) {
-        boolean reads = request instanceof JournalRequest.ReadEvents || request instanceof JournalRequest.LoadSnapshot;
-        return frameBytes + (reads ? PAGE_BYTES : REQUEST_BYTES);
+    /** Each has a window of its own, so that commands cannot hold up the writes for which they wait. */
+    enum Lane {
+        /** Without credit a request waits. */
+        STORE,
+        /** Without credit a command is answered busy. */
+        COMMANDS,
+        COPIES
+    }
+
+    record Cost(Lane lane, long bytes) {}
+
+    private final long[] takenBytes = new long[Lane.values().length];
+
+    static Cost costOf(Request request, int frameBytes) {
+        return switch (request) {
+            case JournalRequest.ReadEvents read -> new Cost(Lane.STORE, frameBytes + PAGE_BYTES);
+            case JournalRequest.LoadSnapshot load -> new Cost(Lane.STORE, frameBytes + PAGE_BYTES);
+            case EntityRequest.Call call -> new Cost(Lane.COMMANDS, frameBytes + REQUEST_BYTES);
+            case CopyRequest.Deliver deliver -> new Cost(Lane.COMMANDS, frameBytes + REQUEST_BYTES);
+            case CopyRequest other -> new Cost(Lane.COPIES, COPY_BYTES);
+            case JournalRequest other -> new Cost(Lane.STORE, frameBytes + REQUEST_BYTES);
+            case EntityRequest other -> new Cost(Lane.STORE, frameBytes + REQUEST_BYTES);
+        };
     }
 
     /** What is larger than the window goes alone. */
-    boolean take(long bytes) {
-        if (takenBytes > 0 && takenBytes + bytes > WINDOW_BYTES) {
+    boolean take(Cost cost) {
+        int lane = cost.lane().ordinal();
+        if (takenBytes[lane] > 0 && takenBytes[lane] + cost.bytes() > WINDOW_BYTES) {
             return false;
         }
-        takenBytes += bytes;
+        takenBytes[lane] += cost.bytes();
         return true;
     }
 
-    void giveBack(long bytes) {
-        takenBytes -= bytes;
+    void giveBack(Cost cost) {
+        takenBytes[cost.lane().ordinal()] -= cost.bytes();
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.host.link;
 
+import io.lazuli.role.EntityException;
 import io.lazuli.support.link.Endpoint;
 import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.Request;
@@ -35,12 +36,11 @@ public final class Link implements Endpoint {
     private static final int MAX_WAITING_REQUESTS = 100_000;
     /** Bytes that the other side has not read, in frames of the largest size. */
     private static final int MAX_UNREAD_FRAMES = 16;
-    private static final int MAX_FAILURE_CHARS = 2_000;
 
-    private record Open(long costBytes, CompletableFuture<Reply> reply) {}
+    private record Open(Credit.Cost cost, CompletableFuture<Reply> reply) {}
 
     /** @param onWrite runs with the lock, before the other side can see the frame */
-    private record Outgoing(byte[] bytes, long costBytes, Runnable onWrite) {}
+    private record Outgoing(byte[] bytes, Credit.Cost cost, Runnable onWrite) {}
 
     private final int maxFrameBytes;
     private final CompletableFuture<String> closed = new CompletableFuture<>();
@@ -77,14 +77,22 @@ public final class Link implements Endpoint {
         if (frame.length > maxFrameBytes) {
             return RequestException.failed(tooLarge(frame));
         }
-        Open asked = new Open(Credit.costBytes(request, frame.length), new CompletableFuture<>());
+        Open asked = new Open(Credit.costOf(request, frame.length), new CompletableFuture<>());
         synchronized (this) {
             if (closedBecause != null || waiting.size() >= MAX_WAITING_REQUESTS) {
                 return RequestException.failed(Objects.requireNonNullElse(closedBecause, "too many requests wait for the node"));
             }
+            Outgoing sending = new Outgoing(frame, asked.cost(), () -> {});
+            if (asked.cost().lane() == Credit.Lane.STORE) {
+                waiting.add(sending);
+                sendWaiting();
+            } else if (ownCredit.take(asked.cost())) {
+                send(sending);
+            } else {
+                return CompletableFuture.completedFuture(Reply.Result.failed(
+                        EntityException.Reason.BUSY, "too many commands are under way between an instance and its node"));
+            }
             open.put(number, asked);
-            waiting.add(new Outgoing(frame, asked.costBytes(), () -> {}));
-            sendWaiting();
         }
         return asked.reply();
     }
@@ -112,7 +120,7 @@ public final class Link implements Endpoint {
     }
 
     private void sendWaiting() {
-        while (!waiting.isEmpty() && ownCredit.take(waiting.peek().costBytes())) {
+        while (!waiting.isEmpty() && ownCredit.take(waiting.peek().cost())) {
             send(waiting.remove());
         }
     }
@@ -160,16 +168,16 @@ public final class Link implements Endpoint {
         if (request == null) {
             throw new IOException("an answer to no request");
         }
-        ownCredit.giveBack(request.costBytes());
+        ownCredit.giveBack(request.cost());
         sendWaiting();
         return request.reply();
     }
 
     private void serve(Frame.Asked asked, int frameBytes, Endpoint server) throws IOException {
         long number = asked.number();
-        long costBytes = Credit.costBytes(asked.request(), frameBytes);
+        Credit.Cost cost = Credit.costOf(asked.request(), frameBytes);
         synchronized (this) {
-            if (!othersCredit.take(costBytes)) {
+            if (!othersCredit.take(cost)) {
                 throw new IOException("a request without credit");
             }
         }
@@ -178,14 +186,14 @@ public final class Link implements Endpoint {
                 .thenApply(frame -> frame.length > maxFrameBytes ? failure(number, tooLarge(frame)) : frame)
                 .exceptionally(failure -> failure(number, RequestException.messageOf(failure)))
                 .thenAccept(frame -> {
-                    if (!send(new Outgoing(frame, 0, () -> othersCredit.giveBack(costBytes)))) {
+                    if (!send(new Outgoing(frame, cost, () -> othersCredit.giveBack(cost)))) {
                         close("the answers on the link between role and node are not read");
                     }
                 });
     }
 
     private static byte[] failure(long number, String message) {
-        return FrameCodec.write(new Frame.Failed(number, message.substring(0, Math.min(message.length(), MAX_FAILURE_CHARS))));
+        return FrameCodec.write(new Frame.Failed(number, RequestException.shortened(message)));
     }
 
     private String tooLarge(byte[] frame) {

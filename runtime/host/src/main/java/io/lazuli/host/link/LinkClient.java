@@ -1,6 +1,7 @@
 package io.lazuli.host.link;
 
 import io.lazuli.support.link.Endpoint;
+import io.lazuli.support.link.EntityRequest;
 import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.Request;
 import io.lazuli.support.link.RequestException;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 public final class LinkClient implements Endpoint {
 
     private final LinkAddress address;
+    private volatile Endpoint server = request -> RequestException.failed("this instance takes no commands");
     private Link link;
 
     /** Opens nothing yet. */
@@ -27,10 +29,17 @@ public final class LinkClient implements Endpoint {
         return link().ask(request);
     }
 
+    /** Has the node send commands, for as long as the link that is returned stays open. */
+    public CompletionStage<Link> serve(Endpoint commands) {
+        server = commands;
+        Link serving = link();
+        return serving.ask(new EntityRequest.Serve()).thenApply(done -> serving);
+    }
+
     private synchronized Link link() {
         if (link == null || link.closed().toCompletableFuture().isDone()) {
             link = new Link(address.maxFrameBytes());
-            link.start(this::connect, request -> RequestException.failed("this instance takes no requests"));
+            link.start(this::connect, request -> server.ask(request));
         }
         return link;
     }

@@ -1,8 +1,11 @@
 package io.lazuli.host.link;
 
+import io.lazuli.host.CallableRole;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.support.link.Endpoint;
 import io.lazuli.support.link.RequestException;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /** What a node does for role code beside running it. Methods return at once. */
 public interface NodeServices {
@@ -12,4 +15,12 @@ public interface NodeServices {
 
     /** What answers the requests of a run that has connected. Its code is not trusted, but the instance is the true one. */
     Endpoint connect(InstanceSpec instance, Link link);
+
+    /** Looks into any package of the cloud. */
+    interface PackageClasses {
+        CompletionStage<Boolean> has(String packageDigest, String className);
+    }
+
+    /** Told before the instances that come with these roles start. */
+    default void learn(List<CallableRole> roles, PackageClasses packages) {}
 }

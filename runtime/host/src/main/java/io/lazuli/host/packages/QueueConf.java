@@ -16,12 +16,12 @@ final class QueueConf {
     private QueueConf() {}
 
     static QueueOptions options(SettingsReader role, RoleKind kind, String roleName) {
-        if (kind == RoleKind.QUEUE) {
+        if (kind == RoleKind.QUEUE || (kind == RoleKind.ENTITY && role.has("queue"))) {
             return read(role, roleName);
         }
         for (String key : KEYS) {
             if (role.has(key)) {
-                throw role.wrong(key, "is only for kind = queue");
+                throw role.wrong(key, "is only for kind = queue, or an entity with a 'queue'");
             }
         }
         return QueueOptions.NONE;

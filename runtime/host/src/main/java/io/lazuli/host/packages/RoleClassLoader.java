@@ -2,6 +2,7 @@ package io.lazuli.host.packages;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -52,6 +53,15 @@ public final class RoleClassLoader extends URLClassLoader {
     /** For classes that are only looked at. @param name shown in stack traces */
     static RoleClassLoader of(String name, RoleJars jars) throws IOException {
         return new RoleClassLoader(name, Optional.empty(), urls(jars));
+    }
+
+    /** Whether the code of a package would find this class. Blocks. */
+    public static boolean finds(RoleJars jars, String className) {
+        try (RoleClassLoader loader = of("search", jars)) {
+            return isShared(className) || loader.getResource(className.replace('.', '/') + ".class") != null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The run whose classes are loaded by this loader or by one below it; empty if there is none. */

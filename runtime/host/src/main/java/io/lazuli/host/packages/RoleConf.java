@@ -23,7 +23,7 @@ final class RoleConf {
         if (role.has("heartbeat") && !command.isEmpty()) {
             throw role.wrong("heartbeat", "is only for a class, because a program cannot give one; a web program has 'health'");
         }
-        if (role.has("max-unavailable") && (kind == RoleKind.WEB || kind == RoleKind.JOB)) {
+        if (role.has("max-unavailable") && (kind.overlaps() || kind == RoleKind.JOB)) {
             throw role.wrong("max-unavailable", "is only for workers, actors and queue roles, because an update stops no others first");
         }
         return new RoleOptions(

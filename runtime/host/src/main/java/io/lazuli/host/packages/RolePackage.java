@@ -2,9 +2,11 @@ package io.lazuli.host.packages;
 
 import com.sun.net.httpserver.HttpHandler;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.role.ActorRole;
+import io.lazuli.role.EntityRole;
 import io.lazuli.role.QueueRole;
 import io.lazuli.role.Role;
 import io.lazuli.role.WorkerRole;
@@ -136,12 +138,16 @@ public final class RolePackage {
         Class<?> wanted = switch (role.kind()) {
             case WORKER, JOB -> WorkerRole.class;
             case QUEUE -> QueueRole.class;
+            case ENTITY -> EntityRole.class;
             case ACTOR -> ActorRole.class;
             case WEB -> HttpHandler.class;
         };
         if (!wanted.isAssignableFrom(type)) {
             throw new InvalidPackageException(Code.WRONG_KIND, who + " does not implement " + wanted.getName() + ", which its kind '"
                     + role.kind().name().toLowerCase(Locale.ROOT) + "' asks for");
+        }
+        if (role.kind() == RoleKind.ENTITY) {
+            EntityConf.checkCommands(role, type);
         }
         if (role.options().heartbeatTimeoutMillis() > 0 && !Role.class.isAssignableFrom(type)) {
             throw new InvalidPackageException(Code.WRONG_KIND, who + " has no context to give a 'heartbeat' to; implement WebRole");

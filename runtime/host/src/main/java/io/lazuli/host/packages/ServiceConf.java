@@ -47,7 +47,8 @@ final class ServiceConf {
             "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
             "schedule", "time-zone", "retries", "overlap", "timeout",
-            "queue", "concurrency", "max-attempts", "encoding", "retry-delay", "visibility-timeout");
+            "queue", "concurrency", "max-attempts", "encoding", "retry-delay", "visibility-timeout",
+            "http", "state", "idle-timeout", "max-live");
     private static final Config DEFAULTS = ConfigFactory.parseMap(Map.of(
             "instances", 1, "stop-timeout", PackageLimits.DEFAULT_STOP_TIMEOUT_MILLIS + " ms", "required-settings", List.of()));
     private static final long MIB = 1L << 20;
@@ -107,7 +108,7 @@ final class ServiceConf {
         }
         manifests = JobConf.withMigrations(new SettingsReader(root.toConfig()), manifests);
         boolean sharedHeap = manifests.stream().allMatch(
-                role -> role.kind() != RoleKind.WEB && role.kind() != RoleKind.JOB && role.options().equals(RoleOptions.NONE));
+                role -> !role.kind().overlaps() && role.kind() != RoleKind.JOB && role.options().equals(RoleOptions.NONE));
         return new PackageManifest(sharedHeap ? manifests : manifests.stream().map(ServiceConf::withOwnHeap).toList(), name(root));
     }
 
@@ -136,7 +137,7 @@ final class ServiceConf {
         refuseUnknownKeys(object, ROLE_KEYS, "in role '" + name + "'");
         SettingsReader reader = new SettingsReader(object.toConfig().withFallback(DEFAULTS).atPath("roles." + name))
                 .under("roles." + name);
-        RoleKind kind = RoleKind.valueOf(reader.oneOf("kind", "worker", "actor", "web", "job", "queue").toUpperCase(Locale.ROOT));
+        RoleKind kind = RoleKind.valueOf(reader.oneOf("kind", "worker", "actor", "web", "job", "queue", "entity").toUpperCase(Locale.ROOT));
         List<String> command = command(reader, kind, defaultCode);
         String roleClass = command.isEmpty() ? roleClass(name, reader, defaultCode) : "";
         if (kind == RoleKind.JOB && object.containsKey("instances")) {
@@ -153,12 +154,12 @@ final class ServiceConf {
         return new RoleManifest(
                 name, kind, roleClass, (int) instances, isolation(reader, !command.isEmpty()), memoryMib(reader, command),
                 stopTimeoutMillis, settings, required,
-                RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)));
+                EntityConf.added(RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)), reader, kind, name));
     }
 
     /** Empty if the role is a class. */
     private static List<String> command(SettingsReader reader, RoleKind kind, DefaultCode defaultCode) {
-        boolean needsClass = kind == RoleKind.ACTOR || kind == RoleKind.QUEUE;
+        boolean needsClass = kind == RoleKind.ACTOR || kind == RoleKind.QUEUE || kind == RoleKind.ENTITY;
         if (!reader.has("command")) {
             return defaultCode.ownJar() && !reader.has("class") && !needsClass ? ProgramCommand.OWN_JAR : List.of();
         }
@@ -166,7 +167,7 @@ final class ServiceConf {
             throw reader.wrong("command", "a role is either a 'class' or a 'command'; remove one of them");
         }
         if (needsClass) {
-            throw reader.wrong("command", "a program has kind = web, worker or job; an actor needs a 'class', as does a queue role");
+            throw reader.wrong("command", "a program has kind = web, worker or job; an actor needs a 'class', as does a queue or entity role");
         }
         return ProgramCommand.read(reader);
     }

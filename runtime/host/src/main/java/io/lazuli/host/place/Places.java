@@ -2,7 +2,6 @@ package io.lazuli.host.place;
 
 import io.lazuli.host.HostSettings.PortSettings;
 import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.link.LinkServer;
@@ -42,7 +41,7 @@ public final class Places {
     /** Fails with a message for people. */
     public CompletionStage<CodePlace> take(InstanceSpec spec) {
         return CompletableFuture.supplyAsync(() -> {
-            int port = spec.kind() == RoleKind.WEB ? reservePort() : NO_PORT;
+            int port = spec.servesHttp() ? reservePort() : NO_PORT;
             return new CodePlace(
                     network.bindHost(), port, directories.reserve(spec.key()), network.rolesOf(spec), links.admit(spec));
         }, blocking);

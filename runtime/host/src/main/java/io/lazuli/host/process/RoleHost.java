@@ -250,6 +250,11 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
                     hosted.get(hung.key()).replyTo().tell(new CodeEvent.Hung(hung.run()));
                 }
             }
+            case RoleHostMessage.CodeProblem problem -> {
+                if (hosts(problem.key(), problem.run())) {
+                    hosted.get(problem.key()).replyTo().tell(new CodeEvent.Problem(problem.run(), problem.error()));
+                }
+            }
             case RoleHostMessage.CodeReady ready -> {
                 if (hosts(ready.key(), ready.run())) {
                     hosted.get(ready.key()).replyTo().tell(new CodeEvent.Ready(ready.run()));

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValueFactory;
+import io.lazuli.host.EntityOptions;
 import io.lazuli.host.HostSettings.QueueSettings;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceState;
@@ -63,6 +64,10 @@ final class RoleHostLine {
             case Heartbeat heartbeat -> { }
             case CodeReady ready -> instance(json, ready.key(), ready.run());
             case CodeHung hung -> instance(json, hung.key(), hung.run());
+            case RoleHostMessage.CodeProblem problem -> {
+                instance(json, problem.key(), problem.run());
+                json.put("error", problem.error());
+            }
             case CodeEnded ended -> {
                 instance(json, ended.key(), ended.run());
                 json.put("error", ended.error());
@@ -106,6 +111,7 @@ final class RoleHostLine {
             case "Heartbeat" -> new Heartbeat();
             case "CodeReady" -> new CodeReady(key(json), json.getLong("run"));
             case "CodeHung" -> new CodeHung(key(json), json.getLong("run"));
+            case "CodeProblem" -> new RoleHostMessage.CodeProblem(key(json), json.getLong("run"), json.getString("error"));
             case "CodeEnded" -> new CodeEnded(
                     key(json), json.getLong("run"), json.getString("error"), json.getBoolean("givenUp"),
                     json.getInt("exitCode"));
@@ -128,7 +134,7 @@ final class RoleHostLine {
         json.put("requestTimeoutMillis", configure.queue().requestTimeoutMillis());
     }
 
-    /** Of the options only the heartbeat and the queue concern a role host. */
+    /** Of the options only the heartbeat, the queue and the commands for HTTP concern a role host. */
     private static void code(Map<String, Object> json, CodeSpec code) {
         instance(json, code.key(), code.run());
         json.put("generation", code.generation());
@@ -140,6 +146,7 @@ final class RoleHostLine {
         json.put("jar", code.jars().jar().toString());
         json.put("libraries", code.jars().libraries().stream().map(Path::toString).toList());
         json.put("heartbeatTimeoutMillis", code.options().heartbeatTimeoutMillis());
+        json.put("http", code.options().entity().httpCommands());
         QueueOptions queue = code.options().queue();
         json.put("queue", Map.of(
                 "name", queue.name(), "concurrency", queue.concurrency(), "maxAttempts", queue.maxAttempts(),
@@ -165,7 +172,8 @@ final class RoleHostLine {
                 json.getString("roleClass"), settings, json.getLong("stopTimeoutMillis"), json.getLong("interruptAfterMillis"),
                 new RoleJars(Path.of(json.getString("jar")), libraries),
                 new RoleOptions(List.of(), "", 0, json.getLong("heartbeatTimeoutMillis"), List.of(), false)
-                        .withQueue(queue(json.getConfig("queue"))),
+                        .withQueue(queue(json.getConfig("queue"))).withEntity(new EntityOptions(
+                                json.getStringList("http"), "", EntityOptions.DEFAULT.idleTimeoutMillis(), EntityOptions.DEFAULT.maxLive())),
                 json.getInt("memoryMib"),
                 new CodePlace(
                         json.getString("host"), json.getInt("port"), Path.of(json.getString("workDirectory")),

@@ -104,6 +104,11 @@ public final class RoleHostMain {
             }
 
             @Override
+            public void problem(String error) {
+                tell(new RoleHostMessage.CodeProblem(spec.key(), spec.run(), error));
+            }
+
+            @Override
             public void hung() {
                 tell(new CodeHung(spec.key(), spec.run()));
             }

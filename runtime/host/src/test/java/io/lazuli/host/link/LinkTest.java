@@ -64,7 +64,7 @@ class LinkTest {
         for (int n = 0; n < replies.size(); n++) {
             Asked next = asked.take();
             assertEquals(read(n), next.request());
-            assertTrue(asked.size() < Credit.WINDOW_BYTES / Credit.costBytes(read(n), 0));
+            assertTrue(asked.size() < Credit.WINDOW_BYTES / Credit.costOf(read(n), 0).bytes());
             next.reply().complete(new Reply.Events(n, List.of(), false));
         }
         assertEquals(new Reply.Events(4_999, List.of(), false), replies.getLast().toCompletableFuture().join());

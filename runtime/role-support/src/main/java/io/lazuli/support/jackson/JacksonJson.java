@@ -1,6 +1,7 @@
 package io.lazuli.support.jackson;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
@@ -17,6 +18,7 @@ import com.fasterxml.jackson.databind.util.LRUMap;
 import com.fasterxml.jackson.databind.util.LookupCache;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.lazuli.role.EntityRef;
 import io.lazuli.support.json.Json;
 import java.io.IOException;
 import java.lang.reflect.Type;
@@ -24,7 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /** The stored form of role objects, so its settings never change. It has to work with every Jackson from 2.15 on. */
 public final class JacksonJson implements Json {
@@ -33,15 +37,18 @@ public final class JacksonJson implements Json {
 
     private final ObjectMapper mapper;
 
-    /** @param loader of the role's classes */
-    public JacksonJson(ClassLoader loader) {
+    /**
+     * @param loader of the role's classes
+     * @param entities makes the reference to a role's key
+     */
+    public JacksonJson(ClassLoader loader, BiFunction<String, String, EntityRef<?>> entities) {
         // The default cache is static, and would keep the classes of ended runs.
         LookupCache<Object, JavaType> types = new LRUMap<>(MAX_CACHED_TYPES, MAX_CACHED_TYPES);
         mapper = JsonMapper.builder()
                 .typeFactory(TypeFactory.defaultInstance().withCache(types).withClassLoader(loader))
                 .annotationIntrospector(new SealedTypes())
                 .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
-                .addModules(new JavaTimeModule(), new Jdk8Module())
+                .addModules(new JavaTimeModule(), new Jdk8Module(), new References(text -> reference(text, entities)))
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.ACCEPT_FLOAT_AS_INT,
                         DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -50,27 +57,38 @@ public final class JacksonJson implements Json {
                 .enable(SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
                 .disable(MapperFeature.USE_GETTERS_AS_SETTERS)
                 .build();
+        mapper.configOverride(ActorRef.class)
+                .setIncludeAsProperty(JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, null));
         for (Class<?> collection : List.of(List.class, Set.class, Map.class)) {
             mapper.configOverride(collection).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
         }
     }
 
     @Override
-    public byte[] write(Object value, Type declared) {
+    public byte[] write(Object value, Type declared, Object replyTo) {
         try {
-            return mapper.writerFor(mapper.constructType(declared)).writeValueAsBytes(value);
+            return mapper.writerFor(mapper.constructType(declared)).withAttribute(References.REPLY_TO, replyTo)
+                    .writeValueAsBytes(value);
         } catch (IOException e) {
             throw refusal(e);
         }
     }
 
     @Override
-    public Object read(byte[] json, Type declared) {
+    public Object read(byte[] json, Type declared, Object replyTo) {
         try {
-            return mapper.readValue(json, mapper.constructType(declared));
+            return mapper.readerFor(mapper.constructType(declared)).withAttribute(References.REPLY_TO, replyTo).readValue(json);
         } catch (IOException e) {
             throw refusal(e);
         }
+    }
+
+    private static EntityRef<?> reference(String text, BiFunction<String, String, EntityRef<?>> entities) {
+        String[] parts = text.split("/", 2);
+        if (parts.length < 2) {
+            throw new IllegalArgumentException("a reference is written \"ROLE/KEY\"");
+        }
+        return entities.apply(parts[0], parts[1]);
     }
 
     private static IllegalArgumentException refusal(IOException e) {

@@ -11,8 +11,18 @@ public interface Json {
     /** Names the subtype where a sealed type is declared. */
     String TYPE = "type";
 
-    byte[] write(Object value, Type declared);
+    default byte[] write(Object value, Type declared) {
+        return write(value, declared, null);
+    }
+
+    /** @param replyTo the one {@code ActorRef} that the value may have, which is left out; may be null */
+    byte[] write(Object value, Type declared, Object replyTo);
 
     /** Unknown components are ignored. Missing ones are 0, false, empty or null. {@code Object} gives maps and lists. */
-    Object read(byte[] json, Type declared);
+    default Object read(byte[] json, Type declared) {
+        return read(json, declared, null);
+    }
+
+    /** @param replyTo is given to a constructor that takes an {@code ActorRef}; may be null */
+    Object read(byte[] json, Type declared, Object replyTo);
 }

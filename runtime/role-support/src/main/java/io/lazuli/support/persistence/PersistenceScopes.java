@@ -54,6 +54,11 @@ public final class PersistenceScopes implements Extension {
         });
     }
 
+    /** Whether this thread handles a message for the actor of a role. */
+    public static boolean isInActor() {
+        return RUNNING.get() != null;
+    }
+
     Optional<PersistenceScope> ofActor(ActorPath actor) {
         for (ActorPath path = actor; path != path.parent(); path = path.parent()) {
             PersistenceScope scope = scopes.get(path);

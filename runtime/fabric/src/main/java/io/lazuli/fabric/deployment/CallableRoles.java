@@ -1,0 +1,38 @@
+package io.lazuli.fabric.deployment;
+
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.host.CallableRole;
+import io.lazuli.host.RoleKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The entity and actor roles of a deployment, with the version to which their keys shall move. */
+public final class CallableRoles {
+
+    /** All of them have to fit into each assignment. Further ones run, but cannot be reached. */
+    public static final int MAX_IN_CLOUD = 5_000;
+
+    private CallableRoles() {}
+
+    /** During an update also the roles that only one of its versions has. */
+    public static Collection<CallableRole> of(DeploymentState state) {
+        List<Version> wantedLast = state.update().filter(update -> update.cause() != HistoryEntry.Cause.STAGE).map(update -> {
+            List<Version> both = List.of(state.current(), update.target());
+            return switch (update.stage()) {
+                case ROLLING, PAUSED -> both;
+                case MIGRATING -> update.isReversible() ? List.of(state.current()) : both;
+                case REVERTING -> both.reversed();
+            };
+        }).orElseGet(() -> List.of(state.current()));
+        Map<String, CallableRole> byName = new TreeMap<>();
+        for (Version version : wantedLast) {
+            version.roles().stream().filter(role -> role.kind() == RoleKind.ENTITY || role.kind() == RoleKind.ACTOR)
+                    .forEach(role -> byName.put(role.name(), new CallableRole(
+                            state.name(), role.name(), role.kind(), role.instances(), version.roleGeneration(role.name()),
+                            state.revision(), state.packageDigest(), role.options().entity().stateCommand())));
+        }
+        return byName.values();
+    }
+}

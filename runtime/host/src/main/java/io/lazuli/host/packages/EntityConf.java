@@ -1,0 +1,58 @@
+package io.lazuli.host.packages;
+
+import io.lazuli.host.EntityOptions;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.Route;
+import io.lazuli.kernel.SettingsReader;
+import io.lazuli.support.entity.Commands;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads and checks the keys of a role in {@code service.conf} that become its {@link EntityOptions}. */
+final class EntityConf {
+
+    private static final long MAX_IDLE_MILLIS = Duration.ofDays(30).toMillis();
+    private static final int MAX_HTTP_COMMANDS = 100;
+
+    private EntityConf() {}
+
+    /** A role with commands for HTTP gets the route {@code /ROLE}. */
+    static RoleOptions added(RoleOptions options, SettingsReader role, RoleKind kind, String roleName) {
+        boolean entity = kind == RoleKind.ENTITY;
+        for (String key : entity ? List.of("heartbeat") : List.of("http", "state", "idle-timeout", "max-live")) {
+            if (role.has(key)) {
+                throw role.wrong(key, (entity ? "is not" : "is only") + " for kind = entity");
+            }
+        }
+        List<String> http = role.has("http") ? role.strings("http") : List.of();
+        if (http.size() > MAX_HTTP_COMMANDS) {
+            throw role.wrong("http", "can name at most " + MAX_HTTP_COMMANDS + " commands, not " + http.size());
+        }
+        EntityOptions usual = EntityOptions.DEFAULT;
+        return (http.isEmpty() ? options : options.withRoutes(List.of(Route.parse("/" + roleName)))).withEntity(new EntityOptions(
+                http, role.has("state") ? role.string("state") : "",
+                role.has("idle-timeout") ? role.millisIn("idle-timeout", PackageLimits.MIN_TIMEOUT_MILLIS, MAX_IDLE_MILLIS)
+                        : usual.idleTimeoutMillis(),
+                role.has("max-live") ? role.intIn("max-live", 1, EntityOptions.MAX_LIVE) : usual.maxLive()));
+    }
+
+    static void checkCommands(RoleManifest role, Class<?> roleClass) throws InvalidPackageException {
+        String who = "role '" + role.name() + "'";
+        Set<String> known;
+        try {
+            known = Commands.of(roleClass).names();
+        } catch (IllegalArgumentException | TypeNotPresentException | LinkageError e) {
+            throw new InvalidPackageException(InvalidPackageException.Code.UNUSABLE_CLASS, who + ": " + e.getMessage());
+        }
+        EntityOptions options = role.options().entity();
+        for (String named : Stream.concat(options.httpCommands().stream(), Stream.of(options.stateCommand())).toList()) {
+            if (!named.isEmpty() && !known.contains(named)) {
+                throw new InvalidPackageException(
+                        InvalidPackageException.Code.UNKNOWN_CLASS, who + " has no command '" + named + "'; it has " + known);
+            }
+        }
+    }
+}

@@ -1,0 +1,272 @@
+package io.lazuli.support.entity;
+
+import io.lazuli.role.EntityException.Reason;
+import io.lazuli.support.json.Json;
+import io.lazuli.support.link.CopyRequest;
+import io.lazuli.support.link.Reply;
+import io.lazuli.support.link.Reply.Result;
+import io.lazuli.support.link.RequestException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Signal;
+import org.apache.pekko.actor.typed.TypedActorContext;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Hands commands from outside to one actor, each when the one before is handled and stored. So it is known which command has
+ * failed, which were never begun, and when one without an answer is done. The node bounds the commands.
+ */
+public final class Mailbox {
+
+    private enum Wake { WAKE }
+
+    private record Command(byte[] json, long deadlineMillis, CompletableFuture<Reply> reply) {}
+
+    private final Supplier<Commands> commands;
+    private final Supplier<Json> json;
+    private final LongSupplier nowMillis;
+    private final Queue<Command> waiting = new ArrayDeque<>(2);
+    /** Begun, and not answered yet. */
+    private final Set<Command> open = new HashSet<>(2);
+    /** Completes when all that the actor has asked to store is stored. */
+    private CompletableFuture<?> stored = CompletableFuture.completedFuture(null);
+    private ActorRef<Object> actor;
+    /** Null between commands. */
+    private Command current;
+    private boolean currentAnswers;
+    private boolean begunAny;
+    private boolean woken;
+    private boolean passivating;
+    /** Null unless the actor is to end at once. */
+    private String abortedBecause;
+    private boolean ended;
+
+    /** @param nowMillis of a monotonic clock */
+    public Mailbox(Supplier<Commands> commands, Supplier<Json> json, LongSupplier nowMillis) {
+        this.commands = commands;
+        this.json = json;
+        this.nowMillis = nowMillis;
+    }
+
+    /** The behavior of the actor. */
+    public Behavior<Object> around(Behavior<Object> behavior) {
+        return Behaviors.intercept(Feeder::new, behavior);
+    }
+
+    public CompletionStage<Reply> deliver(CopyRequest.Deliver delivery) {
+        Command command =
+                new Command(delivery.command(), nowMillis.getAsLong() + delivery.timeoutMillis(), new CompletableFuture<>());
+        synchronized (this) {
+            if (ended) {
+                return CompletableFuture.completedFuture(new Reply.Skipped());
+            }
+            waiting.add(command);
+        }
+        wake();
+        return command.reply();
+    }
+
+    /** Whether any command has come. */
+    public synchronized boolean isUsed() {
+        return begunAny || !waiting.isEmpty();
+    }
+
+    /** Ends the actor when it has nothing to do. */
+    void passivate() {
+        synchronized (this) {
+            passivating = true;
+        }
+        wake();
+    }
+
+    /** Ends the actor after the message at hand. */
+    void abort(String why) {
+        synchronized (this) {
+            abortedBecause = Objects.requireNonNullElse(abortedBecause, why);
+        }
+        wake();
+    }
+
+    /** No later answer leaves before this write is stored. If it fails, the actor ends whatever its supervision says. */
+    CompletionStage<Reply> guard(CompletionStage<Reply> write) {
+        CompletableFuture<Reply> guarded = write.whenComplete((done, failure) -> {
+            if (failure != null) {
+                abort("a write has failed: " + RequestException.messageOf(failure));
+            }
+        }).toCompletableFuture();
+        synchronized (this) {
+            stored = CompletableFuture.allOf(stored, guarded);
+        }
+        return guarded;
+    }
+
+    /**
+     * To be called when the actor has terminated.
+     *
+     * @param error empty if it has not failed
+     */
+    public CompletionStage<Reply.Ended> end(String error) {
+        Map<Command, Reply> replies = new LinkedHashMap<>();
+        CompletionStage<Reply.Ended> outcome;
+        synchronized (this) {
+            ended = true;
+            Reply.Ended how = new Reply.Ended(Objects.requireNonNullElse(abortedBecause, error), begunAny);
+            String why = "the actor has ended before it answered" + (how.error().isEmpty() ? "" : ": " + how.error());
+            open.forEach(command -> replies.put(command, Result.failed(Reason.OUTCOME_UNKNOWN, why)));
+            if (open.contains(current) && abortedBecause == null && !(error.isEmpty() && currentAnswers)) {
+                replies.put(current, error.isEmpty() ? Result.HANDLED : Result.failed(Reason.FAILED, error));
+            }
+            waiting.forEach(command -> replies.put(command, new Reply.Skipped()));
+            waiting.clear();
+            outcome = stored.handle((done, failure) -> how);
+        }
+        replies.forEach((command, reply) -> {
+            if (reply instanceof Result result) {
+                answer(command, result);
+            } else {
+                command.reply().complete(reply);
+            }
+        });
+        return outcome;
+    }
+
+    /** The first answer counts. */
+    private void answer(Command command, Result result) {
+        CompletableFuture<?> before;
+        synchronized (this) {
+            if (!open.remove(command)) {
+                return;
+            }
+            before = stored;
+        }
+        before.whenComplete((done, failure) -> command.reply().complete(failure == null ? result
+                : Result.failed(Reason.OUTCOME_UNKNOWN, "a write has failed: " + RequestException.messageOf(failure))));
+    }
+
+    private void wake() {
+        ActorRef<Object> sleeper;
+        synchronized (this) {
+            if (woken || actor == null || (waiting.isEmpty() && !passivating && abortedBecause == null)) {
+                return;
+            }
+            woken = true;
+            sleeper = actor;
+        }
+        sleeper.tell(Wake.WAKE);
+    }
+
+    /** The actor's side. Only it changes {@code current}. */
+    private final class Feeder extends BehaviorInterceptor<Object, Object> {
+
+        private final Readiness readiness = new Readiness();
+
+        Feeder() {
+            super(Object.class);
+        }
+
+        @Override
+        public Behavior<Object> aroundStart(TypedActorContext<Object> context, PreStartTarget<Object> target) {
+            synchronized (Mailbox.this) {
+                actor = context.asJava().getSelf();
+            }
+            return observe(context, target.start(context));
+        }
+
+        @Override
+        public Behavior<Object> aroundReceive(TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
+            if (message != Wake.WAKE) {
+                return observe(context, target.apply(context, message));
+            }
+            synchronized (Mailbox.this) {
+                woken = false;
+                if (abortedBecause != null || (readiness.isReady() && passivating && waiting.isEmpty())) {
+                    return Behaviors.stopped();
+                }
+                if (!readiness.isReady() || waiting.isEmpty()) {
+                    return Behaviors.same();
+                }
+                current = waiting.remove();
+                begunAny = true;
+                open.add(current);
+            }
+            Behavior<Object> next =
+                    read(context.asJava(), current).map(command -> target.apply(context, command)).orElseGet(Behaviors::same);
+            if (Behavior.isUnhandled(next)) {
+                answer(current, Result.failed(Reason.FAILED, "the behavior does not handle this command"));
+            }
+            return observe(context, next);
+        }
+
+        @Override
+        public Behavior<Object> aroundSignal(TypedActorContext<Object> context, Signal signal, SignalTarget<Object> target) {
+            Behavior<Object> next = target.apply(context, signal);
+            return signal instanceof PostStop ? next : observe(context, next);
+        }
+
+        /** Empty if it is answered instead. */
+        private Optional<Object> read(ActorContext<Object> context, Command command) {
+            long leftMillis = command.deadlineMillis() - nowMillis.getAsLong();
+            if (leftMillis <= 0) {
+                answer(command, Result.TIMED_OUT);
+                return Optional.empty();
+            }
+            try {
+                Class<?> type = commands.get().typeOf(command.json(), json.get());
+                ActorRef<Object> replyTo = ReplyTo.of(type).map(way -> replyTo(context, command, way, leftMillis)).orElse(null);
+                currentAnswers = replyTo != null;
+                return Optional.of(Commands.read(command.json(), type, replyTo, json.get()));
+            } catch (IllegalArgumentException e) {
+                answer(command, Result.failed(Reason.INVALID, RequestException.messageOf(e)));
+                return Optional.empty();
+            }
+        }
+
+        /** A real reference, so that it can be watched and scheduled to. An answer is written by the thread that gives it. */
+        private ActorRef<Object> replyTo(ActorContext<Object> context, Command command, ReplyTo way, long timeoutMillis) {
+            AtomicReference<ActorRef<Object>> replyTo = new AtomicReference<>();
+            AskPattern.<Object, Object>ask(context.getSelf(), temporary -> {
+                replyTo.set(temporary);
+                return Wake.WAKE;
+            }, Duration.ofMillis(timeoutMillis), context.getSystem().scheduler()).whenCompleteAsync(
+                    (value, failure) -> answer(command, failure == null ? way.write(value, json.get()) : Result.TIMED_OUT),
+                    Runnable::run);
+            return replyTo.get();
+        }
+
+        private Behavior<Object> observe(TypedActorContext<Object> context, Behavior<Object> next) {
+            Behavior<Object> started = Behavior.start(next, context);
+            if (!Behavior.isAlive(started)) {
+                return started;
+            }
+            if (started != Behaviors.same() && !Behavior.isUnhandled(started) && readiness.observe(started)) {
+                answer(current, Result.failed(Reason.FAILED, "the behavior was restarted by its supervisor"));
+            }
+            if (readiness.isReady()) {
+                if (!currentAnswers) {
+                    answer(current, Result.HANDLED);
+                }
+                current = null;
+                wake();
+            }
+            return started;
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.lazuli.storage.conformance.fault;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.state.TestPackage;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Entities on three nodes. Times are printed, not asserted. {@code -Dlazuli.fault.entityRequestsPerSecond} sets the rate. */
+class EntityIT {
+
+    private static final int REQUESTS_PER_SECOND = Integer.getInteger("lazuli.fault.entityRequestsPerSecond", 10);
+    private static final TestPackage PACKAGE = TestPackage.of("""
+            name = shop
+            roles.ledger {
+              kind = entity, class = "%1$s", instances = 3, settings.version = 1
+              http = [Append, Read], state = Read, queue = ledgers, max-live = 10
+            }
+            roles.greeter { kind = actor, class = "%1$s$Greeter", instances = 2, isolation = node }
+            roles.sender { kind = worker, class = "%1$s$Sender", instances = 0, isolation = node }
+            """.formatted(LedgerRole.class.getName()), LedgerRole.class);
+
+    private final HttpClient http = HttpClient.newHttpClient();
+    private final LedgerTraffic traffic = new LedgerTraffic();
+    private LazuliCloud cloud;
+    private String ledgers;
+
+    @Test
+    void eachKeyHasOneWriterThroughUpdatesAndKills(@TempDir Path files) throws Exception {
+        try (LazuliCloud started = LazuliCloud.start(3); http) {
+            cloud = started;
+            cloud.keepLogs();
+            JsonNode status = cloud.status();
+            String oldest = FaultKind.KILL_OLDEST.victim(status);
+            ledgers = status.path("nodes").path(oldest.equals("node-3") ? 1 : 2).path("endpoints").path("gateway").asText()
+                    + "/.lazuli/roles/shop/ledger/ledger/";
+            cloud.command("deploy", PACKAGE.without(LedgerRole.Novelty.class).write(files.resolve("one.jar")));
+            reachInEveryWay();
+            moveWithoutLossOrDisorder();
+            updateBeyondReturn(PACKAGE.write(files.resolve("two.jar")));
+            long roleHost = cloud.command("ps", "shop", "--json").json().findParents("role").stream()
+                    .filter(one -> one.path("role").asText().equals("ledger")).findFirst().orElseThrow().path("pid").asLong();
+            observe("kill -9 of a role host", false, () -> ProcessHandle.of(roleHost).orElseThrow().destroyForcibly());
+            cloud.command("ask", "shop/ledger/reminded", "{\"type\": \"Later\", \"id\": 5, \"seconds\": 3}");
+            observe("kill -9 of the oldest node", false, () -> cloud.kill(oldest));
+            WebFaultIT.await("the reminder has fired", () -> read("reminded").startsWith("[5"));
+            traffic.verify(key -> read("" + key));
+            cloud.deleteLogs();
+        }
+    }
+
+    private void reachInEveryWay() {
+        WebFaultIT.await("a key answers", () -> read("first").equals("[]"));
+        assertEquals("200 {\"position\":0,\"version\":1}", post("%C3%A4+/b", "{\"id\": 7, \"type\": \"Append\"}"));
+        assertEquals("409 {\"error\":{\"code\":\"Refused\",\"message\":\"negative\"}}",
+                post("a", "{\"type\": \"Append\", \"id\": -1}"));
+        assertTrue(post("a", "{\"type\": \"Append\", \"type\": \"Innovate\"}").startsWith("403"));
+        assertTrue(post("a", "{\"type\": \"Append\", \"id\": 1.5}").startsWith("400"));
+        assertTrue(post("%E4", "{\"type\": \"Read\"}").startsWith("400"));
+        assertEquals("[7]", read("%c3%a4%2B/b"));
+        cloud.command("queue", "put", "ledgers", "{\"key\": \"queued\", \"type\": \"Append\", \"id\": 8}");
+        WebFaultIT.await("the message is handled", () -> read("queued").equals("[8]"));
+        assertTrue(cloud.command("entities", "shop/ledger", "--key", "queued").text().strip().endsWith("[8]"));
+        assertEquals("\"shop/greeter/1\"",
+                cloud.command("ask", "shop/ledger/a", "{\"type\": \"Relay\", \"index\": 1}", "--timeout", "25").text().strip());
+    }
+
+    private void moveWithoutLossOrDisorder() throws InterruptedException {
+        cloud.command("scale", "shop", "sender=1");
+        observe("scaling and a new setting", true, () -> {
+            cloud.command("scale", "shop", "ledger=1");
+            cloud.command("set", "shop", "ledger.version=2");
+        });
+        cloud.command("scale", "shop", "sender=0");
+        String ordered = read("ordered");
+        assertEquals(IntStream.range(0, ordered.split(",").length).mapToObj(Integer::toString)
+                .collect(Collectors.joining(",", "[", "]")), ordered);
+    }
+
+    private void updateBeyondReturn(String jar) throws InterruptedException {
+        observe("update", true, () -> {
+            cloud.command("deploy", jar, "--set", "ledger.version=3", "--pause-after", "1");
+            WebFaultIT.await("the key runs new code", () -> post("new", "{\"type\": \"Append\"}").contains("\"version\":3"));
+            cloud.command("ask", "shop/ledger/new", "{\"type\": \"Innovate\"}", "--timeout", "25");
+            String refusal = cloud.run("rollback", "shop").error();
+            assertTrue(refusal.contains("cannot read the stored " + LedgerRole.Novelty.class.getName()), refusal);
+            cloud.command("resume", "shop");
+            cloud.command("scale", "shop", "ledger=3");
+        });
+    }
+
+    private void observe(String what, boolean planned, Runnable change) throws InterruptedException {
+        try (ConstantRateClient client = new ConstantRateClient(REQUESTS_PER_SECOND, List.of(traffic.at(ledgers)))) {
+            client.awaitSuccesses(REQUESTS_PER_SECOND);
+            change.run();
+            client.awaitSuccesses(LedgerTraffic.KEYS);
+            ConstantRateClient.Report report = client.finish();
+            System.out.println("entities, " + what + ": " + report);
+            assertTrue(!planned || report.refused().isEmpty(), what + ": " + report.refused());
+        }
+    }
+
+    /** The JSON of the key's ids, or the refusal. */
+    private String read(String key) {
+        return post(key, "{\"type\": \"Read\"}").replaceFirst("^200 ", "");
+    }
+
+    private String post(String key, String command) {
+        HttpResponse<String> response = http.sendAsync(HttpRequest.newBuilder(URI.create(ledgers + key))
+                .version(HttpClient.Version.HTTP_1_1).POST(HttpRequest.BodyPublishers.ofString(command)).build(),
+                HttpResponse.BodyHandlers.ofString()).join();
+        return response.statusCode() + " " + response.body();
+    }
+}

@@ -1,0 +1,67 @@
+package io.lazuli.storage.conformance.fault;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
+import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
+import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+
+/** Appends to {@link LedgerRole}s by HTTP, each attempt with an id of its own, and compares the answers with what they store. */
+final class LedgerTraffic {
+
+    static final int KEYS = 40;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final AtomicInteger ids = new AtomicInteger();
+    private final Map<Integer, String> answers = new ConcurrentHashMap<>();
+    /** Refused with 503, which promises that nothing was done. */
+    private final Set<Integer> unhandled = ConcurrentHashMap.newKeySet();
+
+    /** The header asks the gateway to repeat a request, which it must not do for an entity. @param ledgers ends with a slash */
+    Operation at(String ledgers) {
+        return new Operation("entities", "append", number -> {
+            int id = ids.getAndIncrement();
+            return new Call(HttpMethod.POST, ledgers + id % KEYS, Map.of("Idempotency-Key", "k" + id),
+                    "{\"type\": \"Append\", \"id\": " + id + "}", answer -> {
+                        if (answer.succeeded()) {
+                            answers.put(id, answer.body());
+                        } else if (answer.refusal().startsWith("503")) {
+                            unhandled.add(id);
+                        }
+                    });
+        });
+    }
+
+    /** Two writers of a key would have given one position twice. @param stored the JSON of a key's ids */
+    void verify(IntFunction<String> stored) throws IOException {
+        Set<Integer> seen = new HashSet<>();
+        for (int key = 0; key < KEYS; key++) {
+            int[] ledger = JSON.readValue(stored.apply(key), int[].class);
+            int version = 0;
+            for (int position = 0; position < ledger.length; position++) {
+                int id = ledger[position];
+                assertTrue(seen.add(id), id + " stands twice");
+                assertFalse(unhandled.contains(id), id + " was said to be not handled");
+                if (answers.containsKey(id)) {
+                    JsonNode answer = JSON.readTree(answers.get(id));
+                    assertEquals(position, answer.path("position").asInt(), "position of " + id);
+                    assertTrue(answer.path("version").asInt() >= version, "key " + key + " went back to old code");
+                    version = answer.path("version").asInt();
+                }
+            }
+        }
+        assertTrue(seen.containsAll(answers.keySet()), "answered ids are lost");
+        System.out.println(ids + " attempts, " + answers.size() + " answered, " + seen.size() + " stored, none twice");
+    }
+}
