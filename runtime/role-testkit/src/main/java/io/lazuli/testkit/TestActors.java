@@ -24,6 +24,8 @@ final class TestActors {
               log-dead-letters = off
               jvm-exit-on-fatal-error = off
               jvm-shutdown-hooks = off
+              # If that module is present, its timer would make a month take minutes.
+              cluster.distributed-data.serializer-cache-time-to-live = 36500 d
               scheduler.implementation = "%s"
               actor.internal-dispatcher = pekko.actor.default-dispatcher
               actor.default-blocking-io-dispatcher.executor = default-executor

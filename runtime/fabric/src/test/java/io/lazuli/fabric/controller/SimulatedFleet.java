@@ -163,7 +163,7 @@ final class SimulatedFleet {
                     obey(runs, plan.assignments().get(Samples.node(node)));
                 }
             });
-            List<InstanceKey> workers = runs().filter(run -> run.spec.kind() != RoleKind.WEB).map(run -> run.spec.key()).toList();
+            List<InstanceKey> workers = runs().filter(run -> !run.spec.kind().overlaps()).map(run -> run.spec.key()).toList();
             assertEquals(Set.copyOf(workers).size(), workers.size(), () -> "an id is not unique: " + workers);
             invariant.run();
             state.update().flatMap(update -> judge.judge(state, fleet::sighting, nowMillis)).ifPresent(this::ask);
@@ -192,7 +192,7 @@ final class SimulatedFleet {
         }
         for (InstanceSpec spec : assigned) {
             if (runs.stream().noneMatch(run -> run.spec.key().equals(spec.key())
-                    && (spec.kind() != RoleKind.WEB || run.spec.roleGeneration() == spec.roleGeneration()))) {
+                    && (!spec.kind().overlaps() || run.spec.roleGeneration() == spec.roleGeneration()))) {
                 runs.add(new Run(spec));
             }
         }

@@ -1,15 +1,18 @@
 package io.lazuli.fabric.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.HistoryEntry.Outcome;
 import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.api.UpdatePolicy;
+import io.lazuli.fabric.deployment.CallableRoles;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.WebRoles;
+import io.lazuli.host.CallableRole;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
@@ -18,6 +21,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -87,6 +91,33 @@ class UpdatesTest {
         assertEquals(Outcome.FAILED, cloud.lastEntry().outcome());
         assertTrue(cloud.lastEntry().error().matches("web/0 .*" + finding + ".*: " + digest), cloud.lastEntry().error());
         assertEquals(Set.of("v1"), cloud.state().packagesNeeded());
+    }
+
+    @Test
+    void anUpdateThatHasStoredANewEventStopsAndCanBeReplaced() {
+        RoleSpec carts = withOptions(Samples.role("cart", 2), RoleKind.ENTITY, 0, 0);
+        cloud = new SimulatedFleet(3, carts);
+        cloud.start(Cause.DEPLOY, SimulatedFleet.CRASHING);
+        assertEquals("", cloud.ask(new DeploymentRequest.NoteNewEventType(SimulatedFleet.CRASHING, "shop.Paid")));
+        cloud.settle();
+        assertTrue(cloud.lastEntry().error().matches(".*failed 3 times.*cannot read the stored shop.Paid.*"));
+        assertEquals(List.of("v1", "v1"), cloud.serving("cart", false));
+        CallableRole role = CallableRoles.of(cloud.state()).iterator().next();
+        assertFalse(role.mayServe(0, OptionalLong.of(role.generation())), "a key goes back to old code");
+        assertTrue(role.mayServe(role.generation(), OptionalLong.of(0)));
+        assertTrue(cloud.start(Cause.DEPLOY, "v1").contains("cannot be undone"));
+        assertEquals("", cloud.start(Cause.DEPLOY, "v3"));
+        cloud.settle();
+        assertEquals(List.of("v3", "v3"), cloud.serving("cart", false));
+        assertEquals(Outcome.FAILED, cloud.state().versions().history().get(1).outcome());
+    }
+
+    @Test
+    void anUpdateThatIsBeingUndoneMayStoreNoNewEvent() {
+        updateUntilPause(1);
+        cloud.cancel();
+        assertTrue(cloud.ask(new DeploymentRequest.NoteNewEventType("v2", "shop.Paid")).contains("lacks shop.Paid"));
+        assertRuns("v1");
     }
 
     @Test

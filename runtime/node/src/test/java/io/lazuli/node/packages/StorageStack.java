@@ -36,7 +36,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
 
 /** The real storage layers of one node, in this process. */
-final class StorageStack implements AutoCloseable {
+public final class StorageStack implements AutoCloseable {
 
     static final String HOST = "127.0.0.1";
     /** Nothing is given up because the machine is slow. */
@@ -52,14 +52,14 @@ final class StorageStack implements AutoCloseable {
             lazuli.partition { request-timeout = 50s, blob-upkeep.interval = 200ms }
             """).withFallback(ConfigFactory.load());
 
-    final ActorTestKit kit;
-    final Stores stores;
+    public final ActorTestKit kit;
+    public final Stores stores;
     final Chunks chunks;
     final BlobService blobs;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
     /** @param founder the storage node that this one joins as a mere compute node; empty to be that storage node */
-    StorageStack(Path directory, Clock clock, Optional<StorageStack> founder) throws IOException {
+    public StorageStack(Path directory, Clock clock, Optional<StorageStack> founder) throws IOException {
         NodeId id = new NodeId(directory.getFileName().toString());
         StoreSettings storeSettings = StoreSettings.of(CONFIG);
         ChunkSettings chunkSettings = ChunkSettings.of(CONFIG);
