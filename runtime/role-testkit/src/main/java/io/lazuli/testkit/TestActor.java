@@ -118,7 +118,7 @@ public final class TestActor<M> extends TestInstance {
 
     /** A command of another role. */
     CompletionStage<Reply> deliver(byte[] command, long timeoutMillis) {
-        return mailbox.deliver(new CopyRequest.Deliver(CopyRequest.ACTOR, command, timeoutMillis))
+        return mailbox.ask(new CopyRequest.Deliver(CopyRequest.ACTOR, command, timeoutMillis))
                 .thenApply(reply -> reply instanceof Reply.Result ? reply
                         : Reply.Result.failed(EntityException.Reason.UNAVAILABLE, "the actor has ended"));
     }

@@ -172,6 +172,8 @@ class EntitiesTest {
             entity.tell(new Note("after"));
             cloud.advance(second);
             assertEquals(List.of("after"), texts(entity));
+            role.journal("old").add("gone.Event", "{}");
+            assertFails(Reason.FAILED, "event 1 (gone.Event)", role.ref("old").tell(Cancel.NOW));
             role.stop();
         }
     }

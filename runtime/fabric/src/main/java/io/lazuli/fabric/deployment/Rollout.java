@@ -111,7 +111,7 @@ final class Rollout {
         int next = stepAfter(update.step());
         return switch (update.stage()) {
             case MIGRATING -> Optional.of(begun());
-            case PAUSED -> Optional.of(update.at(UpdateStage.ROLLING, update.halted() ? update.step() : next));
+            case PAUSED -> Optional.of(update.halted() ? update.retried() : update.at(UpdateStage.ROLLING, next));
             case REVERTING -> revertingAt(newCopiesByStep.lowerKey(update.step()));
             case ROLLING -> update.step() == LAST_STEP ? Optional.empty() : Optional.of(
                     pausesBefore(next) ? update.at(UpdateStage.PAUSED, update.step()) : update.at(UpdateStage.ROLLING, next));

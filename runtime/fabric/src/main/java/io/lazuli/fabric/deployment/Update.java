@@ -16,6 +16,9 @@ public record Update(
         HistoryEntry.Cause cause, Version target, UpdatePolicy policy, UpdateStage stage, int step, String newEventType,
         boolean halted) {
 
+    /** The step of an update that has halted in its migration. */
+    private static final int BEFORE_STEPS = -1;
+
     public Update {
         // A node of an earlier version sends none.
         newEventType = newEventType == null ? "" : newEventType;
@@ -30,7 +33,13 @@ public record Update(
     }
 
     Update halt() {
-        return new Update(cause, target, policy, UpdateStage.PAUSED, step, newEventType, true);
+        return new Update(cause, target, policy, UpdateStage.PAUSED, stage == UpdateStage.MIGRATING ? BEFORE_STEPS : step,
+                newEventType, true);
+    }
+
+    /** A halted update goes on where it has failed. */
+    Update retried() {
+        return step == BEFORE_STEPS ? at(UpdateStage.MIGRATING, 0) : at(UpdateStage.ROLLING, step);
     }
 
     Update at(UpdateStage otherStage, int otherStep) {

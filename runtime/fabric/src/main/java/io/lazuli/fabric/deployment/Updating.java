@@ -136,7 +136,7 @@ final class Updating {
 
     /** A late cancellation is stored too, or its repetition would be taken for a rollback of the good version. */
     private Decision reverse(Update update, String error, String requestId) {
-        if (!update.isReversible() && update.stage() != UpdateStage.MIGRATING) {
+        if (!update.isReversible()) {
             if (!requestId.isEmpty()) {
                 return conflict(irreversible(update));
             }

@@ -1,6 +1,7 @@
 package io.lazuli.host.code;
 
 import io.lazuli.host.Exits;
+import io.lazuli.host.link.Link;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.role.ActorRole;
 import io.lazuli.support.entity.Commands;
@@ -140,7 +141,14 @@ final class ActorCode implements InstanceCode {
         public void ready() {
             if (!ended.get() && !context.stopping()) {
                 events.ready();
-                context.node().link().serve(request -> mailbox.deliver((CopyRequest.Deliver) request));
+                serve();
+            }
+        }
+
+        /** Ends with the first link that the node refuses. */
+        private void serve() {
+            if (!ended.get() && !context.stopping()) {
+                context.node().link().serve(mailbox).thenCompose(Link::closed).thenRun(this::serve);
             }
         }
 

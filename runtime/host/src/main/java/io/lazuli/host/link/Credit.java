@@ -14,6 +14,7 @@ final class Credit {
     static final long WINDOW_BYTES = 16 << 20;
     private static final long REQUEST_BYTES = 2 << 10;
     private static final long PAGE_BYTES = 512 << 10;
+    private static final long SNAPSHOT_BYTES = 1 << 20;
 
     /** So little that the most copies of an instance never use their window up. */
     private static final long COPY_BYTES = 16;
@@ -34,7 +35,7 @@ final class Credit {
     static Cost costOf(Request request, int frameBytes) {
         return switch (request) {
             case JournalRequest.ReadEvents read -> new Cost(Lane.STORE, frameBytes + PAGE_BYTES);
-            case JournalRequest.LoadSnapshot load -> new Cost(Lane.STORE, frameBytes + PAGE_BYTES);
+            case JournalRequest.LoadSnapshot load -> new Cost(Lane.STORE, frameBytes + SNAPSHOT_BYTES);
             case EntityRequest.Call call -> new Cost(Lane.COMMANDS, frameBytes + REQUEST_BYTES);
             case CopyRequest.Deliver deliver -> new Cost(Lane.COMMANDS, frameBytes + REQUEST_BYTES);
             case CopyRequest other -> new Cost(Lane.COPIES, COPY_BYTES);

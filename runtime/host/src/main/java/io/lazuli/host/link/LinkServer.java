@@ -27,12 +27,14 @@ public final class LinkServer implements AutoCloseable {
     private static final int MAX_FRAME_BYTES = (8 << 20) + (64 << 10);
     private static final int MAX_TRUSTED_FRAME_BYTES = (1 << 30) + (64 << 10);
     private static final int TOKEN_CHARS = new UUID(0, 0).toString().length();
+    /** Each brings new credit, while the work of the one before may still wait. */
+    private static final int MAX_LINKS_PER_RUN = 3;
     private static final int MAX_HANDSHAKES = 256;
     private static final int HANDSHAKE_TIMEOUT_MILLIS = 30_000;
     private static final Duration ACCEPT_BACKOFF = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(LinkServer.class);
 
-    private record Run(InstanceSpec instance, Optional<Link> link) {}
+    private record Run(InstanceSpec instance, Optional<Link> link, int links) {}
 
     private final NodeServices services;
     private final ServerSocket listener;
@@ -53,7 +55,7 @@ public final class LinkServer implements AutoCloseable {
     /** Lets one run of the instance connect, until it is revoked. */
     public LinkAddress admit(InstanceSpec instance) {
         String token = UUID.randomUUID().toString();
-        runsByToken.put(token, new Run(instance, Optional.empty()));
+        runsByToken.put(token, new Run(instance, Optional.empty(), 0));
         return new LinkAddress(listener.getLocalPort(), token, maxFrameBytes(instance));
     }
 
@@ -90,11 +92,11 @@ public final class LinkServer implements AutoCloseable {
         try (socket) {
             String token = readToken(socket);
             Run run = runsByToken.get(token);
-            if (run == null) {
+            if (run == null || run.links() >= MAX_LINKS_PER_RUN) {
                 return;
             }
             Link link = new Link(maxFrameBytes(run.instance()));
-            if (runsByToken.replace(token, run, new Run(run.instance(), Optional.of(link)))) {
+            if (runsByToken.replace(token, run, new Run(run.instance(), Optional.of(link), run.links() + 1))) {
                 run.link().ifPresent(earlier -> earlier.close("the instance has connected anew"));
                 link.start(() -> socket, services.connect(run.instance(), link));
                 link.closed().toCompletableFuture().join();

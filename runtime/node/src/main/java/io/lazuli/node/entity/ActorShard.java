@@ -44,7 +44,11 @@ final class ActorShard implements Shard {
     }
 
     @Override
-    public void tick() {}
+    public void tick() {
+        if (mailbox.hasOverdue(clock.nanos())) {
+            code.ask(new CopyRequest.Expire(CopyRequest.ACTOR));
+        }
+    }
 
     @Override
     public void drain() {}

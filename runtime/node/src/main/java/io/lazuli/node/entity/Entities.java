@@ -75,11 +75,12 @@ public final class Entities implements NodeServices {
                         link.close(RequestException.messageOf(failure));
                     }
                 }), new NewEventTypes(spec, hosts, packages, updates));
+        ActorJournals journals = state.of(spec);
         link.closed().thenAccept(why -> {
+            journals.close();
             instance.abort("instance " + spec.key() + " has ended before it answered");
             hosts.remove(instance);
         });
-        ActorJournals journals = state.of(spec);
         return request -> switch (request) {
             case JournalRequest asked ->
                     spec.kind() == RoleKind.ACTOR ? journals.serve(asked) : instance.store(asked.id().copy(), asked);

@@ -10,10 +10,11 @@ import io.lazuli.support.entity.EntityLimits;
 import io.lazuli.support.link.EntityRequest;
 import io.lazuli.support.link.Reply;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -26,7 +27,8 @@ final class EntityCalls {
 
     private final ActorRef<ShardRouter.Command> router;
     private final Clock clock;
-    private final Semaphore openBytes = new Semaphore(MAX_OPEN_BYTES);
+    private final Map<String, Integer> bytesByDeployment = new HashMap<>();
+    private int openBytes;
 
     EntityCalls(ActorRef<ShardRouter.Command> router, Clock clock) {
         this.router = router;
@@ -41,16 +43,30 @@ final class EntityCalls {
             ShardId id = shardOf(role.orElseThrow(() -> new EntityException(
                     Reason.NOT_FOUND, "the deployment has no entity or actor role '" + asked.role() + "'")), call.key());
             int bytes = call.command().length + CALL_OVERHEAD_BYTES;
-            if (!openBytes.tryAcquire(bytes)) {
+            if (!take(id.deployment(), bytes)) {
                 throw new EntityException(Reason.BUSY, "too many commands of this node are under way");
             }
             router.tell(new ShardRouter.Send(id, call));
-            return call.result().whenComplete((result, failure) -> openBytes.release(bytes));
+            return call.result().whenComplete((result, failure) -> count(id.deployment(), -bytes));
         } catch (IllegalArgumentException e) {
             return CompletableFuture.completedFuture(Reply.Result.failed(Reason.INVALID, e.getMessage()));
         } catch (EntityException e) {
             return CompletableFuture.completedFuture(Reply.Result.failed(e.reason(), e.getMessage()));
         }
+    }
+
+    /** A deployment gets at most as much as it leaves free, so one whose calls pile up leaves room for the others. */
+    private synchronized boolean take(String deployment, int bytes) {
+        boolean fits = bytesByDeployment.getOrDefault(deployment, 0) + bytes <= MAX_OPEN_BYTES - openBytes;
+        if (fits) {
+            count(deployment, bytes);
+        }
+        return fits;
+    }
+
+    private synchronized void count(String deployment, int bytes) {
+        openBytes += bytes;
+        bytesByDeployment.merge(deployment, bytes, (held, more) -> held + more == 0 ? null : held + more);
     }
 
     private static ShardId shardOf(CallableRole role, String key) {

@@ -77,6 +77,8 @@ final class EntityShard implements Shard {
         long nowNanos = clock.nanos();
         proxies.values().stream().filter(KeyProxy::canSleep)
                 .takeWhile(proxy -> proxy.idleMillis(nowNanos) >= options.idleTimeoutMillis()).forEach(this::passivate);
+        proxies.values().stream().filter(proxy -> proxy.hasOverdue(nowNanos))
+                .forEach(proxy -> instance.code().ask(new CopyRequest.Expire(proxy.copy())));
         reminders.fireDue();
     }
 

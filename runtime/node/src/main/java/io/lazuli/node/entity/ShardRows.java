@@ -73,6 +73,9 @@ record ShardRows(ClaimedRows claim, OptionalLong servedBy, ReminderRows reminder
             if (lacksReminder) {
                 return RequestException.failed("a reminder could not be stored");
             }
+            if (journal != null && request instanceof JournalRequest.ReadEvents read && read.recover()) {
+                journal.forgetWriter();
+            }
             if (request instanceof JournalRequest asked) {
                 return journal().thenCombine(admitted(asked), (open, done) -> open)
                         .thenCompose(open -> shard.needs().requests().serve(open, asked));

@@ -27,6 +27,7 @@ public final class ActorJournals {
     private final JournalRequests requests;
     private final InstanceSpec instance;
     private final Turns turns;
+    private volatile boolean closed;
     private final Map<String, RoleJournal> open = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, RoleJournal> eldest) {
@@ -41,6 +42,11 @@ public final class ActorJournals {
         this.turns = new Turns(executor);
     }
 
+    /** What still waits is not done: a late recovery would fence the next run. */
+    public void close() {
+        closed = true;
+    }
+
     public CompletionStage<Reply> serve(JournalRequest request) {
         String id = request.id().persistenceId();
         boolean trusted = instance.isolation() == Isolation.NODE;
@@ -50,6 +56,9 @@ public final class ActorJournals {
         boolean recovers = request instanceof JournalRequest.LoadSnapshot
                 || (request instanceof JournalRequest.ReadEvents read && read.recover());
         return turns.run(id, () -> {
+            if (closed) {
+                return RequestException.failed("the instance has ended");
+            }
             RoleJournal known = open.get(id);
             return known != null && !recovers ? requests.serve(known, request)
                     : journals.recover(instance.key().deployment(), id, trusted).thenCompose(journal -> {

@@ -14,7 +14,6 @@ import io.lazuli.support.persistence.PersistenceScope;
 import io.lazuli.support.persistence.PersistenceScopes;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -104,27 +103,19 @@ public final class EntityHost implements Endpoint {
 
     @Override
     public CompletionStage<Reply> ask(Request request) {
-        return switch ((CopyRequest) request) {
-            case CopyRequest.Activate activate -> {
-                Mailbox mailbox = new Mailbox(needs::commands, needs::json, needs.nowMillis());
-                Copy copy = new Copy(new CopyContext(needs, activate.copy(), activate.key(), mailbox), new CompletableFuture<>());
-                mailboxes.put(activate.copy(), mailbox);
-                parent.thenAccept(actor -> actor.tell(copy));
-                yield copy.ended();
-            }
-            case CopyRequest.Deliver deliver -> Optional.ofNullable(mailboxes.get(deliver.copy()))
-                    .map(mailbox -> mailbox.deliver(deliver))
-                    .orElseGet(() -> CompletableFuture.completedFuture(new Reply.Skipped()));
-            case CopyRequest.Passivate passivate -> {
-                Optional.ofNullable(mailboxes.get(passivate.copy()))
-                        .ifPresent(passivate.now() ? mailbox -> mailbox.abort("") : Mailbox::passivate);
-                yield CompletableFuture.completedFuture(Reply.DONE);
-            }
-        };
+        if (!(request instanceof CopyRequest.Activate activate)) {
+            Mailbox mailbox = mailboxes.get(((CopyRequest) request).copy());
+            return mailbox == null ? CompletableFuture.completedFuture(new Reply.Skipped()) : mailbox.ask(request);
+        }
+        Mailbox mailbox = new Mailbox(needs::commands, needs::json, needs.nowMillis());
+        Copy copy = new Copy(new CopyContext(needs, activate.copy(), activate.key(), mailbox), new CompletableFuture<>());
+        mailboxes.put(activate.copy(), mailbox);
+        parent.thenAccept(actor -> actor.tell(copy));
+        return copy.ended();
     }
 
     private Behavior<Object> behaviorOf(CopyContext copy) {
-        return needs.scope().apply(copy.mailbox().around(Behaviors.setup(context -> {
+        return needs.scope().apply(copy.mailbox().aroundEntity(Behaviors.setup(context -> {
             @SuppressWarnings("unchecked")
             EntityRole<Object> role = (EntityRole<Object>) needs.roles().call();
             PersistenceScope scope = new PersistenceScope(copy::askJournal, copy.copy(),

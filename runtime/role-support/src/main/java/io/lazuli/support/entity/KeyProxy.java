@@ -55,6 +55,10 @@ public final class KeyProxy {
         return calls.isEmpty() ? TimeUnit.NANOSECONDS.toMillis(nowNanos - usedNanos) : 0;
     }
 
+    public boolean hasOverdue(long nowNanos) {
+        return !calls.isEmpty() && calls.stream().anyMatch(call -> call.leftMillis(nowNanos) < 0);
+    }
+
     public boolean hasCopy() {
         return phase != Phase.NONE;
     }

@@ -3,13 +3,17 @@ package io.lazuli.support.entity;
 import io.lazuli.role.EntityException.Reason;
 import io.lazuli.support.json.Json;
 import io.lazuli.support.link.CopyRequest;
+import io.lazuli.support.link.Endpoint;
 import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.Reply.Result;
+import io.lazuli.support.link.Request;
 import io.lazuli.support.link.RequestException;
+import io.lazuli.support.persistence.PersistenceFailures;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
@@ -34,7 +39,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * Hands commands from outside to one actor, each when the one before is handled and stored. So it is known which command has
  * failed, which were never begun, and when one without an answer is done. The node bounds the commands.
  */
-public final class Mailbox {
+public final class Mailbox implements Endpoint {
 
     private enum Wake { WAKE }
 
@@ -52,6 +57,8 @@ public final class Mailbox {
     /** Null between commands. */
     private Command current;
     private boolean currentAnswers;
+    /** Whether the behavior has stopped by its own choice, and so not in the middle of a write. */
+    private boolean stoppedItself;
     private boolean begunAny;
     private boolean woken;
     private boolean passivating;
@@ -68,10 +75,39 @@ public final class Mailbox {
 
     /** The behavior of the actor. */
     public Behavior<Object> around(Behavior<Object> behavior) {
-        return Behaviors.intercept(Feeder::new, behavior);
+        return Behaviors.intercept(() -> new Feeder(false), behavior);
     }
 
-    public CompletionStage<Reply> deliver(CopyRequest.Deliver delivery) {
+    /** A recovery that fails ends the actor whatever its supervision says, so that its commands learn why. */
+    Behavior<Object> aroundEntity(Behavior<Object> behavior) {
+        return Behaviors.intercept(() -> new Feeder(true), behavior);
+    }
+
+    @Override
+    public CompletionStage<Reply> ask(Request request) {
+        switch ((CopyRequest) request) {
+            case CopyRequest.Deliver delivery -> {
+                return deliver(delivery);
+            }
+            case CopyRequest.Expire expire -> expire();
+            case CopyRequest.Passivate passivate when passivate.now() -> abort("");
+            case CopyRequest.Passivate passivate -> passivate();
+            case CopyRequest.Activate again -> throw new IllegalStateException("the actor runs already");
+        }
+        return CompletableFuture.completedFuture(Reply.DONE);
+    }
+
+    private void expire() {
+        long now = nowMillis.getAsLong();
+        List<Command> late;
+        synchronized (this) {
+            late = Stream.concat(open.stream(), waiting.stream()).filter(command -> command.deadlineMillis() <= now).toList();
+            waiting.removeIf(command -> command.deadlineMillis() <= now);
+        }
+        late.forEach(command -> command.reply().complete(Result.TIMED_OUT));
+    }
+
+    private CompletionStage<Reply> deliver(CopyRequest.Deliver delivery) {
         Command command =
                 new Command(delivery.command(), nowMillis.getAsLong() + delivery.timeoutMillis(), new CompletableFuture<>());
         synchronized (this) {
@@ -90,7 +126,7 @@ public final class Mailbox {
     }
 
     /** Ends the actor when it has nothing to do. */
-    void passivate() {
+    private void passivate() {
         synchronized (this) {
             passivating = true;
         }
@@ -98,7 +134,7 @@ public final class Mailbox {
     }
 
     /** Ends the actor after the message at hand. */
-    void abort(String why) {
+    private void abort(String why) {
         synchronized (this) {
             abortedBecause = Objects.requireNonNullElse(abortedBecause, why);
         }
@@ -131,7 +167,7 @@ public final class Mailbox {
             Reply.Ended how = new Reply.Ended(Objects.requireNonNullElse(abortedBecause, error), begunAny);
             String why = "the actor has ended before it answered" + (how.error().isEmpty() ? "" : ": " + how.error());
             open.forEach(command -> replies.put(command, Result.failed(Reason.OUTCOME_UNKNOWN, why)));
-            if (open.contains(current) && abortedBecause == null && !(error.isEmpty() && currentAnswers)) {
+            if (open.contains(current) && abortedBecause == null && (!error.isEmpty() || (stoppedItself && !currentAnswers))) {
                 replies.put(current, error.isEmpty() ? Result.HANDLED : Result.failed(Reason.FAILED, error));
             }
             waiting.forEach(command -> replies.put(command, new Reply.Skipped()));
@@ -177,9 +213,12 @@ public final class Mailbox {
     private final class Feeder extends BehaviorInterceptor<Object, Object> {
 
         private final Readiness readiness = new Readiness();
+        private final boolean mustRecover;
+        private String recoveryError = "the log of its role host says why";
 
-        Feeder() {
+        Feeder(boolean mustRecover) {
             super(Object.class);
+            this.mustRecover = mustRecover;
         }
 
         @Override
@@ -193,6 +232,7 @@ public final class Mailbox {
         @Override
         public Behavior<Object> aroundReceive(TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
             if (message != Wake.WAKE) {
+                recoveryError = PersistenceFailures.ofRecovery(message).orElse(recoveryError);
                 return observe(context, target.apply(context, message));
             }
             synchronized (Mailbox.this) {
@@ -254,10 +294,15 @@ public final class Mailbox {
         private Behavior<Object> observe(TypedActorContext<Object> context, Behavior<Object> next) {
             Behavior<Object> started = Behavior.start(next, context);
             if (!Behavior.isAlive(started)) {
+                stoppedItself = true;
                 return started;
             }
+            boolean recovering = current == null && !readiness.isReady();
             if (started != Behaviors.same() && !Behavior.isUnhandled(started) && readiness.observe(started)) {
                 answer(current, Result.failed(Reason.FAILED, "the behavior was restarted by its supervisor"));
+                if (recovering && mustRecover) {
+                    abort("the recovery has failed: " + recoveryError);
+                }
             }
             if (readiness.isReady()) {
                 if (!currentAnswers) {

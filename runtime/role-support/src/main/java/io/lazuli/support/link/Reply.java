@@ -27,7 +27,11 @@ public sealed interface Reply {
      * @param error empty if the copy has not failed
      * @param begunAny whether it got as far as a command
      */
-    record Ended(String error, boolean begunAny) implements Reply {}
+    record Ended(String error, boolean begunAny) implements Reply {
+        public Ended {
+            error = RequestException.shortened(error);
+        }
+    }
 
     /**
      * What has become of a command. It also travels between nodes.

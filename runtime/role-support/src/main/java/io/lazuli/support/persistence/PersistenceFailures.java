@@ -1,6 +1,9 @@
 package io.lazuli.support.persistence;
 
 import io.lazuli.support.link.RequestException;
+import java.util.Optional;
+import org.apache.pekko.persistence.JournalProtocol;
+import org.apache.pekko.persistence.SnapshotProtocol;
 
 /** Pekko says that a write or a recovery has failed, and mostly leaves the reason to the exception's cause. */
 public final class PersistenceFailures {
@@ -15,6 +18,15 @@ public final class PersistenceFailures {
         String reason = RequestException.messageOf(failure.getCause());
         String message = String.valueOf(failure.getMessage());
         return message.contains(reason) ? message : message + ": " + reason;
+    }
+
+    /** The reason, if this message to a persistent actor says that its stored data cannot be read. */
+    public static Optional<String> ofRecovery(Object message) {
+        return Optional.ofNullable(switch (message) {
+            case JournalProtocol.ReplayMessagesFailure failure -> failure.cause();
+            case SnapshotProtocol.LoadSnapshotFailed failure -> failure.cause();
+            default -> null;
+        }).map(RequestException::messageOf);
     }
 
     private static boolean isOfPersistence(Throwable failure) {

@@ -26,6 +26,8 @@ public final class RoleJournal {
     /** Whole, however many rows it takes. */
     public record Snapshot(long sequenceNr, long timestampMillis, StoredPayload payload, Optional<StoredPayload> metadata) {}
 
+    private static final int MAX_WRITER_CHARS = 64;
+
     private final ClaimedRows rows;
     private final JournalSettings settings;
     private long highestSequenceNr;
@@ -49,6 +51,11 @@ public final class RoleJournal {
 
     public long highestSequenceNr() {
         return highestSequenceNr;
+    }
+
+    /** An actor recovers under the same claim, and writes with a new identity then. */
+    public void forgetWriter() {
+        writerUuid = null;
     }
 
     public int group() {
@@ -83,13 +90,13 @@ public final class RoleJournal {
                 || (writerUuid != null && !writerUuid.equals(writer))) {
             throw new StaleWriterException("another actor has written this persistence id, up to event " + highestSequenceNr);
         }
-        writerUuid = writer;
         List<RowOp> ops = new ArrayList<>();
         long bytes = 0;
         for (Numbered event : events) {
             byte[] value = event.event().encode();
             bytes += value.length;
             if (event.sequenceNr() < first || event.sequenceNr() > last || value.length > JournalLimits.MAX_EVENT_BYTES
+                    || writer.length() > MAX_WRITER_CHARS
                     || bytes > JournalLimits.MAX_BATCH_BYTES || ops.size() >= JournalLimits.MAX_BATCH_ROWS) {
                 throw new IllegalArgumentException("event " + event.sequenceNr() + " is beyond the limits of one write");
             }
@@ -101,6 +108,7 @@ public final class RoleJournal {
         if (replace) {
             ops.add(new RowOp.Delete(JournalKeys.event(first - 1)));
         }
+        writerUuid = writer;
         return rows.commit(ops).thenRun(() -> highestSequenceNr = last);
     }
 

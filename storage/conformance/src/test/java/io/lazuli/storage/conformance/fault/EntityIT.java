@@ -62,13 +62,15 @@ class EntityIT {
 
     private void reachInEveryWay() {
         WebFaultIT.await("a key answers", () -> read("first").equals("[]"));
-        assertEquals("200 {\"position\":0,\"version\":1}", post("%C3%A4+/b", "{\"id\": 7, \"type\": \"Append\"}"));
+        assertEquals("200 {\"position\":0,\"version\":1}", post("%61+/b", "{\"id\": 7, \"type\": \"Append\"}"));
         assertEquals("409 {\"error\":{\"code\":\"Refused\",\"message\":\"negative\"}}",
                 post("a", "{\"type\": \"Append\", \"id\": -1}"));
         assertTrue(post("a", "{\"type\": \"Append\", \"type\": \"Innovate\"}").startsWith("403"));
         assertTrue(post("a", "{\"type\": \"Append\", \"id\": 1.5}").startsWith("400"));
         assertTrue(post("%E4", "{\"type\": \"Read\"}").startsWith("400"));
-        assertEquals("[7]", read("%c3%a4%2B/b"));
+        assertEquals(1, cloud.run("ask", "shop/ledger/a+/b", "{\"type\": \"Later\", \"seconds\": 9999999999}").status());
+        assertTrue(post("%61+/b", "{\"id\": 6, \"type\": \"Append\"}").startsWith("200"), "a write after a restart");
+        assertEquals("[7,6]", read("a%2b/b"));
         cloud.command("queue", "put", "ledgers", "{\"key\": \"queued\", \"type\": \"Append\", \"id\": 8}");
         WebFaultIT.await("the message is handled", () -> read("queued").equals("[8]"));
         assertTrue(cloud.command("entities", "shop/ledger", "--key", "queued").text().strip().endsWith("[8]"));

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -27,7 +28,7 @@ public final class LedgerRole implements EntityRole<LedgerRole.Command> {
 
     record Read(ActorRef<List<Integer>> replyTo) implements Command {}
 
-    record Later(int id, int seconds) implements Command {}
+    record Later(int id, long seconds) implements Command {}
 
     /** Stores an event that the first package lacks. */
     record Innovate() implements Command {}
@@ -66,7 +67,7 @@ public final class LedgerRole implements EntityRole<LedgerRole.Command> {
     @Override
     public Behavior<Command> behavior(EntityContext<Command> context) {
         int version = Integer.parseInt(context.instance().setting("version"));
-        return new EventSourcedBehavior<Command, Object, List<Integer>>(context.persistenceId()) {
+        return Behaviors.supervise(new EventSourcedBehavior<Command, Object, List<Integer>>(context.persistenceId()) {
             @Override
             public List<Integer> emptyState() {
                 return new ArrayList<>();
@@ -96,6 +97,6 @@ public final class LedgerRole implements EntityRole<LedgerRole.Command> {
                     return ids;
                 };
             }
-        };
+        }).onFailure(SupervisorStrategy.restart());
     }
 }
