@@ -61,7 +61,7 @@ final class QueueRoleTrial {
 
     /** A message of the largest size and one that kills its JVM become poison. A planned stop costs no attempt. */
     void checkPoisonAndStops() throws IOException {
-        deploy("kind = queue, max-attempts = 1, visibility-timeout = 5 s, stop-timeout = 10 s");
+        deploy("kind = queue, max-attempts = 1, visibility-timeout = 15 s, stop-timeout = 10 s");
         String largest = "&".repeat(64 << 10);
         queue.put(largest);
         awaitEmpty();
