@@ -22,7 +22,8 @@ public final class DeployCommand extends UpdateCommand {
 
     private static final int NOT_FOUND = 404;
 
-    @Parameters(paramLabel = "FILE|SAMPLE", description = "A package, or the name of a sample that comes with Lazuli: guestbook, word-count.")
+    @Parameters(paramLabel = "FILE|SAMPLE",
+            description = "A package, or the name of a sample that comes with Lazuli: cart, guestbook, word-count.")
     private String source;
 
     @Option(names = "--name", paramLabel = "NAME", description = "Name of the deployment (default: that in service.conf, or the file's).")
