@@ -7,7 +7,8 @@ public enum ProjectKind {
     WORKER,
     QUEUE,
     WEB,
-    ACTOR;
+    ACTOR,
+    ENTITY;
 
     @Override
     public String toString() {
