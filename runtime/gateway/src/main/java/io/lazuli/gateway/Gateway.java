@@ -3,12 +3,14 @@ package io.lazuli.gateway;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.NameCache;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.internal.VertxInternal;
 import java.security.SecureRandom;
@@ -42,6 +44,7 @@ public final class Gateway implements AutoCloseable {
     private Gateway(GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
         shared = new SharedState(settings, place, clock, nodeReady);
         vertx = (VertxInternal) Vertx.vertx(new VertxOptions()
+                .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(NameCache.FOUND_SECONDS))
                 .setPreferNativeTransport(true).setEventLoopPoolSize(settings.eventLoops())
                 .setWorkerPoolSize(1).setInternalBlockingPoolSize(1)
                 .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false)));

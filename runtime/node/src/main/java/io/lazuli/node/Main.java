@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import io.lazuli.kernel.NameCache;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.files.DataDirectory;
 import java.io.IOException;
