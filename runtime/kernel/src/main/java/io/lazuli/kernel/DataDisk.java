@@ -1,8 +1,7 @@
 package io.lazuli.kernel;
 
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -22,16 +21,25 @@ public interface DataDisk {
 
     /** @param directory exists */
     static DataDisk of(Path directory) throws IOException {
-        FileStore store = Files.getFileStore(directory);
+        // No FileStore: Java finds none in a chroot whose root is no mount point.
+        File place = directory.toRealPath().toFile();
         return new DataDisk() {
             @Override
             public long freeBytes() throws IOException {
-                return store.getUsableSpace();
+                return checked(place.getUsableSpace());
             }
 
             @Override
             public long totalBytes() throws IOException {
-                return store.getTotalSpace();
+                return checked(place.getTotalSpace());
+            }
+
+            /** {@link File} says 0 when it fails. */
+            private long checked(long bytes) throws IOException {
+                if (bytes == 0 && place.getTotalSpace() == 0) {
+                    throw new IOException("the size of the disk of " + place + " cannot be read");
+                }
+                return bytes;
             }
         };
     }
