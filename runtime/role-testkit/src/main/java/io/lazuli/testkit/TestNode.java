@@ -38,7 +38,8 @@ final class TestNode {
                 return actor.deliver(call.command(), call.timeoutMillis());
             }
         }
-        return CompletableFuture.completedFuture(Reply.Result.failed(reason, "nothing runs as " + call.role() + "/" + call.key()));
+        return CompletableFuture.completedFuture(
+                Reply.Result.failed(reason, "nothing runs as " + call.role() + "/" + call.key()));
     }
 
     CompletionStage<Reply> store(JournalRequest request) {

@@ -49,8 +49,10 @@ final class TestReminders {
 
     private void fire(Name name, Reminder due) {
         if (reminders.get(name) == due) {
-            Reminder again = schedule(name, due.command(), EntityLimits.reminderBackoffMillis(due.attempts()), due.attempts() + 1);
-            TestNode.call(cloud, new EntityRequest.Call(name.role(), name.key(), due.command(), EntityLimits.REMINDER_TIMEOUT_MILLIS))
+            Reminder again =
+                    schedule(name, due.command(), EntityLimits.reminderBackoffMillis(due.attempts()), due.attempts() + 1);
+            TestNode.call(cloud, new EntityRequest.Call(
+                            name.role(), name.key(), due.command(), EntityLimits.REMINDER_TIMEOUT_MILLIS))
                     .thenAccept(reply -> cloud.clock.change(() -> {
                         if (((Reply.Result) reply).isAnswer()) {
                             reminders.remove(name, again);

@@ -113,6 +113,9 @@ final class PoisonCommands {
             } else {
                 console().print("Put " + moved + " of " + found.poisoned() + " poison messages back into " + found.queue() + ".");
             }
+            if (moved < wanted) {
+                throw new CliException("the others are hidden or gone; try again in 30 s");
+            }
             return 0;
         }
     }

@@ -85,7 +85,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     /**
      * Before the node leaves: starts no instance any more, and stops all but the web instances, which serve until the controller
-     * has replaced them. Answers when no web instance is left.
+     * has replaced them. Answers when no web instance is left, and queue roles have given their messages back.
      */
     public record HandOver(ActorRef<Done> replyTo) implements LocalCommand {}
 
@@ -240,7 +240,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         workload.leave(spec -> spec.kind().overlaps() && running.containsKey(spec.copy()));
         timers.startSingleTimer(Timeout.CONTROLLER, CONTROLLER_TIMEOUT);
         return answerWhenStopped(
-                jobs.close(Optional.empty(), handOver.replyTo()), spec -> spec.kind().overlaps() && !workload.isSuspended());
+                jobs.close(Optional.empty(), handOver.replyTo()),
+                spec -> spec.kind() == RoleKind.QUEUE || (spec.kind().overlaps() && !workload.isSuspended()));
     }
 
     private Behavior<Command> onSuspend(NodeAgentProtocol.Suspend suspend) {

@@ -103,7 +103,9 @@ final class RoleHostProcess {
                     finish(killedBecause.get(), Exits.NO_CODE);
                     return;
                 }
-                started = new ProcessBuilder(command).directory(directory.toFile()).start();
+                ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+                builder.environment().remove("LAZULI_ADMIN_TOKEN");
+                started = builder.start();
                 process = started;
             }
         } catch (IOException e) {

@@ -35,6 +35,8 @@ final class Delivery {
     /** Null unless the handler runs. Only then are renewals begun and interrupts sent. */
     private Thread handler;
     private boolean interrupted;
+    /** Then nobody else can get the message. */
+    private boolean queueDeleted;
     private CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
     private String renewalProblem = "no answer";
 
@@ -71,7 +73,7 @@ final class Delivery {
     }
 
     synchronized void tick() {
-        switch (handler == null ? MessageLease.Step.NONE : lease.tick(setup.nanos().getAsLong())) {
+        switch (handler == null || queueDeleted ? MessageLease.Step.NONE : lease.tick(setup.nanos().getAsLong())) {
             case NONE -> { }
             case RENEW -> {
                 if (renewal.isDone()) {
@@ -149,6 +151,7 @@ final class Delivery {
         } catch (RoleStorageException e) {
             synchronized (this) {
                 renewalProblem = e.getMessage();
+                queueDeleted = e.code().equals("QueueNotFound");
             }
         }
     }

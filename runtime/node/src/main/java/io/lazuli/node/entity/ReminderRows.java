@@ -111,8 +111,8 @@ final class ReminderRows {
     }
 
     private CompletionStage<Void> delete(Optional<Reminder> reminder) {
-        return reminder.map(Reminder::due).map(due -> rows.commit(
-                        List.of(new RowOp.Delete(ShardKeys.time(due)), new RowOp.Delete(ShardKeys.reminder(due.key(), due.name())))))
+        return reminder.map(Reminder::due).map(due -> rows.commit(List.of(
+                        new RowOp.Delete(ShardKeys.time(due)), new RowOp.Delete(ShardKeys.reminder(due.key(), due.name())))))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 

@@ -34,7 +34,8 @@ record ShardPlacement<N>(Map<N, List<ShardId>> shardsByNode, Function<N, HostRep
         Map<String, ShardId> oneOfEachRole = new HashMap<>();
         shardsByNode.forEach((node, shards) -> shards.forEach(id -> {
             oneOfEachRole.putIfAbsent(id.roleName(), id);
-            Predicate<HostReport.Ready> fit = reports.apply(node).stranded().contains(id) ? HostReport.Ready::wanted : any -> true;
+            Predicate<HostReport.Ready> fit =
+                    reports.apply(node).stranded().contains(id) ? HostReport.Ready::wanted : any -> true;
             if (!has(node, id, fit) && !hosts(id, fit).isEmpty()) {
                 moves.add(id);
             }
@@ -69,7 +70,8 @@ record ShardPlacement<N>(Map<N, List<ShardId>> shardsByNode, Function<N, HostRep
     }
 
     private boolean has(N node, ShardId id, Predicate<HostReport.Ready> fit) {
-        return reports.apply(node).instances().stream().anyMatch(ready -> id.canRunIn(ready.key(), ready.kind()) && fit.test(ready));
+        return reports.apply(node).instances().stream()
+                .anyMatch(ready -> id.canRunIn(ready.key(), ready.kind()) && fit.test(ready));
     }
 
     private List<ShardId> ofRole(N node, ShardId id) {

@@ -25,8 +25,8 @@ public final class Attempts {
     /** The handler's outcome. A message that has no attempt left or cannot be decoded is poison without a call. */
     public static Outcome make(QueueOptions options, RoleQueue.Message received, Function<RoleMessage, Outcome> handler) {
         if (received.dequeueCount() > options.maxAttempts()) {
-            return new Outcome.Poison("attempt " + (received.dequeueCount() - 1)
-                    + " left no result: its process ended or lost contact with the queue");
+            return new Outcome.Poison("attempt " + options.maxAttempts()
+                    + " left no result: its process ended or lost contact with the queue; see the role's log");
         }
         String text;
         try {

@@ -16,7 +16,8 @@ public record TestPackage(String serviceConf, List<Class<?>> classes, List<Class
 
     /** The given classes and those inside of them. */
     public static TestPackage of(String serviceConf, Class<?>... roles) {
-        return new TestPackage(serviceConf, Stream.of(roles).flatMap(role -> Stream.of(role.getNestMembers())).toList(), List.of());
+        return new TestPackage(
+                serviceConf, Stream.of(roles).flatMap(role -> Stream.of(role.getNestMembers())).toList(), List.of());
     }
 
     /** Also the jars that hold these classes. */

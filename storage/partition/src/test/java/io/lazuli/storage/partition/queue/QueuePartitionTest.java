@@ -483,7 +483,8 @@ class QueuePartitionTest extends ActorTest {
         for (int i = 0; i < 16; i++) {
             target.tell(put("c" + i));
         }
-        assertEquals(new QueueReply.Refused(StorageErrorCode.SERVER_BUSY), ask(target, put("d")));
+        // Whether it may be asked again depends on how far the partition has come with its start.
+        assertEquals(StorageErrorCode.SERVER_BUSY, assertInstanceOf(QueueReply.Refused.class, ask(target, put("d"))).error());
         TestProbe<QueueReply> account = kit.createTestProbe();
         target.tell(new QueueRequest.Initialize(TARGET.toString(), account.ref()));
         assertEquals(new QueueReply.Done(), account.receiveMessage());
