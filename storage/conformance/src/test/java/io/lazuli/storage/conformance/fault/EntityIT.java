@@ -49,9 +49,9 @@ class EntityIT {
             reachInEveryWay();
             moveWithoutLossOrDisorder();
             updateBeyondReturn(PACKAGE.write(files.resolve("two.jar")));
-            long roleHost = cloud.command("ps", "shop", "--json").json().findParents("role").stream()
-                    .filter(one -> one.path("role").asText().equals("ledger")).findFirst().orElseThrow().path("pid").asLong();
+            long roleHost = roleHostWithKeys(oldest);
             observe("kill -9 of a role host", false, () -> ProcessHandle.of(roleHost).orElseThrow().destroyForcibly());
+            roleHostWithKeys(oldest);
             cloud.command("ask", "shop/ledger/reminded", "{\"type\": \"Later\", \"id\": 5, \"seconds\": 3}");
             observe("kill -9 of the oldest node", false, () -> cloud.kill(oldest));
             WebFaultIT.await("the reminder has fired", () -> read("reminded").startsWith("[5"));
@@ -100,6 +100,17 @@ class EntityIT {
             cloud.command("resume", "shop");
             cloud.command("scale", "shop", "ledger=3");
         });
+    }
+
+    /** Waits until the node holds a key. */
+    private long roleHostWithKeys(String node) {
+        WebFaultIT.await(node + " holds a key", () -> {
+            IntStream.range(0, LedgerTraffic.KEYS / 2).forEach(key -> read("" + key));
+            return cloud.command("entities", "shop/ledger", "--json").json().findValuesAsText("node").contains(node);
+        });
+        return cloud.command("ps", "shop", "--json").json().findParents("role").stream()
+                .filter(one -> one.path("role").asText().equals("ledger") && one.path("node").asText().equals(node))
+                .findFirst().orElseThrow().path("pid").asLong();
     }
 
     private void observe(String what, boolean planned, Runnable change) throws InterruptedException {
