@@ -17,6 +17,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.UniqueAddress;
@@ -49,6 +51,7 @@ public final class PartitionCaller {
     private final SilentGroups silent = new SilentGroups();
     /** Of the timer. */
     private volatile boolean lookFailed;
+    private volatile boolean leaving;
 
     /**
      * @param leaders which member leads each group, as far as known
@@ -58,6 +61,12 @@ public final class PartitionCaller {
             Supplier<StorageNodes> storageNodes, long firstCall) {
         this.system = system;
         this.nextCall = new AtomicLong(firstCall);
+        // The front ends have stopped by then. A request in a region without a successor would delay the node's end by 9 s.
+        CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeClusterShutdown(), "partition-calls", () -> {
+            leaving = true;
+            underWay.forEach(Asked::giveUp);
+            return CompletableFuture.completedFuture(Done.getInstance());
+        });
         Standstill standstill = new Standstill(System.nanoTime());
         system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_INTERVAL, () -> {
             boolean observed = succeeds(() -> places.observe(leaders.get(), storageNodes.get(), System.nanoTime()));
@@ -143,7 +152,15 @@ public final class PartitionCaller {
             this.counts = !sample.waits();
         }
 
+        private void giveUp() {
+            result.completeExceptionally(new TimeoutException("this node is leaving"));
+        }
+
         private void ask() {
+            if (leaving) {
+                giveUp();
+                return;
+            }
             Duration left = Duration.ofNanos(Math.max(1_000_000, deadlineNanos - System.nanoTime()));
             Asking.ask(target, this::sending, left, system).whenComplete(this::answered);
         }
