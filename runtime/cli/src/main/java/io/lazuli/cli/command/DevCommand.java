@@ -8,7 +8,6 @@ import io.lazuli.cli.terminal.CliException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -45,7 +44,6 @@ public final class DevCommand extends CloudCommand {
         Sources sources = Sources.of(project);
         boolean clean = true;
         while (true) {
-            long beganNanos = System.nanoTime();
             console().print("Building " + project + ".");
             maven.start(clean);
             if (needsStart() && options().execute("up") != 0) {
@@ -54,8 +52,7 @@ public final class DevCommand extends CloudCommand {
             try {
                 Path jar = maven.awaitPackage();
                 clean = false;
-                console().print(String.format(
-                        Locale.ROOT, "Built %s after %.1f s.", jar.getFileName(), (System.nanoTime() - beganNanos) / 1e9));
+                console().print("Built " + jar.getFileName() + ".");
                 deploy(jar);
             } catch (CliException e) {
                 console().note("lazuli: " + e.getMessage());
