@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,10 +25,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
 
 /** A cloud's store in one JVM: real Raft on loopback ports, a Pekko cluster, and a directory for each node. */
@@ -43,6 +46,7 @@ final class TestCloud implements AutoCloseable {
     private final StoreSettings settings;
     private final Config raftConfig;
     private final List<Node> nodes = new ArrayList<>();
+    private final Map<NodeId, Address> stopped = new HashMap<>();
     private FormatRange announced = FormatLevel.UNDERSTOOD;
 
     /** One node, alive or stopped. */
@@ -100,6 +104,11 @@ final class TestCloud implements AutoCloseable {
 
     /** Starts a node again in its directory and at its Raft port. */
     Node restart(int number, int raftPort) throws IOException {
+        // A real node comes back at its address, which ends its former membership. Left over, two of those lose the majority.
+        Address former = stopped.remove(new NodeId("node-" + number));
+        if (former != null) {
+            nodes.forEach(node -> Cluster.get(node.system).manager().tell(new Down(former)));
+        }
         return start(number, raftPort, true);
     }
 
@@ -118,6 +127,7 @@ final class TestCloud implements AutoCloseable {
 
     void stop(Node node) {
         nodes.remove(node);
+        stopped.put(node.id, node.system.address());
         node.close();
     }
 
