@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.LRUMap;
@@ -93,6 +94,10 @@ public final class JacksonJson implements Json {
 
     private static IllegalArgumentException refusal(IOException e) {
         String message = e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
+        if (e instanceof ValueInstantiationException && e.getCause() instanceof IllegalArgumentException checked) {
+            // A constructor's own words are meant for the sender, who does not know the class.
+            message = Objects.requireNonNullElse(checked.getMessage(), message);
+        }
         String path = e instanceof JsonMappingException mapping ? mapping.getPath().stream()
                 .map(step -> Objects.requireNonNullElse(step.getFieldName(), String.valueOf(step.getIndex())))
                 .collect(Collectors.joining(".")) : "";

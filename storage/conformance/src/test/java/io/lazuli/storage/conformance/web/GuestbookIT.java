@@ -84,6 +84,27 @@ class GuestbookIT {
         assertEquals(List.of(), complaints);
     }
 
+    /** Here because a cloud and a browser take long to start. */
+    @Test
+    void theSampleCartCountsARepeatedClickOnce() {
+        cloud.command("deploy", "cart", "--name", "shop", "--set", "cart.payment-seconds=1");
+        try (Page shop = chromium.newPage()) {
+            shop.onPageError(complaints::add);
+            shop.navigate(url.replace("guestbook", "shop") + "?cart=42");
+            shop.getByLabel("Lose the first answer").check();
+            shop.getByText("Add a book").click();
+            assertThat(shop.locator("#log")).containsText("attempt 1: no answer");
+            assertThat(shop.locator("#items strong")).hasText("× 1");
+            cloud.command("ask", "shop/cart/42", "{\"type\": \"Add\", \"item\": \"<b>ink\", \"count\": 2}",
+                    "--timeout", "25");
+            assertThat(shop.locator("#items")).containsText("<b>ink× 2");
+            String refusal = cloud.run("ask", "shop/cart/42", "{\"type\": \"Add\"}", "--timeout", "25").error();
+            assertTrue(refusal.contains("\"item\" must have") && !refusal.contains("Cart$Add"), refusal);
+            shop.getByText("Check out").click();
+            assertThat(shop.locator("#status")).containsText("The time to pay is over.");
+        }
+    }
+
     @Test
     void aLargePhotoTakenSidewaysIsRepeatableAndGetsAnUprightThumbnail() throws IOException {
         byte[] photo = sidewaysPhoto();
