@@ -256,6 +256,25 @@ public final class MachineCloud implements AutoCloseable {
         return "http://" + network.host(node.number) + ":" + network.ports(node.number).get(service) + "/" + ACCOUNT;
     }
 
+    /** The URL of a node's gateway or management API, without a path. @param port its name in {@code lazuli.ports} */
+    public String url(String id, String port) {
+        int number = nodes.get(id).number;
+        return "http://" + network.host(number) + ":" + network.ports(number).get(port);
+    }
+
+    /** Of the management API. */
+    public String token() {
+        return token;
+    }
+
+    /** Runs a command of the command line that must succeed. */
+    public void command(String... arguments) throws IOException {
+        List<String> line = new ArrayList<>(List.of(launcher.toString()));
+        line.addAll(List.of(arguments));
+        line.addAll(List.of("--endpoint", url("node-1", "admin"), "--token", token));
+        SystemCommands.run(line);
+    }
+
     /** What {@code lazuli status} says if it is asked of this node; empty if that does not answer. */
     public Optional<JsonNode> status(String id) {
         try {

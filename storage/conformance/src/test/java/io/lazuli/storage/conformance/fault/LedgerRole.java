@@ -8,6 +8,7 @@ import io.lazuli.role.RoleContext;
 import io.lazuli.role.WorkerRole;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -27,6 +28,11 @@ public final class LedgerRole implements EntityRole<LedgerRole.Command> {
     record Append(int id, ActorRef<StatusReply<Appended>> replyTo) implements Command {}
 
     record Read(ActorRef<List<Integer>> replyTo) implements Command {}
+
+    record Count(ActorRef<Integer> replyTo) implements Command {}
+
+    /** Stores so many events in one write. */
+    record Fill(int events) implements Command {}
 
     record Later(int id, long seconds) implements Command {}
 
@@ -80,6 +86,8 @@ public final class LedgerRole implements EntityRole<LedgerRole.Command> {
                     case Append append -> Effect().persist(new Entry(append.id()))
                             .thenReply(append.replyTo(), all -> StatusReply.success(new Appended(all.size() - 1, version)));
                     case Read read -> Effect().reply(read.replyTo(), ids);
+                    case Count count -> Effect().reply(count.replyTo(), ids.size());
+                    case Fill fill -> Effect().persist(Collections.<Object>nCopies(fill.events(), new Entry(0)));
                     case Later later -> Effect().none().thenRun(
                             () -> context.remind("later", new Append(later.id(), null), Duration.ofSeconds(later.seconds())));
                     case Innovate innovate -> Effect().persist(new Novelty());

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 
 /** Appends to {@link LedgerRole}s by HTTP, each attempt with an id of its own, and compares the answers with what they store. */
 final class LedgerTraffic {
@@ -30,9 +31,13 @@ final class LedgerTraffic {
 
     /** The header asks the gateway to repeat a request, which it must not do for an entity. @param ledgers ends with a slash */
     Operation at(String ledgers) {
+        return at(ledgers, id -> id % KEYS);
+    }
+
+    Operation at(String ledgers, IntUnaryOperator keyOfId) {
         return new Operation("entities", "append", number -> {
             int id = ids.getAndIncrement();
-            return new Call(HttpMethod.POST, ledgers + id % KEYS, Map.of("Idempotency-Key", "k" + id),
+            return new Call(HttpMethod.POST, ledgers + keyOfId.applyAsInt(id), Map.of("Idempotency-Key", "k" + id),
                     "{\"type\": \"Append\", \"id\": " + id + "}", answer -> {
                         if (answer.succeeded()) {
                             answers.put(id, answer.body());

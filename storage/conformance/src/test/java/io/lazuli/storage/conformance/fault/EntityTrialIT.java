@@ -1,0 +1,285 @@
+package io.lazuli.storage.conformance.fault;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.MachineCloud;
+import io.lazuli.storage.conformance.cloud.NamespaceNetwork;
+import io.lazuli.storage.conformance.cloud.NodeNetwork;
+import io.lazuli.storage.conformance.fault.LedgerLoad.Plan;
+import io.lazuli.storage.conformance.state.TestPackage;
+import io.vertx.core.Context;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Measures entities on one cloud of {@code lazuli.entity.nodes} nodes. {@code lazuli.entity.run} lists the steps: {@code sleep}
+ * (for one node), {@code warm-up}, {@code speed}, {@code kill-leader}, {@code kill-oldest}, {@code pause} and {@code partition}.
+ * Times are printed, not asserted. {@code lazuli.entity.seconds} is the length of each measurement of speed.
+ */
+@EnabledIfSystemProperty(named = "lazuli.entity.run", matches = ".+")
+class EntityTrialIT {
+
+    private static final int NODES = Integer.getInteger("lazuli.entity.nodes", 3);
+    private static final int SECONDS = Integer.getInteger("lazuli.entity.seconds", 4);
+    private static final int REQUESTS_PER_SECOND = Integer.getInteger("lazuli.fault.entityRequestsPerSecond", 40);
+    /** So few that each is asked several times a second. */
+    private static final int WATCHED_KEYS = 10;
+    /** On few cores the better compiler of so many JVMs takes minutes. */
+    private static final String NODE_OPTIONS = System.getProperty("lazuli.fault.nodeOptions",
+            "-XX:TieredStopAtLevel=1 -Dlazuli.host.role-host.jvm-options.0=-XX:TieredStopAtLevel=1");
+    private static final int CONCURRENCY = 64;
+    private static final int LIVE_KEYS = 10_000;
+    private static final int WOKEN_KEYS = 100_000;
+    /** Few enough for one request through the gateway. */
+    private static final int KEYS_PER_PLAN = 5_000;
+    private static final int EVENTS = 10_000;
+    private static final int EVENTS_PER_WRITE = 100;
+    private static final int RECOVERIES = 5;
+    private static final Duration SILENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final String COUNT = "{\"type\": \"Count\"}";
+    private static final String SERVICE = """
+            name = shop
+            roles.ledger {
+              kind = entity, class = "%1$s", instances = %2$d, settings.version = 1
+              http = [Append, Count, Read], max-live = 20000, memory = 256 MiB
+            }
+            roles.sleepy {
+              kind = entity, class = "%1$s", instances = %3$d, settings.version = 1, http = [Fill, Count], idle-timeout = 10 s
+            }
+            roles.load { kind = web, class = "%4$s", instances = 1 }
+            """;
+
+    @AutoClose
+    private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+    private final Context eventLoop = vertx.getOrCreateContext();
+    private final HttpClient http = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(CONCURRENCY));
+    private final LedgerTraffic traffic = new LedgerTraffic();
+    private final long beganNanos = System.nanoTime();
+    @AutoClose
+    private MachineCloud cloud;
+
+    @Test
+    void answeredCommandsAreStoredOnceAndOthersAtMostOnce(@TempDir Path files) throws Exception {
+        List<String> steps = List.of(System.getProperty("lazuli.entity.run").split(","));
+        cloud = new MachineCloud(LazuliCloud.launcher(), Collections.nCopies(NODES, MachineCloud.STORAGE), network(steps),
+                Optional.empty(), NODE_OPTIONS);
+        cloud.keepLogs();
+        cloud.form(steps.contains(FaultKind.KILL_OLDEST.option()));
+        WebFaultIT.await("the cloud is whole", cloud::isWhole);
+        cloud.command("deploy", TestPackage.of(
+                SERVICE.formatted(LedgerRole.class.getName(), NODES, steps.contains("sleep") ? 1 : 0, LedgerLoad.class.getName()),
+                LedgerRole.class, LedgerLoad.class).write(files.resolve("shop.jar")));
+        for (String step : steps) {
+            print("%s", step);
+            switch (step) {
+                case "sleep" -> sleepAndRecover();
+                case "warm-up" -> warmUp(CONCURRENCY);
+                case "speed" -> speed();
+                default -> {
+                    for (FaultKind fault : FaultKind.plan(step + ":1").keySet()) {
+                        suffer(fault);
+                    }
+                }
+            }
+        }
+    }
+
+    private static NodeNetwork network(List<String> steps) throws IOException {
+        if (!steps.contains(FaultKind.PARTITION.option())) {
+            return NodeNetwork.loopback(NODES, 900);
+        }
+        NamespaceNetwork.obstacle().ifPresent(why -> abort(why));
+        return NamespaceNetwork.create(NODES);
+    }
+
+    private void warmUp(int keys) {
+        print("warming up");
+        measure(new Plan("ledger", true, 0, keys, CONCURRENCY, Integer.MAX_VALUE, 3 * SECONDS));
+    }
+
+    private void speed() {
+        wake("ledger", LIVE_KEYS);
+        warmUp(LIVE_KEYS);
+        for (int keys : List.of(LIVE_KEYS, 1)) {
+            for (boolean writes : List.of(false, true)) {
+                measure(new Plan("ledger", writes, 0, keys, CONCURRENCY, Integer.MAX_VALUE, SECONDS));
+            }
+        }
+    }
+
+    private void measure(Plan plan) {
+        String what = (plan.writes() ? "writes" : "reads") + " of " + plan.keys() + " keys";
+        print("%s from a role: %s", what, fromRole(plan));
+        String keys = keysAt("node-1", plan.role());
+        print("%s by HTTP: %s", what,
+                plan.run(ask -> post(keys + plan.key(ask), plan.writes() ? "{\"type\": \"Append\"}" : COUNT)));
+    }
+
+    private void wake(String role, int keys) {
+        for (int first = 0; first < keys; first += KEYS_PER_PLAN) {
+            print("first writes: %s",
+                    fromRole(new Plan(role, true, first, KEYS_PER_PLAN, CONCURRENCY, KEYS_PER_PLAN, Integer.MAX_VALUE)));
+        }
+    }
+
+    private String fromRole(Plan plan) {
+        return post(cloud.url("node-1", "gateway") + "/.lazuli/roles/shop/load/", plan.text()).join();
+    }
+
+    /** With the default {@code memory} and {@code max-live}. */
+    private void sleepAndRecover() throws IOException {
+        String keys = keysAt("node-1", "sleepy") + "long-";
+        Plan fill =
+                new Plan("sleepy", true, 0, RECOVERIES, RECOVERIES, RECOVERIES * EVENTS / EVENTS_PER_WRITE, Integer.MAX_VALUE);
+        fill.run(ask -> post(keys + fill.key(ask), "{\"type\": \"Fill\", \"events\": " + EVENTS_PER_WRITE + "}"));
+        printMemory();
+        wake("sleepy", WOKEN_KEYS);
+        printMemory();
+        WebFaultIT.await("all keys sleep", () -> liveKeys() == 0);
+        printMemory();
+        for (int key = 0; key < RECOVERIES; key++) {
+            long sentNanos = System.nanoTime();
+            assertEquals("" + EVENTS, post(keys + fill.key(key), COUNT).join());
+            print("recovery with %d events: %.0f ms", EVENTS, (System.nanoTime() - sentNanos) / 1e6);
+        }
+    }
+
+    private int liveKeys() {
+        return admin("/deployments/shop/entities/sleepy").path("live").asInt();
+    }
+
+    private void printMemory() throws IOException {
+        print("%d live keys; role host: %s; node: %s", liveKeys(), memory(instances("sleepy").getFirst()),
+                memory(cloud.status().path("nodes").path(0)));
+    }
+
+    /** The histogram collects the garbage first, and ends with the sum of bytes. */
+    private static String memory(JsonNode process) throws IOException {
+        String pid = process.path("pid").asText();
+        long residentKib = lastNumber("ps", "-o", "rss=", "-p", pid);
+        long heapBytes =
+                lastNumber(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(), pid, "GC.class_histogram");
+        return (heapBytes >> 20) + " MiB of heap, " + (residentKib >> 10) + " MiB resident";
+    }
+
+    private static long lastNumber(String... command) throws IOException {
+        try (InputStream output = new ProcessBuilder(command).redirectErrorStream(true).start().getInputStream()) {
+            String text = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+            return Long.parseLong(text.substring(text.lastIndexOf(' ') + 1));
+        }
+    }
+
+    /** A second client writes to the same keys through the victim, where the old copies are. */
+    private void suffer(FaultKind fault) throws IOException, InterruptedException {
+        String victim = fault.victim(cloud.status());
+        if (instances("ledger").stream().noneMatch(one -> one.path("node").asText().equals(victim))) {
+            // Instances do not move to a node that has come back.
+            cloud.command("scale", "shop", "ledger=" + (instances("ledger").size() + 1));
+        }
+        String ledgers = keysAt(victim.equals("node-3") ? "node-2" : "node-3", "ledger");
+        try (ConstantRateClient client = new ConstantRateClient(REQUESTS_PER_SECOND,
+                        IntStream.range(0, WATCHED_KEYS).mapToObj(key -> traffic.at(ledgers, id -> key)).toList());
+                ConstantRateClient rival = new ConstantRateClient(Math.max(1, REQUESTS_PER_SECOND / 10),
+                        List.of(traffic.at(keysAt(victim, "ledger"), id -> id % WATCHED_KEYS)))) {
+            WebFaultIT.await(victim + " holds a key", () -> admin("/deployments/shop/entities/ledger").path("keys")
+                    .findParents("key").stream()
+                    .anyMatch(key -> key.path("key").asText().matches("\\d") && key.path("node").asText().equals(victim)));
+            client.awaitSuccesses(REQUESTS_PER_SECOND * SECONDS / WATCHED_KEYS);
+            client.forgetGaps();
+            inflict(fault, victim, client);
+            double gapSeconds = client.longestGapSeconds();
+            WebFaultIT.await("the cloud has healed", this::heal);
+            client.awaitSuccesses(5);
+            print("%s, %s: a key had no answer for %.1f s (%.1f s with healing); %s", fault.option(), victim, gapSeconds,
+                    client.longestGapSeconds(), client.finish());
+            print("through the victim: %s", rival.finish());
+        }
+        traffic.verify(key -> post(ledgers + key, "{\"type\": \"Read\"}").join());
+    }
+
+    /** Returns when every key has answered again, and the victim is on its way back. */
+    private void inflict(FaultKind fault, String victim, ConstantRateClient client) throws IOException, InterruptedException {
+        switch (fault) {
+            case KILL_LEADER, KILL_OLDEST, KILL_IDLE -> cloud.kill(List.of(victim));
+            case PAUSE -> {
+                cloud.pause(victim);
+                Thread.sleep(SILENCE);
+                cloud.resume(victim);
+            }
+            case PARTITION -> {
+                cloud.cutOff(victim);
+                Thread.sleep(SILENCE);
+                cloud.joinAgain(victim);
+            }
+            case KILL_COMPUTE, DISK, POWER -> throw new IllegalArgumentException("there is no step " + fault.option());
+        }
+        client.awaitSuccesses(3);
+        if (fault.leavesDeadNode()) {
+            cloud.start(victim);
+        }
+    }
+
+    private boolean heal() {
+        try {
+            cloud.startEnded();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return cloud.isWhole();
+    }
+
+    private List<JsonNode> instances(String role) {
+        return admin("/instances").findParents("role").stream().filter(one -> one.path("role").asText().equals(role)).toList();
+    }
+
+    private JsonNode admin(String path) {
+        return new AdminClient(List.of(cloud.url("node-1", "admin")), Optional.of(cloud.token()), "node-1").get(path);
+    }
+
+    private String keysAt(String node, String role) {
+        return cloud.url(node, "gateway") + "/.lazuli/roles/shop/" + role + "/" + role + "/";
+    }
+
+    private CompletableFuture<String> post(String url, String body) {
+        Promise<String> answer = Promise.promise();
+        RequestOptions options =
+                new RequestOptions().setMethod(HttpMethod.POST).setAbsoluteURI(url).setTimeout(TIMEOUT.toMillis());
+        eventLoop.runOnContext(none -> http.request(options).compose(request -> request.send(body))
+                .compose(response -> response.body().map(text -> {
+                    assertEquals(2, response.statusCode() / 100, text::toString);
+                    return text.toString();
+                })).onComplete(answer));
+        return answer.future().toCompletionStage().toCompletableFuture();
+    }
+
+    private void print(String format, Object... values) {
+        System.out.printf(Locale.ROOT, "%6.1f s  %s%n", (System.nanoTime() - beganNanos) / 1e9,
+                String.format(Locale.ROOT, format, values));
+    }
+}
