@@ -14,6 +14,7 @@ import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageFetcher;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.WebCatalog;
