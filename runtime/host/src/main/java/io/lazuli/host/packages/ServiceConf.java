@@ -167,7 +167,7 @@ final class ServiceConf {
             throw reader.wrong("command", "a role is either a 'class' or a 'command'; remove one of them");
         }
         if (needsClass) {
-            throw reader.wrong("command", "a program has kind = web, worker or job; an actor needs a 'class', as does a queue or entity role");
+            throw reader.wrong("command", "a program has kind = web, worker or job; an actor needs a 'class', as does a queue role or an entity");
         }
         return ProgramCommand.read(reader);
     }
