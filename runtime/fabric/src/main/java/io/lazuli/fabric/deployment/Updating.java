@@ -64,7 +64,8 @@ final class Updating {
         }
         return versions.update().filter(update -> update.stage() != UpdateStage.REVERTING)
                 .filter(update -> update.target().packageDigest().equals(note.packageDigest()) || !update.isReversible())
-                .map(update -> update.isReversible() ? Decision.persist(new NewEventTypeNoted(note.className())) : Decision.nothing())
+                .map(update -> update.isReversible()
+                        ? Decision.persist(new NewEventTypeNoted(note.className())) : Decision.nothing())
                 .orElseGet(() -> conflict("this code is being replaced by a version that lacks " + note.className()));
     }
 
@@ -148,7 +149,8 @@ final class Updating {
 
     private String irreversible(Update update) {
         return "the update cannot be undone, because version " + versions.number() + " cannot read the stored "
-                + update.newEventType() + "; deploy a mended package once it has stopped, or go on with 'lazuli resume " + name + "'";
+                + update.newEventType() + "; deploy a mended package once it has stopped, or go on with 'lazuli resume "
+                + name + "'";
     }
 
     private Rollout rollout(Update update) {

@@ -24,7 +24,8 @@ final class RoleConf {
             throw role.wrong("heartbeat", "is only for a class, because a program cannot give one; a web program has 'health'");
         }
         if (role.has("max-unavailable") && (kind.overlaps() || kind == RoleKind.JOB)) {
-            throw role.wrong("max-unavailable", "is only for workers, actors and queue roles, because an update stops no others first");
+            throw role.wrong(
+                    "max-unavailable", "is only for workers, actors and queue roles, because an update stops no others first");
         }
         return new RoleOptions(
                 command, role.has("health") ? healthPath(role) : "",
