@@ -10,6 +10,7 @@ import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.protocol.blob.BlobFrontEnd;
 import io.lazuli.storage.protocol.http.HttpEdge;
 import io.lazuli.storage.protocol.http.HttpEdgeSettings;
+import io.lazuli.storage.protocol.http.RequestListener;
 import io.lazuli.storage.protocol.queue.QueueFrontEnd;
 import io.lazuli.storage.protocol.table.TableFrontEnd;
 import io.vertx.core.Vertx;
@@ -35,20 +36,21 @@ final class FrontEnds {
 
     /** @throws NodeStartException if a port is in use */
     static FrontEnds start(
-            Web web, Config config, NodeSettings settings, Clock clock, Partitions.Services services, AccountKeys accounts, ManagedCloud cloud) {
+            Web web, Config config, NodeSettings settings, Clock clock, Partitions.Services services, AccountKeys accounts, ManagedCloud cloud,
+            RequestListener... listeners) {
         Vertx vertx = web.vertx();
         String host = settings.bindHost();
         NodeSettings.Ports ports = settings.ports();
         HttpEdgeSettings edge = HttpEdgeSettings.of(config);
         HttpEdge blob = NodeStart.await(
                 BlobFrontEnd.start(
-                        vertx, edge, host, ports.blob(), services.blobs(), accounts, web.copySources(), clock),
+                        vertx, edge, host, ports.blob(), services.blobs(), accounts, web.copySources(), clock, listeners),
                 BIND_TIMEOUT_MILLIS, "the blob service at port " + ports.blob());
         HttpEdge queue = NodeStart.await(
-                QueueFrontEnd.start(vertx, edge, host, ports.queue(), services.queues(), accounts, clock),
+                QueueFrontEnd.start(vertx, edge, host, ports.queue(), services.queues(), accounts, clock, listeners),
                 BIND_TIMEOUT_MILLIS, "the queue service at port " + ports.queue());
         HttpEdge table = NodeStart.await(
-                TableFrontEnd.start(vertx, edge, host, ports.table(), services.tables(), accounts, clock),
+                TableFrontEnd.start(vertx, edge, host, ports.table(), services.tables(), accounts, clock, listeners),
                 BIND_TIMEOUT_MILLIS, "the table service at port " + ports.table());
         AdminApi admin = NodeStart.await(
                 AdminApi.start(vertx, AdminSettings.of(config), host, ports.admin(), cloud),

@@ -5,6 +5,7 @@ import io.lazuli.security.AccountKeys;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.protocol.http.HttpEdge;
 import io.lazuli.storage.protocol.http.HttpEdgeSettings;
+import io.lazuli.storage.protocol.http.RequestListener;
 import io.lazuli.storage.protocol.service.RecentProperties;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletionStage;
@@ -23,8 +24,9 @@ public final class BlobFrontEnd {
      */
     public static CompletionStage<HttpEdge> start(
             Vertx vertx, HttpEdgeSettings settings, String host, int port, BlobService blobs, AccountKeys accounts,
-            RemoteSources remote, Clock clock) {
+            RemoteSources remote, Clock clock,
+            RequestListener... listeners) {
         RecentProperties recent = new RecentProperties(blobs::getServiceProperties, accounts, clock);
-        return HttpEdge.start(vertx, settings, host, port, () -> new BlobProtocol(blobs, accounts, remote, recent, clock), clock);
+        return HttpEdge.start(vertx, settings, host, port, () -> new BlobProtocol(blobs, accounts, remote, recent, clock), clock, listeners);
     }
 }

@@ -73,15 +73,21 @@ final class BlobProtocol implements StorageProtocol {
     @Override
     public PlannedRequest plan(ServiceRequest request) {
         if (request.method().equals("OPTIONS")) {
+            request.identified("PREFLIGHT", false);
             return serviceRequests.preflight(request, authorizer.isAccount(request.account()));
         }
-        return request.website() ? websiteRequests.plan(request, authorizer.isAccount(request.account())) : planService(request);
+        if (request.website()) {
+            request.identified("GET_WEB_CONTENT", false);
+            return websiteRequests.plan(request, authorizer.isAccount(request.account()));
+        }
+        return planService(request);
     }
 
     /** Of a request that is alone or within a batch. */
     private PlannedRequest planService(ServiceRequest request) {
         BlobResource resource = BlobResource.parse(request.rawBelowAccount(), request.query().first("restype"));
         BlobOperation operation = BlobOperation.of(request, resource);
+        request.identified(operation.name(), operation.isWrite());
         Access access = authorizer.authorize(request, operation.requirement(resource, request));
         if (operation.isWrite()) {
             request.requirePrimary();

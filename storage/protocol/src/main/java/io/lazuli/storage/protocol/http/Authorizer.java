@@ -71,12 +71,15 @@ public final class Authorizer {
         if (request.header("Authorization") == null && SasVerifier.isSigned(request.query())) {
             SasGrant grant = signatures.verify(
                     request.query(), request.account(), requirement.resource(), requirement.blob(), request::remoteAddress, request.isHttps());
+            request.authenticated(FinishedRequest.Credentials.SAS);
             return Access.of(grant, requirement, clock, () -> isKey(request.account(), grant.signer()));
         }
         if (request.header("Authorization") == null && requirement.ofPublic() != PublicAccess.NONE) {
+            request.authenticated(FinishedRequest.Credentials.ANONYMOUS);
             return Access.ofPublic(requirement, request.version());
         }
         SigningKey signer = sharedKey.verify(service, request.account(), request);
+        request.authenticated(FinishedRequest.Credentials.SHARED_KEY);
         return Access.ofOwner(() -> isKey(request.account(), signer));
     }
 

@@ -12,6 +12,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -187,6 +188,10 @@ final class EdgeLoop extends VerticleBase {
 
     StorageProtocol protocol() {
         return protocol;
+    }
+
+    List<RequestListener> listeners() {
+        return edge.listeners();
     }
 
     AccountHosts hosts() {

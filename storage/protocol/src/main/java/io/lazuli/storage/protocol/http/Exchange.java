@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  */
 final class Exchange {
 
-    private enum State { READING, PATIENT, WAITING, RUNNING, ANSWERED }
+    enum State { READING, PATIENT, WAITING, RUNNING, ANSWERED }
 
     /** How long a request with a large body, or whose answer may be large, waits for room. */
     private static final long MAX_WAIT_FOR_ROOM_MILLIS = 1_000;
@@ -51,6 +51,7 @@ final class Exchange {
     private final RequestBody body;
     private final HeldRoom room;
     private final ReplyWriter writer;
+    private final RequestFacts facts;
     private State state = State.READING;
     private boolean begun;
     private boolean admitted;
@@ -69,6 +70,12 @@ final class Exchange {
         this.room = new HeldRoom(loop.buffers());
         this.body = new RequestBody(http, room, this);
         this.writer = new ReplyWriter(loop, http, requestId, times);
+        this.facts = new RequestFacts(loop);
+    }
+
+    private void enter(State next) {
+        facts.left(state);
+        state = next;
     }
 
     long deadlineNanos() {
@@ -176,7 +183,7 @@ final class Exchange {
             whole(NO_BODY);
         } else {
             inRoom(BufferBudget.counted(framing.contentLength()), () -> {
-                state = State.READING;
+                enter(State.READING);
                 times.awaitBody();
                 body.collect(plan.maxBodyBytes());
             });
@@ -224,7 +231,7 @@ final class Exchange {
             return;
         }
         waits = true;
-        state = State.PATIENT;
+        enter(State.PATIENT);
         heldBody = bytes;
         times.endIn(plan.awaited().maxMillis() + loop.settings().requestTimeoutMillis());
         try {
@@ -275,7 +282,7 @@ final class Exchange {
             next.run();
             return;
         }
-        state = State.WAITING;
+        enter(State.WAITING);
         times.endIn(MAX_WAIT_FOR_ROOM_MILLIS);
         if (body.isPending()) {
             http.pause();
@@ -289,7 +296,7 @@ final class Exchange {
     }
 
     private void run(Supplier<CompletionStage<Reply>> execution) {
-        state = State.RUNNING;
+        enter(State.RUNNING);
         times.awaitService();
         CompletionStage<Reply> stage;
         try {
@@ -358,7 +365,8 @@ final class Exchange {
         if (body.isRestUnreadable(incoming)) {
             writer.closeAfterwards();
         }
-        state = State.ANSWERED;
+        enter(State.ANSWERED);
+        facts.answered(reply.status());
         body.drop();
         HttpServerResponse response = http.response();
         if (response.closed() || response.ended()) {
@@ -373,6 +381,7 @@ final class Exchange {
         }
         times.awaitBody();
         writer.write(reply, streamed ? outgoing : null).onComplete(done -> {
+            facts.sent(done.succeeded());
             release();
             writer.sent();
         });
@@ -410,7 +419,7 @@ final class Exchange {
     private void lost() {
         if (state == State.READING || state == State.PATIENT || state == State.WAITING) {
             leaveLine();
-            state = State.ANSWERED;
+            enter(State.ANSWERED);
             release();
         } else if (incoming != null) {
             incoming.fail(new StorageException(StorageErrorCode.OPERATION_TIMED_OUT));
@@ -427,6 +436,7 @@ final class Exchange {
         if (begun) {
             begun = false;
             loop.ended(http.connection());
+            facts.report(requestId, request, http);
         }
         body.drop();
         room.giveAll();

@@ -26,6 +26,7 @@ public final class HttpEdge {
     private final String host;
     private final Clock clock;
     private final Runnable afterwards;
+    private final List<RequestListener> listeners;
     private final Admission requests;
     private final Admission connections;
     private final Admission waits;
@@ -34,7 +35,9 @@ public final class HttpEdge {
     private volatile boolean stopping;
     private volatile String deploymentId;
 
-    private HttpEdge(Vertx vertx, HttpEdgeSettings settings, String host, Clock clock, Runnable afterwards) {
+    private HttpEdge(
+            Vertx vertx, HttpEdgeSettings settings, String host, Clock clock, Runnable afterwards, List<RequestListener> listeners) {
+        this.listeners = listeners;
         this.vertx = vertx;
         this.settings = settings;
         this.host = host;
@@ -47,8 +50,9 @@ public final class HttpEdge {
 
     /** {@link #start} of protocols that have nothing to give back. */
     public static CompletionStage<HttpEdge> start(
-            Vertx vertx, HttpEdgeSettings settings, String host, int port, Supplier<StorageProtocol> protocols, Clock clock) {
-        return start(vertx, settings, host, port, protocols, clock, () -> {});
+            Vertx vertx, HttpEdgeSettings settings, String host, int port, Supplier<StorageProtocol> protocols, Clock clock,
+            RequestListener... listeners) {
+        return start(vertx, settings, host, port, protocols, clock, () -> {}, listeners);
     }
 
     /**
@@ -59,8 +63,9 @@ public final class HttpEdge {
      * @param afterwards gives back what the protocols share, once no more requests are under way or if the port cannot be opened
      */
     public static CompletionStage<HttpEdge> start(
-            Vertx vertx, HttpEdgeSettings settings, String host, int port, Supplier<StorageProtocol> protocols, Clock clock, Runnable afterwards) {
-        HttpEdge edge = new HttpEdge(vertx, settings, host, clock, afterwards);
+            Vertx vertx, HttpEdgeSettings settings, String host, int port, Supplier<StorageProtocol> protocols, Clock clock, Runnable afterwards,
+            RequestListener... listeners) {
+        HttpEdge edge = new HttpEdge(vertx, settings, host, clock, afterwards, List.of(listeners));
         int listenPort = port > 0 ? port : -nextSharedPort.incrementAndGet();
         return vertx.deployVerticle(
                         () -> {
@@ -118,6 +123,10 @@ public final class HttpEdge {
 
     HttpEdgeSettings settings() {
         return settings;
+    }
+
+    List<RequestListener> listeners() {
+        return listeners;
     }
 
     String host() {

@@ -32,6 +32,9 @@ public final class ServiceRequest implements SignableRequest {
     /** Whether it has its version from another request. */
     private final boolean inherits;
     private boolean literal;
+    private String operation = FinishedRequest.UNKNOWN_OPERATION;
+    private boolean write;
+    private FinishedRequest.Credentials credentials = FinishedRequest.Credentials.UNVERIFIED;
 
     /** @throws StorageException if the request line or a header that every operation has is wrong */
     ServiceRequest(HttpServerRequest http, String requestId, AccountHosts hosts, List<AddressRange> proxies) {
@@ -156,6 +159,28 @@ public final class ServiceRequest implements SignableRequest {
     /** From now on a plus sign in the query is a plus sign, and a part is signed without the version of its batch. */
     void readLiterally() {
         literal = true;
+    }
+
+    /** The protocol has found out which operation it is. The name is one of a fixed set. */
+    public void identified(String operationName, boolean isWrite) {
+        operation = operationName;
+        write = isWrite;
+    }
+
+    void authenticated(FinishedRequest.Credentials verified) {
+        credentials = verified;
+    }
+
+    String operation() {
+        return operation;
+    }
+
+    boolean isWrite() {
+        return write;
+    }
+
+    FinishedRequest.Credentials credentials() {
+        return credentials;
     }
 
     public String requestId() {

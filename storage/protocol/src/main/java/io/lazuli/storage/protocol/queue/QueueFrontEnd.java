@@ -5,6 +5,7 @@ import io.lazuli.security.AccountKeys;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.protocol.http.HttpEdge;
 import io.lazuli.storage.protocol.http.HttpEdgeSettings;
+import io.lazuli.storage.protocol.http.RequestListener;
 import io.lazuli.storage.protocol.service.RecentProperties;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletionStage;
@@ -21,8 +22,9 @@ public final class QueueFrontEnd {
      * @param port 0 for any free one
      */
     public static CompletionStage<HttpEdge> start(
-            Vertx vertx, HttpEdgeSettings settings, String host, int port, QueueService queues, AccountKeys accounts, Clock clock) {
+            Vertx vertx, HttpEdgeSettings settings, String host, int port, QueueService queues, AccountKeys accounts, Clock clock,
+            RequestListener... listeners) {
         RecentProperties recent = new RecentProperties(queues::getServiceProperties, accounts, clock);
-        return HttpEdge.start(vertx, settings, host, port, () -> new QueueProtocol(queues, accounts, recent, clock), clock);
+        return HttpEdge.start(vertx, settings, host, port, () -> new QueueProtocol(queues, accounts, recent, clock), clock, listeners);
     }
 }

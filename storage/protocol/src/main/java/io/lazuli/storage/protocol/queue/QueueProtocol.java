@@ -59,6 +59,7 @@ final class QueueProtocol implements StorageProtocol {
     @Override
     public PlannedRequest plan(ServiceRequest request) {
         QueueOperation operation = QueueOperation.of(request);
+        request.identified(operation.name(), operation.isWrite());
         if (operation == QueueOperation.PREFLIGHT) {
             return serviceRequests.preflight(request, authorizer.isAccount(request.account()));
         }

@@ -5,6 +5,7 @@ import io.lazuli.security.AccountKeys;
 import io.lazuli.storage.partition.table.TableService;
 import io.lazuli.storage.protocol.http.HttpEdge;
 import io.lazuli.storage.protocol.http.HttpEdgeSettings;
+import io.lazuli.storage.protocol.http.RequestListener;
 import io.lazuli.storage.protocol.service.RecentProperties;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletionStage;
@@ -21,8 +22,9 @@ public final class TableFrontEnd {
      * @param port 0 for any free one
      */
     public static CompletionStage<HttpEdge> start(
-            Vertx vertx, HttpEdgeSettings settings, String host, int port, TableService tables, AccountKeys accounts, Clock clock) {
+            Vertx vertx, HttpEdgeSettings settings, String host, int port, TableService tables, AccountKeys accounts, Clock clock,
+            RequestListener... listeners) {
         RecentProperties recent = new RecentProperties(tables::getServiceProperties, accounts, clock);
-        return HttpEdge.start(vertx, settings, host, port, () -> new TableProtocol(tables, accounts, recent, clock), clock);
+        return HttpEdge.start(vertx, settings, host, port, () -> new TableProtocol(tables, accounts, recent, clock), clock, listeners);
     }
 }

@@ -63,10 +63,12 @@ final class TableProtocol implements StorageProtocol {
     @Override
     public PlannedRequest plan(ServiceRequest request) {
         if (request.method().equals("OPTIONS")) {
+            request.identified("PREFLIGHT", false);
             return serviceRequests.preflight(request, authorizer.isAccount(request.account()));
         }
         TableResource resource = TableResource.parse(request.segments());
         TableOperation operation = TableOperation.of(request, resource);
+        request.identified(operation.name(), operation.isWrite());
         Access access = authorizer.authorize(request, operation.requirement(resource.table()));
         if (operation.isWrite()) {
             request.requirePrimary();
