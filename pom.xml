@@ -22,6 +22,7 @@
     <module>storage/protocol</module>
     <module>runtime/host</module>
     <module>runtime/gateway</module>
+    <module>runtime/meter</module>
     <module>runtime/fabric</module>
     <module>runtime/admin</module>
     <module>runtime/cli</module>
@@ -75,6 +76,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-meter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fabric</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cli</artifactId><version>${project.version}</version></dependency>

@@ -55,6 +55,11 @@ class ArchitectureTest {
     }
 
     @Test
+    void meterNeedsOnlyTheKernel() {
+        check(importsOnlyOurs("io.lazuli.meter..", "io.lazuli.kernel.."));
+    }
+
+    @Test
     void securityNeedsOnlyTheKernel() {
         check(importsOnlyOurs("io.lazuli.security..", "io.lazuli.kernel.."));
     }

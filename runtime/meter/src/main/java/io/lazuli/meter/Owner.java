@@ -1,0 +1,35 @@
+package io.lazuli.meter;
+
+import java.util.Locale;
+
+/** Who has used something: a storage account or a deployment. Text form: {@code account/photos}, {@code deployment/shop}. */
+public record Owner(Kind kind, String name) {
+    public enum Kind {
+        ACCOUNT,
+        DEPLOYMENT
+    }
+
+    public static Owner account(String name) {
+        return new Owner(Kind.ACCOUNT, name);
+    }
+
+    public static Owner deployment(String name) {
+        return new Owner(Kind.DEPLOYMENT, name);
+    }
+
+    /** Throws {@link IllegalArgumentException} unless given the text form. */
+    public static Owner parse(String text) {
+        for (Kind kind : Kind.values()) {
+            Owner candidate = new Owner(kind, text.substring(text.indexOf('/') + 1));
+            if (!candidate.name.isEmpty() && candidate.toString().equals(text)) {
+                return candidate;
+            }
+        }
+        throw new IllegalArgumentException("'" + text + "' is neither account/NAME nor deployment/NAME");
+    }
+
+    @Override
+    public String toString() {
+        return kind.name().toLowerCase(Locale.ROOT) + "/" + name;
+    }
+}

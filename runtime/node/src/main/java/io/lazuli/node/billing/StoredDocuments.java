@@ -1,0 +1,88 @@
+package io.lazuli.node.billing;
+
+import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.meter.Documents;
+import io.lazuli.meter.MeterException;
+import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.Claim;
+import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.ReadPoint;
+import io.lazuli.storage.store.RowBatch;
+import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.RowStore;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Each document is one row in a partition of its own. A change claims the partition, which fences other writers. */
+public final class StoredDocuments implements Documents {
+    private static final int GROUP = 0;
+    private static final byte[] KEY = {'d'};
+    private static final int MAX_ATTEMPTS = 10;
+    private static final long BACKOFF_MILLIS = 100;
+
+    private final RowStore store;
+    private final Executor executor;
+
+    public StoredDocuments(RowStore store, Executor executor) {
+        this.store = store;
+        this.executor = executor;
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> read(String name) {
+        return read(name, ReadPoint.latest());
+    }
+
+    private CompletionStage<Optional<String>> read(String name, ReadPoint at) {
+        return store.get(partition(name), KEY, at)
+                .thenApplyAsync(row -> row.map(bytes -> new String(bytes, StandardCharsets.UTF_8)), executor);
+    }
+
+    @Override
+    public CompletionStage<String> update(String name, Function<Optional<String>, String> change) {
+        if (FormatLevel.current() < FormatLevel.ROLE_STATE) {
+            return CompletableFuture.failedFuture(new MeterException(MeterException.Reason.CONFLICT,
+                    "this needs format level " + FormatLevel.ROLE_STATE + "; upgrade all nodes first"));
+        }
+        return attempt(name, change, 1);
+    }
+
+    private CompletionStage<String> attempt(String name, Function<Optional<String>, String> change, int number) {
+        return store.claim(partition(name))
+                .thenCompose(claim -> read(name, claim.at()).thenCompose(text -> write(name, claim, change.apply(text))))
+                .exceptionallyCompose(failure -> {
+                    if (!(Failures.cause(failure) instanceof FencedException)) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    if (number == MAX_ATTEMPTS) {
+                        throw new MeterException(MeterException.Reason.UNAVAILABLE, "too many changes at once; try again");
+                    }
+                    Executor later = CompletableFuture.delayedExecutor(
+                            ThreadLocalRandom.current().nextLong(number * BACKOFF_MILLIS), TimeUnit.MILLISECONDS, executor);
+                    return CompletableFuture.supplyAsync(() -> attempt(name, change, number + 1), later)
+                            .thenCompose(Function.identity());
+                });
+    }
+
+    private CompletionStage<String> write(String name, Claim claim, String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        if (bytes.length > MAX_BYTES) {
+            throw MeterException.invalid("the " + name + " would take more than " + MAX_BYTES + " bytes");
+        }
+        return store.commit(new RowBatch(partition(name), claim.epoch(), List.of(new RowOp.Put(KEY, bytes))))
+                .thenApplyAsync(at -> text, executor);
+    }
+
+    private static PartitionId partition(String name) {
+        return new PartitionId(GROUP, PartitionKind.JOURNAL, "lazuli-document|" + name);
+    }
+}
