@@ -30,8 +30,8 @@ import io.lazuli.storage.partition.queue.service.PartitionedQueueService;
 import io.lazuli.storage.partition.range.RangeCommand;
 import io.lazuli.storage.partition.routing.FrontEndReads;
 import io.lazuli.storage.partition.routing.PartitionCaller;
-import io.lazuli.storage.partition.routing.StorageNodes;
 import io.lazuli.storage.partition.routing.ReadCounts;
+import io.lazuli.storage.partition.routing.StorageNodes;
 import io.lazuli.storage.partition.table.EntityLogic;
 import io.lazuli.storage.partition.table.TableService;
 import io.lazuli.storage.partition.table.service.PartitionedTableService;
@@ -123,7 +123,7 @@ public final class Partitions {
 
         ActorRef<AccountRequest> accounts = sharding.init(Entity
                 .of(ACCOUNTS, entity -> AccountPartition.create(PartitionId.parse(entity.getEntityId()),
-                        new AccountPartition.Needs(store, queues, leaders::groups, settings.account(), leaders::takesGrowth),
+                        new AccountPartition.Needs(store, queues, leaders::groups, settings.account(), leaders::takesGrowth, clock),
                         Optional.of(entity.getShard())))
                 .withMessageExtractor(new GroupMessageExtractor<AccountRequest, AccountCommand>(AccountRequest::entityId))
                 .withAllocationStrategy(new LeaderAllocation(leaders, self, () -> isSettled(system), clock))

@@ -13,10 +13,11 @@ import java.util.List;
  * item   := claim | batch
  * claim  := type(1)=1 prefix:bytes16
  * batch  := type(1)=2 prefix:bytes16 epoch(8) sequence(8) opCount(4) op*
- * op     := put | delete | range
+ * op     := put | delete | range | add
  * put    := type(1)=1 key:bytes16 value:bytes32
  * delete := type(1)=2 key:bytes16
  * range  := type(1)=3 from:bytes16 to:(bytes16 | 0xFFFF for the partition's end)
+ * add    := type(1)=4 key:bytes16 amount(8)      of the group's {@link Counters}, from format level 6 on
  * </pre>
  *
  * Items are encoded by whoever submits them, so that a committer only has to copy bytes. Reading checks everything; what
@@ -32,6 +33,7 @@ final class EntryFormat {
     private static final byte PUT = 1;
     private static final byte DELETE = 2;
     private static final byte DELETE_RANGE = 3;
+    private static final byte ADD = 4;
     private static final int TO_END = 0xFFFF;
 
     /** Takes what an entry holds, in order. */
@@ -48,6 +50,8 @@ final class EntryFormat {
 
         /** {@code from < to}. */
         void deleteRange(byte[] from, byte[] to);
+
+        default void add(byte[] rowKey, long amount) {}
     }
 
     private EntryFormat() {}
@@ -59,6 +63,10 @@ final class EntryFormat {
 
     /** @throws IllegalArgumentException if a key, a value or the whole is larger than {@link StoreLimits} allow */
     static byte[] batch(PartitionPrefix partition, long epoch, long sequence, List<RowOp> ops) {
+        return batch(partition, epoch, sequence, ops, List.of());
+    }
+
+    static byte[] batch(PartitionPrefix partition, long epoch, long sequence, List<RowOp> ops, List<Increment> increments) {
         byte[] prefix = partition.bytes();
         long size = 1 + 2 + prefix.length + 2 * Long.BYTES + Integer.BYTES;
         for (RowOp op : ops) {
@@ -69,11 +77,19 @@ final class EntryFormat {
                         + (range.toExclusive() == null ? 0 : keyLength(range.toExclusive()));
             };
         }
+        for (Increment increment : increments) {
+            size += 1 + 2 + keyLength(increment.key()) + Long.BYTES;
+        }
         if (size > StoreLimits.MAX_BATCH_BYTES) {
             throw new IllegalArgumentException("a batch of " + size + " bytes; " + StoreLimits.MAX_BATCH_BYTES + " are allowed");
         }
         ByteBuffer target = ByteBuffer.allocate((int) size);
-        target.put(BATCH).putShort((short) prefix.length).put(prefix).putLong(epoch).putLong(sequence).putInt(ops.size());
+        target.put(BATCH).putShort((short) prefix.length).put(prefix).putLong(epoch).putLong(sequence)
+                .putInt(increments.size() + ops.size());
+        for (Increment increment : increments) {
+            putKey(target.put(ADD), increment.key());
+            target.putLong(increment.amount());
+        }
         for (RowOp op : ops) {
             switch (op) {
                 case RowOp.Put put -> {
@@ -154,11 +170,15 @@ final class EntryFormat {
     private static void readOp(ByteBuffer source, PartitionPrefix partition, Visitor visitor) {
         need(source, 1);
         byte type = source.get();
-        byte[] key = rowKey(source, partition, length16(source));
+        byte[] key = rowKey(source, type == ADD ? Counters.PREFIX : partition, length16(source));
         switch (type) {
             case PUT -> {
                 need(source, Integer.BYTES);
                 visitor.put(key, bytes(source, source.getInt()));
+            }
+            case ADD -> {
+                need(source, Long.BYTES);
+                visitor.add(key, source.getLong());
             }
             case DELETE -> visitor.delete(key);
             case DELETE_RANGE -> {

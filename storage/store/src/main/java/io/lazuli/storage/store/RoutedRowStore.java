@@ -92,7 +92,7 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
         }
         CompletionStage<ReadPoint> committed;
         try {
-            committed = session.commit(batch.ops());
+            committed = session.commit(batch.ops(), batch.increments());
         } catch (IllegalArgumentException e) {
             committed = CompletableFuture.failedFuture(e);
         }
@@ -202,6 +202,9 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
 
     private static long size(RowBatch batch) {
         long bytes = BATCH_OVERHEAD_BYTES;
+        for (Increment increment : batch.increments()) {
+            bytes += increment.key().length + Long.BYTES;
+        }
         for (RowOp op : batch.ops()) {
             bytes += switch (op) {
                 case RowOp.Put put -> put.key().length + put.value().length;

@@ -59,6 +59,7 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
     private final Map<PartitionPrefix, WriterRow> writers = new ConcurrentHashMap<>();
     private final Set<PartitionPrefix> changedWriters = new HashSet<>();
     private final WriteBatch gathered = new WriteBatch();
+    private final CounterCache counters;
     private final DeletedRanges deleted = new DeletedRanges();
     private final EntryFormat.Visitor applier = new Applier();
     private ByteBuffer results;
@@ -68,6 +69,7 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
     RowStateMachine(RowDatabase database, LeadershipListener listener) {
         this.database = database;
         this.listener = listener;
+        this.counters = new CounterCache(database::get);
         readAppliedIndex();
     }
 
@@ -105,6 +107,7 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
         database.write(gathered);
         gathered.clear();
         changedWriters.clear();
+        counters.written();
         appliedIndex = gatheredIndex;
         if (writers.size() > MAX_CACHED_WRITERS) {
             writers.clear();
@@ -121,6 +124,7 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
     public void loadSnapshot(Path directory) throws IOException {
         gathered.clear();
         changedWriters.clear();
+        counters.clear();
         database.replace(directory);
         writers.clear();
         readAppliedIndex();
@@ -286,6 +290,9 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
 
     private final class Applier implements EntryFormat.Visitor {
 
+        /** Whether the batch being applied changes counters as rows. */
+        private boolean ofCounters;
+
         @Override
         public void claim(PartitionPrefix partition) {
             long epoch = writerNow(partition).epoch() + 1;
@@ -309,12 +316,21 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
                 return false;
             }
             changeWriter(partition, new WriterRow(epoch, sequence));
+            ofCounters = partition.equals(Counters.PREFIX);
             ItemResult.write(results, ItemResult.Kind.APPLIED, 0);
             return true;
         }
 
         @Override
+        public void add(byte[] rowKey, long amount) {
+            put(rowKey, counters.add(rowKey, amount));
+        }
+
+        @Override
         public void put(byte[] rowKey, byte[] value) {
+            if (ofCounters) {
+                counters.set(rowKey, value);
+            }
             try {
                 gathered.put(rowKey, value);
             } catch (RocksDBException e) {
@@ -324,6 +340,9 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
 
         @Override
         public void delete(byte[] rowKey) {
+            if (ofCounters) {
+                counters.set(rowKey, null);
+            }
             try {
                 gathered.delete(rowKey);
                 deleted.row();
@@ -334,6 +353,9 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
 
         @Override
         public void deleteRange(byte[] from, byte[] to) {
+            if (ofCounters) {
+                counters.deleted(from, to);
+            }
             try {
                 gathered.deleteRange(from, to);
                 deleted.range(from, to);

@@ -89,12 +89,12 @@ final class WriterSession {
         return epoch;
     }
 
-    CompletionStage<ReadPoint> commit(List<RowOp> ops) {
+    CompletionStage<ReadPoint> commit(List<RowOp> ops, List<Increment> increments) {
         synchronized (this) {
             if (end != null) {
                 return CompletableFuture.failedFuture(endFor(false));
             }
-            byte[] item = EntryFormat.batch(prefix, epoch, lastSequence + 1, ops);
+            byte[] item = EntryFormat.batch(prefix, epoch, lastSequence + 1, ops, increments);
             lastSequence++;
             lastUsedNanos = surroundings.nanos();
             Batch batch = new Batch(item, lastUsedNanos + timeoutNanos);

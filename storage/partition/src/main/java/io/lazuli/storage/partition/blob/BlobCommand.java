@@ -5,6 +5,7 @@ import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.partition.properties.AccessTier;
 import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.partition.range.RangeChange;
+import io.lazuli.storage.partition.writer.Transaction;
 import java.util.List;
 import java.util.Map;
 
@@ -294,6 +295,20 @@ public sealed interface BlobCommand extends RangeChange {
             case ReportCopy report -> false;
             case AbortCopy abort -> false;
             case Tidy tidy -> false;
+        };
+    }
+
+    @Override
+    default Transaction transaction() {
+        return switch (this) {
+            case Delete delete -> Transaction.DELETE;
+            case WritePages write when write.attempt() != null -> Transaction.NONE;
+            case SettlePages settle -> Transaction.NONE;
+            case TakeUpCopy takeUp -> Transaction.NONE;
+            case ReportCopy report -> Transaction.NONE;
+            case EndCopy end -> Transaction.NONE;
+            case Tidy tidy -> Transaction.NONE;
+            default -> Transaction.WRITE;
         };
     }
 }

@@ -30,4 +30,9 @@ public sealed interface BlobReply extends RangeResult {
 
     /** Nothing was done: the blob is not as expected any more. Read and send anew. */
     record Changed() implements BlobReply {}
+
+    @Override
+    default boolean succeeded() {
+        return this instanceof Done;
+    }
 }

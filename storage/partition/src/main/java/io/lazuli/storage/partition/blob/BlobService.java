@@ -56,6 +56,11 @@ public interface BlobService {
 
     CompletionStage<BlobReply.Done> change(String account, String container, BlobCommand command);
 
+    /** A {@link #change} in one step that is no transaction of the account: upkeep, or a further part of a request. */
+    default CompletionStage<BlobReply.Done> changeUnmetered(String account, String container, BlobCommand command) {
+        return change(account, container, command);
+    }
+
     /** Put Block List: finds the blocks, then commits them. Fails with InvalidBlockList if one is not there. */
     CompletionStage<BlobReply.Done> commitBlocks(
             String account, String container, String blob, BlobDraft draft, List<BlockChoice> choices, BlobConditions conditions, AccountRules rules);

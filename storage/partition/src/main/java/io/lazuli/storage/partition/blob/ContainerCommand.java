@@ -3,6 +3,7 @@ package io.lazuli.storage.partition.blob;
 import io.lazuli.kernel.wire.WireMessage;
 import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.writer.DataGrowth;
+import io.lazuli.storage.partition.writer.Transaction;
 import java.util.List;
 import java.util.Map;
 
@@ -40,6 +41,16 @@ public sealed interface ContainerCommand extends WireMessage, DataGrowth {
             case SetAccess set -> false;
             case MarkImmutability mark -> false;
             case Lease lease -> false;
+        };
+    }
+
+    /** As what it is metered. The cloud creates {@code $web} and {@code $logs} by itself. */
+    default Transaction transaction(String container) {
+        return switch (this) {
+            case Create create when container.equals("$web") || container.equals("$logs") -> Transaction.NONE;
+            case MarkImmutability mark -> Transaction.NONE;
+            case Delete delete -> Transaction.DELETE;
+            default -> Transaction.WRITE;
         };
     }
 }

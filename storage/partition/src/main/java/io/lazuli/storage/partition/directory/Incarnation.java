@@ -3,6 +3,7 @@ package io.lazuli.storage.partition.directory;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.directory.TableDirectory.Needs;
 import io.lazuli.storage.partition.directory.TableDirectory.TableRead;
+import io.lazuli.storage.partition.writer.TransactionCount;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
@@ -21,6 +22,8 @@ final class Incarnation {
     final PartitionId partition;
     final Needs needs;
     final long epoch;
+    /** Go into the next commit. */
+    final TransactionCount transactions;
     private final long beganNanos;
     private ReadPoint durableAt;
     private long nextNumber;
@@ -30,6 +33,7 @@ final class Incarnation {
         this.partition = partition;
         this.needs = needs;
         this.epoch = opened.claim().epoch();
+        this.transactions = new TransactionCount(partition, needs.clock());
         this.beganNanos = needs.clock().nanos();
         this.durableAt = opened.claim().at();
         this.nextNumber = opened.nextNumber();
@@ -76,7 +80,7 @@ final class Incarnation {
     }
 
     void commit(List<RowOp> ops, BiFunction<ReadPoint, Throwable, TableDirectoryCommand> settled) {
-        pipe(needs.store().commit(new RowBatch(partition, epoch, ops)), settled);
+        pipe(needs.store().commit(new RowBatch(partition, epoch, ops, transactions.take())), settled);
     }
 
     /** The ranges of a table and those that its intent names. */

@@ -422,6 +422,9 @@ final class ServingDirectory {
     private List<RowOp> withAnswer(TableOperation operation, List<RowOp> ops) {
         if (operation.kept == null && operation.plan.next().isEmpty()) {
             operation.kept = operation.request().map(request -> calls.keep(request.call(), operation.plan.reply())).orElse(null);
+            if (operation.kept != null && operation.firstAnswer.isEmpty()) {
+                incarnation.transactions.add(operation.request().orElseThrow().transaction());
+            }
             return operation.kept == null ? ops : calls.with(ops, List.of(operation.kept));
         }
         return ops;

@@ -7,6 +7,7 @@ import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.partition.writer.DataGrowth;
 import io.lazuli.storage.partition.writer.PartitionRequest;
+import io.lazuli.storage.partition.writer.Transaction;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -152,6 +153,18 @@ public sealed interface TableDirectoryRequest extends TableDirectoryMessage, Bou
             case Resume resume -> false;
             case SetServiceProperties set -> false;
             case DescribeRanges describe -> false;
+        };
+    }
+
+    @Override
+    default Transaction transaction() {
+        return switch (this) {
+            case DeleteTable delete -> Transaction.DELETE;
+            case ChangeContainer change -> change.command().transaction(change.container());
+            case PurgeDeleted purge -> Transaction.NONE;
+            case Resume resume -> Transaction.NONE;
+            case DescribeRanges describe -> Transaction.NONE;
+            default -> Transaction.WRITE;
         };
     }
 }

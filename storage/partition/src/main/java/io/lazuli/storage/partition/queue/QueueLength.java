@@ -2,11 +2,15 @@ package io.lazuli.storage.partition.queue;
 
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.store.ReadPoint;
+import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.RowStore;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** How long a queue is, read from one row and without its actor. */
+/** How long a queue is, read from its rows and without its actor. */
 public final class QueueLength {
+
+    private static final int SAMPLE_MESSAGES = 1_000;
 
     private QueueLength() {}
 
@@ -17,5 +21,19 @@ public final class QueueLength {
     public static CompletionStage<Boolean> isTooLongToMove(RowStore store, PartitionId queue) {
         return store.get(queue, QueueRows.progressKey(), ReadPoint.latest())
                 .thenApply(row -> Progress.of(row).messageCount() > QueueMove.MAX_ROWS);
+    }
+
+    /** The bytes of the messages' rows. Of a long queue, the oldest messages stand for all. */
+    public static CompletionStage<Long> bytes(RowStore store, PartitionId queue) {
+        return store.get(queue, QueueRows.progressKey(), ReadPoint.latest()).thenCompose(row -> {
+            Progress progress = Progress.of(row);
+            if (progress.messageCount() == 0) {
+                return CompletableFuture.completedStage(0L);
+            }
+            RowRange oldest =
+                    RowRange.ascending(QueueRows.messageKey(0), QueueRows.messageKey(progress.nextSequence()), SAMPLE_MESSAGES);
+            return store.scan(queue, oldest, ReadPoint.latest()).thenApply(
+                    page -> page.more() ? page.bytes() * progress.messageCount() / page.rows().size() : page.bytes());
+        });
     }
 }

@@ -7,6 +7,7 @@ import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.queue.QueueService.MessageDraft;
 import io.lazuli.storage.partition.writer.DataGrowth;
 import io.lazuli.storage.partition.writer.PartitionRequest;
+import io.lazuli.storage.partition.writer.Transaction;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** What can be asked of a queue partition, from any node. Arguments are within the protocol's bounds already. */
@@ -144,6 +145,17 @@ public sealed interface QueueRequest extends QueueCommand, WireMessage, Bounceab
             case Initialize initialize -> true;
             case Destroy destroy -> true;
             case HandOver handOver -> true;
+        };
+    }
+
+    @Override
+    default Transaction transaction() {
+        return switch (this) {
+            case Put put -> Transaction.WRITE;
+            case Update update -> Transaction.WRITE;
+            case Delete delete -> Transaction.DELETE;
+            case Clear clear -> Transaction.DELETE;
+            default -> Transaction.NONE;
         };
     }
 }

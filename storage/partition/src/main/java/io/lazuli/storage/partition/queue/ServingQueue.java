@@ -12,6 +12,7 @@ import io.lazuli.storage.partition.queue.QueuePartition.Tick;
 import io.lazuli.storage.partition.queue.QueuePartition.TurnSettled;
 import io.lazuli.storage.partition.writer.Calls;
 import io.lazuli.storage.partition.writer.PartitionOpening;
+import io.lazuli.storage.partition.writer.TransactionCount;
 import io.lazuli.storage.partition.writer.Turns;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
@@ -62,6 +63,7 @@ final class ServingQueue {
     private final Calls<QueueReply> calls;
     private final LastReceived lastReceived = new LastReceived();
     private final Turns<QueueReply> turns;
+    private final TransactionCount transactions;
     private final Deque<QueueRequest> backlog = new ArrayDeque<>();
     private final Deque<QueueRequest> parked = new ArrayDeque<>();
     private final Set<QueueRequest> lookingUp = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -88,6 +90,7 @@ final class ServingQueue {
         this.state = new QueueState(settings.limits(), needs.random(), opened.header(), opened.progress());
         this.calls = new Calls<>(new QueueAnswers(), QueueRows.CALLS, opened.calls(), needs.clock()::nanos);
         this.turns = new Turns<>(QueuePartitionSettings.MAX_TURNS_IN_FLIGHT, settings.maxTurnRequests(), ENDING, TIMED_OUT, calls);
+        this.transactions = new TransactionCount(partition, needs.clock());
         this.lastRequestNanos = needs.clock().nanos();
     }
 
@@ -259,6 +262,9 @@ final class ServingQueue {
             pendingRequests--;
         } else {
             lastReceived.add(request.call(), answer.reply(), needs.clock().nanos());
+            if (!(answer.reply() instanceof QueueReply.Refused || answer.reply() instanceof QueueReply.Moved)) {
+                transactions.add(request.transaction());
+            }
             turns.add(request.call(), request.replyTo(), answer.reply(), 0);
         }
     }
@@ -349,12 +355,13 @@ final class ServingQueue {
 
     /** True if a turn was started. */
     private boolean startTurn() {
-        if (!turns.mayBegin(state.hasChanges())) {
+        boolean changed = state.hasChanges() || !transactions.isEmpty();
+        if (!turns.mayBegin(changed)) {
             return false;
         }
-        Turns.Turn<QueueReply> turn = turns.begin(state.hasChanges() ? Optional.of(state.seal()) : Optional.empty());
+        Turns.Turn<QueueReply> turn = turns.begin(changed ? Optional.of(state.seal()) : Optional.empty());
         CompletionStage<ReadPoint> settling = turn.changes()
-                .map(batch -> needs.store().commit(new RowBatch(partition, epoch, batch.ops())))
+                .map(batch -> needs.store().commit(new RowBatch(partition, epoch, batch.ops(), transactions.take())))
                 .orElseGet(() -> needs.store().confirm(partition, epoch));
         context.pipeToSelf(settling, (at, error) -> new TurnSettled(epoch, turn, at, error));
         return true;

@@ -5,6 +5,7 @@ import io.lazuli.kernel.wire.WireMessage;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.writer.DataGrowth;
 import io.lazuli.storage.partition.writer.PartitionRequest;
+import io.lazuli.storage.partition.writer.Transaction;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -30,8 +31,17 @@ public sealed interface RangeRequest extends RangeCommand, WireMessage, Bounceab
         }
     }
 
-    /** A change of one blob. Answers Changed, Refused, Moved. */
-    record Change(String entityId, RangeChange command, ActorRef<RangeReply> replyTo, long call) implements RangeRequest {
+    /**
+     * A change of one blob. Answers Changed, Refused, Moved.
+     *
+     * @param unmetered no client asked for it, or another change counts for the request
+     */
+    record Change(String entityId, RangeChange command, ActorRef<RangeReply> replyTo, long call, boolean unmetered)
+            implements RangeRequest {
+
+        public Change(String entityId, RangeChange command, ActorRef<RangeReply> replyTo, long call) {
+            this(entityId, command, replyTo, call, false);
+        }
 
         public Change(String entityId, RangeChange command, ActorRef<RangeReply> replyTo) {
             this(entityId, command, replyTo, 0);
@@ -98,6 +108,16 @@ public sealed interface RangeRequest extends RangeCommand, WireMessage, Bounceab
             case Close close -> false;
             case Reopen reopen -> false;
             case Describe describe -> false;
+        };
+    }
+
+    @Override
+    default Transaction transaction() {
+        return switch (this) {
+            case Write write -> write.writes().stream().allMatch(one -> one.transaction() == Transaction.DELETE)
+                    ? Transaction.DELETE : Transaction.WRITE;
+            case Change change when !change.unmetered() -> change.command().transaction();
+            default -> Transaction.NONE;
         };
     }
 }

@@ -15,6 +15,7 @@ import io.lazuli.storage.partition.range.RangeReads.Undecided;
 import io.lazuli.storage.partition.writer.Calls;
 import io.lazuli.storage.partition.writer.PartitionOpening;
 import io.lazuli.storage.partition.writer.SealedBatch;
+import io.lazuli.storage.partition.writer.TransactionCount;
 import io.lazuli.storage.partition.writer.Turns;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
@@ -60,6 +61,7 @@ final class ServingRange {
 
     private final Calls<RangeReply> calls;
     private final Turns<RangeReply> turns;
+    private final TransactionCount transactions;
     private final RangeReads reads = new RangeReads();
     private final Deque<Undecided> ready = new ArrayDeque<>();
     private final List<RangeRequest> searching = new ArrayList<>();
@@ -84,6 +86,7 @@ final class ServingRange {
         this.calls = new Calls<>(
                 new RangeAnswers(needs.logic()), RangeRows.calls(partition.name()), opened.calls(), needs.clock()::nanos);
         this.turns = new Turns<>(RangeSettings.MAX_TURNS_IN_FLIGHT, settings.maxTurnRequests(), ENDING, TIMED_OUT, calls);
+        this.transactions = new TransactionCount(partition, needs.clock());
         this.lastRequestNanos = needs.clock().nanos();
         this.reports = new LoadReports(partition.toString(), needs.reports(), settings.reportIntervalMillis(), lastRequestNanos);
     }
@@ -250,6 +253,9 @@ final class ServingRange {
         RangeReply answer = reply instanceof RangeReply.Described described
                 ? new RangeReply.Described(described.entities(), described.bytes(), reports.writesPerSecond())
                 : reply;
+        if (reply instanceof RangeReply.Written || reply instanceof RangeReply.Changed changed && changed.reply().succeeded()) {
+            transactions.add(request.transaction());
+        }
         turns.add(request.call(), request.replyTo(), answer, bytes);
     }
 
@@ -321,12 +327,13 @@ final class ServingRange {
 
     /** True if a turn was started. */
     private boolean startTurn() {
-        if (!turns.mayBegin(state.hasChanges())) {
+        boolean changed = state.hasChanges() || !transactions.isEmpty();
+        if (!turns.mayBegin(changed)) {
             return false;
         }
-        Turns.Turn<RangeReply> turn = turns.begin(state.hasChanges() ? Optional.of(state.seal()) : Optional.empty());
+        Turns.Turn<RangeReply> turn = turns.begin(changed ? Optional.of(state.seal()) : Optional.empty());
         CompletionStage<ReadPoint> settling = turn.changes()
-                .map(batch -> needs.store().commit(new RowBatch(partition, epoch, batch.ops())))
+                .map(batch -> needs.store().commit(new RowBatch(partition, epoch, batch.ops(), transactions.take())))
                 .orElseGet(() -> needs.store().confirm(partition, epoch));
         context.pipeToSelf(settling, (at, error) -> new TurnSettled(epoch, turn, at, error));
         return true;

@@ -1,6 +1,7 @@
 package io.lazuli.storage.partition.table;
 
 import io.lazuli.storage.partition.range.RangeChange;
+import io.lazuli.storage.partition.writer.Transaction;
 
 /**
  * One change of one entity.
@@ -31,5 +32,10 @@ public record EntityWrite(Kind kind, EntityKey key, byte[] properties, long ifMa
     @Override
     public boolean grows() {
         return kind != Kind.DELETE;
+    }
+
+    @Override
+    public Transaction transaction() {
+        return kind == Kind.DELETE ? Transaction.DELETE : Transaction.WRITE;
     }
 }

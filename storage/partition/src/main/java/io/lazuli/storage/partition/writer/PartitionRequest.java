@@ -32,4 +32,9 @@ public interface PartitionRequest {
     default boolean waits() {
         return false;
     }
+
+    /** As what the partition counts it if it succeeds. */
+    default Transaction transaction() {
+        return Transaction.NONE;
+    }
 }

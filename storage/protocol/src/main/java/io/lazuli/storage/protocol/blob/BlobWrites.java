@@ -32,6 +32,11 @@ final class BlobWrites {
         return blobs.change(call.account(), call.container(), command);
     }
 
+    /** A second change of the request, which is metered only once. */
+    CompletionStage<BlobReply.Done> changeFurther(BlobCall call, BlobCommand command) {
+        return blobs.changeUnmetered(call.account(), call.container(), command);
+    }
+
     CompletionStage<BlobReply.Done> changeByRules(BlobCall call, Function<AccountRules, BlobCommand> command) {
         return blobs.rules(call.account()).thenCompose(rules -> change(call, command.apply(rules)));
     }

@@ -45,7 +45,7 @@ final class PropertyRequests {
                 done = writes.change(call, new BlobCommand.SetHeaders(call.name(), headers, conditions));
             } else if (ofHeaders) {
                 done = writes.change(call, ofPages).thenCompose(changed ->
-                        writes.change(call, new BlobCommand.SetHeaders(call.name(), headers, Conditions.ofLease(call.head()))));
+                        writes.changeFurther(call, new BlobCommand.SetHeaders(call.name(), headers, Conditions.ofLease(call.head()))));
             } else {
                 done = writes.change(call, ofPages);
             }

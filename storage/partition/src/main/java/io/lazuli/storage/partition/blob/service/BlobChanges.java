@@ -47,6 +47,12 @@ final class BlobChanges {
         this.clock = clock;
     }
 
+    /** For changes that no client asked for, and for all changes of a request but one. */
+    BlobChanges unmetered() {
+        return new BlobChanges(
+                states, (range, command, ignored, timeout) -> sender.send(range, command, true, timeout), maxUnnamedMillis, clock);
+    }
+
     /** A change that cannot be answered with Changed. */
     CompletionStage<BlobReply.Done> change(ContainerRanges container, BlobCommand command) {
         return send(container, command).thenApply(reply -> reply.orElseThrow(
@@ -58,7 +64,7 @@ final class BlobChanges {
         if (namesOldBytes(command)) {
             return CompletableFuture.failedStage(new StorageException(StorageErrorCode.OPERATION_TIMED_OUT));
         }
-        ContainerRanges.Attempt<BlobReply> attempt = (range, timeout) -> sender.send(range.partition(), command, timeout)
+        ContainerRanges.Attempt<BlobReply> attempt = (range, timeout) -> sender.send(range.partition(), command, false, timeout)
                 .thenCompose(reply -> switch (reply) {
                     case RangeReply.Changed changed -> CompletableFuture.completedStage(Optional.of((BlobReply) changed.reply()));
                     case RangeReply.Moved moved -> CompletableFuture.completedStage(Optional.<BlobReply>empty());
@@ -199,7 +205,8 @@ final class BlobChanges {
                                 () -> deleteWithSnapshots(container, target, snapshots, permanent, conditions, rules, tries + 1)));
             }
             List<Long> some = List.copyOf(ticks.subList(0, BlobLimits.MAX_SNAPSHOTS_AT_ONCE));
-            return send(container, new BlobCommand.Delete(target, DeleteSnapshots.ONLY, some, all.change(), permanent, conditions, rules))
+            return unmetered()
+                    .send(container, new BlobCommand.Delete(target, DeleteSnapshots.ONLY, some, all.change(), permanent, conditions, rules))
                     .thenCompose(done -> done.isPresent()
                             ? deleteWithSnapshots(container, target, snapshots, permanent, conditions, rules, tries)
                             : again(done, tries,

@@ -95,11 +95,11 @@ public final class ContainerWays implements ContainerDirectory, ContainerNumbers
     }
 
     @Override
-    public CompletionStage<RangeReply> send(PartitionId range, BlobCommand command, Duration timeout) {
+    public CompletionStage<RangeReply> send(PartitionId range, BlobCommand command, boolean unmetered, Duration timeout) {
         String id = range.toString();
         long call = partitions.newCall();
         return partitions.<RangeRequest, RangeReply>ask(
-                started.ranges(), replyTo -> new RangeRequest.Change(id, command, replyTo, call), timeout);
+                started.ranges(), replyTo -> new RangeRequest.Change(id, command, replyTo, call, unmetered), timeout);
     }
 
     @Override

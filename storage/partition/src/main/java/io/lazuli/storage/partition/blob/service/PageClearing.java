@@ -58,7 +58,7 @@ final class PageClearing {
     }
 
     private CompletionStage<BlobReply.Done> clear(long offset, BlobCommand.SequenceCondition sequence, BlobConditions conditions) {
-        return changes.change(container, new WritePages(
+        return (offset == whole.offset() ? changes : changes.unmetered()).change(container, new WritePages(
                 whole.blob(), offset, partEnd(offset) - offset, null, sequence, whole.attempt(), conditions));
     }
 

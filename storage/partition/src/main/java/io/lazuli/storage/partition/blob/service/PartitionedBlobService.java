@@ -87,8 +87,8 @@ public final class PartitionedBlobService implements BlobService {
     /** The job that looks after all blobs, to run once in the cloud. */
     public Behavior<BlobUpkeep.Command> upkeep(ContainerNumbers numbers, ChunkUpkeep chunks, UpkeepSettings settings) {
         return BlobUpkeep.create(
-                new UpkeepPass.Needs(numbers, needs.directory, BlobReads.ofEverything(needs.store, needs.working), changes, copies,
-                        chunks, needs.working, needs.clock, garbageGraceMillis),
+                new UpkeepPass.Needs(numbers, needs.directory, BlobReads.ofEverything(needs.store, needs.working),
+                        changes.unmetered(), copies, chunks, needs.working, needs.clock, garbageGraceMillis),
                 settings, new SecureRandom()::nextLong);
     }
 
@@ -170,6 +170,11 @@ public final class PartitionedBlobService implements BlobService {
         return command instanceof BlobCommand.SetPageBlob resize
                 ? new PageResizing(states, reads, changes, ranges, resize).run()
                 : changes.change(ranges, command);
+    }
+
+    @Override
+    public CompletionStage<BlobReply.Done> changeUnmetered(String account, String container, BlobCommand command) {
+        return changes.unmetered().change(ranges(account, container), command);
     }
 
     @Override

@@ -9,5 +9,5 @@ import java.util.concurrent.CompletionStage;
 /** Brings a command to the actor of a range. Fails with {@link java.util.concurrent.TimeoutException} if no answer comes in time. */
 public interface RangeSender {
 
-    CompletionStage<RangeReply> send(PartitionId range, BlobCommand command, Duration timeout);
+    CompletionStage<RangeReply> send(PartitionId range, BlobCommand command, boolean unmetered, Duration timeout);
 }

@@ -1,5 +1,6 @@
 package io.lazuli.storage.partition.directory.queues;
 
+import io.lazuli.kernel.Clock;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.directory.DirectoryRows;
@@ -78,11 +79,11 @@ public final class AccountPartition implements PartitionOpening.Kind<AccountComm
      */
     public record Needs(
             RowStore store, ActorRef<QueueRequest> queues, Supplier<SortedSet<Integer>> groups, AccountPartitionSettings settings,
-            IntPredicate takesGrowth) {
+            IntPredicate takesGrowth, Clock clock) {
 
         /** On disks without end. */
         public Needs(RowStore store, ActorRef<QueueRequest> queues, Supplier<SortedSet<Integer>> groups, AccountPartitionSettings settings) {
-            this(store, queues, groups, settings, DataGrowth.ALWAYS_TAKEN);
+            this(store, queues, groups, settings, DataGrowth.ALWAYS_TAKEN, Clock.system());
         }
     }
 

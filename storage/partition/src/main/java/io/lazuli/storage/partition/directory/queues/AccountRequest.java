@@ -7,6 +7,7 @@ import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.partition.writer.DataGrowth;
 import io.lazuli.storage.partition.writer.PartitionRequest;
+import io.lazuli.storage.partition.writer.Transaction;
 import java.util.List;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -122,6 +123,16 @@ public sealed interface AccountRequest extends AccountCommand, WireMessage, Boun
             case SetAccessPolicies set -> false;
             case SetServiceProperties set -> false;
             case Resume resume -> false;
+        };
+    }
+
+    @Override
+    default Transaction transaction() {
+        return switch (this) {
+            case DeleteQueue delete -> Transaction.DELETE;
+            case MoveQueue move -> Transaction.NONE;
+            case Resume resume -> Transaction.NONE;
+            default -> Transaction.WRITE;
         };
     }
 }

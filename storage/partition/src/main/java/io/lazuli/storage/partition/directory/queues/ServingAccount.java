@@ -22,6 +22,7 @@ import io.lazuli.storage.partition.queue.QueueRequest;
 import io.lazuli.storage.partition.writer.Calls;
 import io.lazuli.storage.partition.writer.DataGrowth;
 import io.lazuli.storage.partition.writer.PartitionOpening;
+import io.lazuli.storage.partition.writer.TransactionCount;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowBatch;
@@ -89,6 +90,7 @@ final class ServingAccount {
     private final long epoch;
 
     private final Calls<AccountReply> calls;
+    private final TransactionCount transactions;
     private final OperationLines<AccountRequest, Operation> lines;
     private ReadPoint durableAt;
     private long nextNumber;
@@ -104,6 +106,7 @@ final class ServingAccount {
         this.durableAt = opened.claim().at();
         this.nextNumber = opened.nextNumber();
         this.calls = new Calls<>(new AccountAnswers(), DirectoryRows.CALLS, opened.calls(), System::nanoTime);
+        this.transactions = new TransactionCount(partition, needs.clock());
         this.lines = new OperationLines<>(
                 needs.settings().maxPendingRequests(), AccountPartitionSettings.MAX_UNFINISHED,
                 (request, error) -> calls.answer(request.call(), request.replyTo(), new AccountReply.Refused(error, true)));
@@ -315,7 +318,7 @@ final class ServingAccount {
     }
 
     private void commit(Operation operation, List<RowOp> ops, boolean last) {
-        context.pipeToSelf(needs.store().commit(new RowBatch(partition, epoch, withAnswer(operation, ops))),
+        context.pipeToSelf(needs.store().commit(new RowBatch(partition, epoch, withAnswer(operation, ops), transactions.take())),
                 (at, error) -> new Settled(epoch, operation, last, at, error));
     }
 
@@ -323,6 +326,9 @@ final class ServingAccount {
     private List<RowOp> withAnswer(Operation operation, List<RowOp> ops) {
         if (operation.kept == null && !operation.preparing) {
             operation.kept = operation.request().map(request -> calls.keep(request.call(), operation.plan.reply())).orElse(null);
+            if (operation.kept != null && operation.firstAnswer.isEmpty()) {
+                transactions.add(operation.request().orElseThrow().transaction());
+            }
             return operation.kept == null ? ops : calls.with(ops, List.of(operation.kept));
         }
         return ops;
