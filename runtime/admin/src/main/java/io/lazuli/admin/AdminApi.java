@@ -141,6 +141,8 @@ public final class AdminApi {
         router.put(BASE + "/accounts/:account/lifecycle").handler(bodies);
         routes(router, "/accounts/:account/lifecycle", Map.of(
                 HttpMethod.GET, accounts::lifecycle, HttpMethod.PUT, accounts::setLifecycle, HttpMethod.DELETE, accounts::clearLifecycle));
+        QuotaRoutes quotas = new QuotaRoutes(managed.quotas(), managed.accounts());
+        routes(router, "/accounts/:account/quota", Map.of(HttpMethod.GET, quotas::show, HttpMethod.PUT, quotas::set));
         routes(router, "/accounts/:account/keys", Map.of(HttpMethod.GET, accounts::keys));
         routes(router, "/accounts/:account/keys/:key/roll", Map.of(HttpMethod.POST, accounts::rollKey));
         routes(router, "/nodes/:node/remove", Map.of(HttpMethod.POST, nodes::remove));

@@ -6,4 +6,5 @@ import io.lazuli.host.packages.PackageSource;
 /** All that the management API looks at and looks after. */
 public record ManagedCloud(
         CloudView view, FabricService fabric, QueueOperations queues, AccountOperations accounts, PartitionView partitions, ChunkView chunks,
+        QuotaOperations quotas,
         BlobSettingsOperations blobSettings, NodeOperations nodes, GatewayView gateways, PackageSource packages, EntityOperations entities) {}

@@ -27,6 +27,9 @@ final class AnswerRelay {
     private boolean chunked;
     private boolean eventStream;
     private long upstreamIdleNanos;
+    private long unreportedBytesIn;
+    private long unreportedBytesOut;
+    private boolean reported;
 
     AnswerRelay(ProxyLoop loop, ClientConnection client, RequestHead request) {
         this.loop = loop;
@@ -37,6 +40,7 @@ final class AnswerRelay {
     /** @param message from the {@code AnswerDecoder} */
     Progress pass(Object message) {
         if (message instanceof ByteBuf tunnelled) {
+            unreportedBytesOut += tunnelled.readableBytes();
             loop.encoder.body(client.channel(), tunnelled, false);
             return Progress.MORE;
         }
@@ -47,6 +51,7 @@ final class AnswerRelay {
         if (content.decoderResult().isFailure()) {
             return Progress.INVALID;
         }
+        unreportedBytesOut += content.content().readableBytes();
         loop.encoder.body(client.channel(), content.content(), chunked);
         if (content instanceof LastHttpContent last && begun() && !tunnel()) {
             endBody(last.trailingHeaders());
@@ -100,6 +105,21 @@ final class AnswerRelay {
     void endBody(HttpHeaders trailers) {
         if (chunked) {
             loop.encoder.lastChunk(client.channel(), trailers);
+        }
+    }
+
+    /** The client has sent these bytes of a body or WebSocket. */
+    void received(int bytes) {
+        unreportedBytesIn += bytes;
+    }
+
+    /** Tells the {@link TrafficListener} what is new. What no instance answers is not told. */
+    void reportTraffic(String deployment) {
+        if (begun() && (!reported || unreportedBytesIn + unreportedBytesOut > 0)) {
+            loop.shared.traffic.passed(deployment, reported ? 0 : 1, unreportedBytesIn, unreportedBytesOut);
+            reported = true;
+            unreportedBytesIn = 0;
+            unreportedBytesOut = 0;
         }
     }
 

@@ -143,6 +143,7 @@ final class Exchange {
 
     void bodyReceived(ByteBuf content) {
         bodyBytes += content.readableBytes();
+        answer.received(content.readableBytes());
         if (bodyBytes > loop.limits.bodyBytes()) {
             fail(Page.bodyTooLarge(loop.limits.bodyBytes()));
             return;
@@ -157,6 +158,9 @@ final class Exchange {
 
     /** Writes a part of the body, or bytes of a WebSocket. */
     void forward(ByteBuf content, boolean last) {
+        if (answer.tunnel()) {
+            answer.received(content.readableBytes());
+        }
         loop.encoder.body(connection.channel(), content, request.chunked());
         if (last && request.chunked()) {
             loop.encoder.lastChunk(connection.channel(), EmptyHttpHeaders.INSTANCE);
@@ -231,6 +235,7 @@ final class Exchange {
 
     /** Acts on the time that has passed, and on changes of instances. */
     void review(long nowNanos) {
+        answer.reportTraffic(role.info().deployment());
         long silentNanos = client.silentNanos(nowNanos);
         if (state == State.WAITING) {
             dispatchAgain();
@@ -281,6 +286,7 @@ final class Exchange {
         if (state == State.ENDED) {
             return;
         }
+        answer.reportTraffic(role.info().deployment());
         enter(State.ENDED);
         replay.discard();
         shared.log.add(role.info().deployment(), new LoggedRequest(

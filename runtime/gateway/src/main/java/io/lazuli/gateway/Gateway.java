@@ -81,6 +81,11 @@ public final class Gateway implements AutoCloseable {
         return ownListener.bind();
     }
 
+    /** Replaces the listener. */
+    public void onTraffic(TrafficListener listener) {
+        shared.traffic = listener;
+    }
+
     /** As {@link #listen} for the shared port. Does nothing if there is none, or if it is the own port. */
     public CompletionStage<Void> listenShared() {
         return sharedListener.map(Listener::bind).orElseGet(() -> CompletableFuture.completedFuture(null));

@@ -18,6 +18,7 @@ final class SharedState {
     final AtomicLong replayBytes = new AtomicLong();
     volatile RouteTable table;
     volatile boolean stopping;
+    volatile TrafficListener traffic = (deployment, requests, bytesIn, bytesOut) -> { };
 
     SharedState(GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
         this.settings = settings;

@@ -5,6 +5,7 @@ import io.lazuli.admin.GatewayView;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.GatewayPlace;
 import io.lazuli.gateway.GatewaySettings;
+import io.lazuli.gateway.TrafficListener;
 import io.lazuli.gateway.feed.CloudRequestLog;
 import io.lazuli.gateway.feed.EdgeState;
 import io.lazuli.gateway.feed.GatewayFeed;
@@ -57,6 +58,10 @@ final class NodeGateway implements GatewayView, AutoCloseable {
 
     Behavior<GatewayFeed.Command> feed(NodeWarnings warnings) {
         return GatewayFeed.create(gateway, state, warnings);
+    }
+
+    void onTraffic(TrafficListener listener) {
+        gateway.onTraffic(listener);
     }
 
     boolean isDrained(NodeId node) {

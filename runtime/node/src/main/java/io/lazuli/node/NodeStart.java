@@ -12,6 +12,7 @@ import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.RoleNetwork;
+import io.lazuli.host.RunListener;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.exit.NodeExits;
@@ -31,6 +32,8 @@ import io.lazuli.node.membership.Entering;
 import io.lazuli.node.membership.OtherClusters;
 import io.lazuli.node.packages.StoredPackages;
 import io.lazuli.node.state.RoleState;
+import io.lazuli.node.usage.NodeUsage;
+import io.lazuli.node.usage.StoredQuotas;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.storage.chunk.local.DiskChunks;
@@ -178,14 +181,17 @@ final class NodeStart {
         RoleState roleState = new RoleState(system, stores.rowStore(), stores.leaderBoard());
         FabricService fabric = Fabric.start(system, fabricSettings, packages, roleState, clock, blocking);
         Entities entities = new Entities(system, facts.node(), roleState, fabric.updates(), clock);
+        NodeUsage usage = startUsage(system, stores, storeNode);
+        StoredQuotas quotas = new StoredQuotas(stores.rowStore());
         Accounts cloudAccounts = Accounts.start(
-                system, AccountSettings.of(config), accounts.names(), new StoredAccountData(services),
+                system, AccountSettings.of(config), accounts.names(),
+                account -> new StoredAccountData(services).purge(account).thenCompose(purged -> quotas.remove(account)),
                 clock, new SecureRandom());
         services.blobUpkeep().start(chunks.upkeep());
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
         if (settings.isCompute()) {
             NodeExits.watch(facts.node(), directory.host().resolve("exits"), fabric::noteExit, Clock.system());
-            InstanceShutdown.register(system, spawn(system, agent(packages, entities), "agent", DispatcherSelector.defaultDispatcher()));
+            InstanceShutdown.register(system, spawn(system, agent(packages, entities, usage.runs()), "agent", DispatcherSelector.defaultDispatcher()));
         }
         if (settings.isEdge()) {
             AccountKeyCache cache = cloudAccounts.newCache();
@@ -193,6 +199,7 @@ final class NodeStart {
             CloudAccounts all = new CloudAccounts(accounts, cache, cloudAccounts.service(), services.blobs()::findImmutable);
             String home = accounts.home().account();
             NodeGateway gateway = new NodeGateway(system, config, settings, facts.node(), fabricSettings.cloudDomain(), clock);
+            gateway.onTraffic(usage.gatewayTraffic());
             started.push(gateway);
             spawn(system, gateway.feed(warnings), "gateway", DispatcherSelector.defaultDispatcher());
             ClusterView view = new ClusterView(
@@ -201,8 +208,9 @@ final class NodeStart {
             FrontEnds frontEnds = FrontEnds.start(web, withUploadsIn(packages.scratch()), settings, clock, services, all, new ManagedCloud(
                     view, fabric, new AccountQueues(services.queues(), home), all,
                     new TablePartitions(services.tables(), all, stores.leaderBoard()),
-                    new StoredChunks(chunks.upkeep()), new AccountBlobSettings(services.blobs(), all),
-                    new NodeRetirements(view, stores), gateway, packages, entities.operations()));
+                    new StoredChunks(chunks.upkeep()), quotas, new AccountBlobSettings(services.blobs(), all),
+                    new NodeRetirements(view, stores), gateway, packages, entities.operations()),
+                    usage.quotaGate(), usage.storageRequests());
             shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
         }
         storeNode.ifPresent(replicas -> shutdown.addTask(
@@ -221,6 +229,14 @@ final class NodeStart {
     private Config withUploadsIn(Path scratch) {
         String key = "lazuli.admin.upload-directory";
         return config.getString(key).isEmpty() ? config.withValue(key, ConfigValueFactory.fromAnyRef(scratch.toString())) : config;
+    }
+
+    private NodeUsage startUsage(ActorSystem<?> system, Stores stores, Optional<StoreNode> storeNode) {
+        NodeUsage usage = new NodeUsage(
+                stores.rowStore(), stores.leaderBoard(), facts.node(), settings.isEdge(), leadsStore(storeNode), clock);
+        started.push(usage);
+        CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseServiceStop(), "usage", () -> done(usage.stop()));
+        return usage;
     }
 
     private void followMembership(ActorSystem<NodeGuardian.Spawn<?>> system, Stores stores, Optional<StoreNode> storeNode) {
@@ -340,10 +356,11 @@ final class NodeStart {
         }
     }
 
-    private Behavior<NodeAgentProtocol.Command> agent(PackageSource packages, NodeServices services) {
+    private Behavior<NodeAgentProtocol.Command> agent(PackageSource packages, NodeServices services, RunListener runs) {
         RoleNetwork network = new RoleNetwork(settings.host(), settings.bindHost(), URI.create("http://" + settings.roleGatewayEndpoint()));
         return NodeAgent.create(
-                HostSettings.of(config), facts.node(), facts.faultDomain(), directory.root(), packages, storageAccess(), network, services);
+                HostSettings.of(config), facts.node(), facts.faultDomain(), directory.root(), packages, storageAccess(), network, services,
+                runs);
     }
 
     private StorageAccess storageAccess() {

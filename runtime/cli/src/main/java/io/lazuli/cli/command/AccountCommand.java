@@ -24,10 +24,11 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "account", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
-        description = "Manages storage accounts: their keys, settings and lifecycle rules.",
+        description = "Manages storage accounts: their keys, settings, quotas and lifecycle rules.",
         subcommands = {
             AccountCommand.Create.class, AccountCommand.ListAccounts.class, AccountCommand.Keys.class, AccountCommand.RollKey.class,
-            AccountCommand.Delete.class, AccountCommand.Set.class, AccountCommand.Lifecycle.class, AccountCommand.ShowConnectionString.class
+            AccountCommand.Delete.class, AccountCommand.Set.class, AccountCommand.Lifecycle.class, AccountCommand.ShowConnectionString.class,
+            QuotaCommand.class
         })
 public final class AccountCommand implements Runnable {
 
@@ -39,7 +40,7 @@ public final class AccountCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "'account' needs a command");
     }
 
-    private static String path(String account) {
+    static String path(String account) {
         return "/accounts/" + AdminClient.encode(account);
     }
 

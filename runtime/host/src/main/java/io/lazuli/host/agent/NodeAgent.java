@@ -15,6 +15,7 @@ import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageFetcher;
 import io.lazuli.host.RoleNetwork;
+import io.lazuli.host.RunListener;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.code.CodeRunner;
@@ -130,7 +131,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private NodeAgent(
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
-            Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network, NodeServices services) {
+            Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network, NodeServices services,
+            RunListener runs) {
         super(context);
         this.timers = timers;
         this.settings = settings;
@@ -150,7 +152,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.links = new LinkServer(services);
         Places places = new Places(settings.ports(), network, links, dataDirectory.resolve("host/instances"), blocking);
         this.instanceSurroundings =
-                new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places, storage);
+                new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places, storage, runs);
         this.roleHosts = new RoleHosts(
                 context, new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work")));
         this.jobs = new NodeJobs(context, node, instanceSurroundings, dataDirectory, blocking);
@@ -165,9 +167,15 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     public static Behavior<Command> create(
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services) {
+        return create(settings, node, faultDomain, dataDirectory, source, storage, network, services, spec -> () -> { });
+    }
+
+    public static Behavior<Command> create(
+            HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
+            StorageAccess storage, RoleNetwork network, NodeServices services, RunListener runs) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
                 context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network,
-                services)));
+                services, runs)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.RunListener;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodePlace;
@@ -82,7 +83,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     /** What the instances of a node have in common. */
     public record Surroundings(
             HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, Places places,
-            StorageAccess storage) {}
+            StorageAccess storage, RunListener runs) {}
 
     private static final DispatcherSelector ROLE_DISPATCHER = DispatcherSelector.fromConfig("lazuli.host.role-dispatcher");
     private static final long NO_PID = 0;
@@ -101,6 +102,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     /** Of the newest run that had code; null before the first. */
     private RunHealth health;
     private long pid = NO_PID;
+    private Runnable reportEnd = () -> { };
 
     private RoleInstance(
             ActorContext<Command> context, TimerScheduler<Command> timers, InstanceSpec spec, Surroundings surroundings,
@@ -327,10 +329,12 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         code = Optional.of(starting);
         health = new RunHealth(surroundings.settings().health(), spec.kind(), spec.options(), taken.port());
         timers.startTimerWithFixedDelay(StartTick.class, new StartTick(run), Duration.ofMillis(health.startTickMillis()));
+        reportEnd = surroundings.runs().started(spec);
         host.start(starting);
     }
 
     private void forgetRun() {
+        reportEnd.run();
         timers.cancelAll();
         place.ifPresent(surroundings.places()::release);
         place = Optional.empty();

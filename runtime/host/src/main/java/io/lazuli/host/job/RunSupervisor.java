@@ -67,6 +67,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
     /** Null until the code is started, as the next. */
     private CodeSpec code;
     private CodeHost host;
+    private Runnable reportEnd = () -> { };
     private Optional<RunResult> stoppedAs = Optional.empty();
 
     private RunSupervisor(
@@ -92,6 +93,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder().onMessage(Command.class, this::onCommand).onSignal(PostStop.class, signal -> {
+            reportEnd.run();
             if (code != null && spec.isolation() == Isolation.PROCESS) {
                 host.end(code);
             }
@@ -145,6 +147,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
                 spec.key(), spec.generation(), 1, RoleKind.JOB, spec.roleClass(), spec.settings(), spec.stopTimeoutMillis(),
                 node.shared().settings().interruptAfterMillis(), prepared.jars(), spec.options(), spec.memoryMib(),
                 prepared.place(), order.arguments());
+        reportEnd = node.shared().runs().started(spec);
         host.start(code);
         timers.startTimerWithFixedDelay(Timer.START, Duration.ofMillis(startTimeout.tickMillis()));
         if (spec.options().job().timeoutMillis() > 0) {

@@ -83,7 +83,7 @@ class WriterSessionTest {
     }
 
     private CompletionStage<ReadPoint> commit(String name) {
-        CompletionStage<ReadPoint> committed = session.commit(List.of(new RowOp.Put(new byte[] {1}, new byte[0])));
+        CompletionStage<ReadPoint> committed = session.commit(List.of(new RowOp.Put(new byte[] {1}, new byte[0])), List.of());
         committed.whenComplete((at, failure) -> heard.add(failure == null ? name + " at " + at.index() : name + " failed"));
         return committed;
     }

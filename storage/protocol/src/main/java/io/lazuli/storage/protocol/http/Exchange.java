@@ -112,6 +112,7 @@ final class Exchange {
                 throw new StorageException(StorageErrorCode.MISSING_CONTENT_LENGTH_HEADER);
             }
             plan = loop.protocol().plan(request);
+            loop.listeners().forEach(listener -> listener.admit(request));
             receiveBody();
         } catch (RuntimeException failure) {
             fail(failure);

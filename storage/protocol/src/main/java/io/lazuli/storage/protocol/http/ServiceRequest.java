@@ -34,6 +34,7 @@ public final class ServiceRequest implements SignableRequest {
     private boolean literal;
     private String operation = FinishedRequest.UNKNOWN_OPERATION;
     private boolean write;
+    private StorageException growthRefusal;
     private FinishedRequest.Credentials credentials = FinishedRequest.Credentials.UNVERIFIED;
 
     /** @throws StorageException if the request line or a header that every operation has is wrong */
@@ -171,7 +172,19 @@ public final class ServiceRequest implements SignableRequest {
         credentials = verified;
     }
 
-    String operation() {
+    /** For a request of which only the body tells whether it makes data grow. */
+    public void refuseGrowth(StorageException refusal) {
+        growthRefusal = refusal;
+    }
+
+    /** Throws what {@link #refuseGrowth} was given, if anything. */
+    public void requireRoom() {
+        if (growthRefusal != null) {
+            throw growthRefusal;
+        }
+    }
+
+    public String operation() {
         return operation;
     }
 
@@ -179,7 +192,7 @@ public final class ServiceRequest implements SignableRequest {
         return write;
     }
 
-    FinishedRequest.Credentials credentials() {
+    public FinishedRequest.Credentials credentials() {
         return credentials;
     }
 

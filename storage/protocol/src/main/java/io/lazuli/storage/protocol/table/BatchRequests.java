@@ -82,6 +82,9 @@ final class BatchRequests {
                 return CompletableFuture.completedStage(failed(request, i, refused, operations.get(i)));
             }
         }
+        if (writes.stream().anyMatch(EntityWrite::grows)) {
+            request.requireRoom();
+        }
         return tables.write(request.account(), changes.getFirst().address().table(), writes)
                 .handle((ticks, failure) -> failure == null
                         ? changed(request, operations, changes, ticks)
@@ -121,6 +124,7 @@ final class BatchRequests {
     }
 
     private static Reply changed(ServiceRequest request, List<HttpPart> operations, List<EntityChange> changes, List<Long> ticks) {
+        request.identified(TableOperation.BATCH.name(), true);
         List<HttpAnswer> answers = new ArrayList<>(changes.size());
         for (int i = 0; i < changes.size(); i++) {
             answers.add(answer(changes.get(i).reply(ticks.get(i)), operations.get(i)));
