@@ -16,4 +16,15 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource>
+        <directory>../../conf</directory>
+        <includes><include>prices.txt</include></includes>
+        <targetPath>io/lazuli/meter/price</targetPath>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -150,6 +150,7 @@ public final class AdminApi {
         routes(router, "/nodes/:node/drain", Map.of(HttpMethod.POST, nodes::drain));
         routes(router, "/nodes/:node/resume", Map.of(HttpMethod.POST, nodes::resume));
         routes(router, "/stopping", Map.of(HttpMethod.POST, nodes::stopping));
+        billingRoutes(router, new BillingRoutes(managed.billing(), managed.fabric(), managed.accounts()));
         routes(router, "/chunks", Map.of(HttpMethod.GET, chunks::list));
         routes(router, "/partitions", Map.of(HttpMethod.GET, partitions::list));
         router.errorHandler(400, context -> fail(context, AdminErrors.invalid("the request is malformed; check how its path and query are encoded")));
@@ -158,6 +159,17 @@ public final class AdminApi {
                 new AdminException(413, "RequestBodyTooLarge", "the request body is too large: at most " + settings.maxBodyBytes() + " bytes are allowed")));
         router.errorHandler(500, context -> fail(context, context.failure()));
         return router;
+    }
+
+    private void billingRoutes(Router router, BillingRoutes billing) {
+        routes(router, "/usage", Map.of(HttpMethod.GET, billing::usage));
+        routes(router, "/bill", Map.of(HttpMethod.GET, billing::bill));
+        routes(router, "/prices", Map.of(HttpMethod.GET, billing::prices, HttpMethod.POST, billing::setPrices));
+        routes(router, "/prices/:from", Map.of(HttpMethod.DELETE, billing::removePrices));
+        routes(router, "/tags", Map.of(HttpMethod.GET, billing::tags, HttpMethod.POST, billing::tags));
+        routes(router, "/budgets", Map.of(HttpMethod.GET, request -> billing.budgets()));
+        routes(router, "/budgets/:name", Map.of(HttpMethod.POST, billing::setBudget, HttpMethod.DELETE, billing::removeBudget));
+        routes(router, "/budgets/:name/resume", Map.of(HttpMethod.POST, billing::resumeBudget));
     }
 
     private void routes(Router router, String path, Map<HttpMethod, Operation> operations, String... otherMethods) {

@@ -2,6 +2,7 @@ package io.lazuli.admin;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
+import io.lazuli.meter.MeterException;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
@@ -18,6 +19,12 @@ final class AdminErrors {
             case CompletionException wrapped when wrapped.getCause() != null -> answer(wrapped.getCause());
             case AdminException known -> answer(known.status(), known.code(), known.getMessage());
             case FabricException refused -> answer(status(refused.code()), code(refused.code()), refused.getMessage());
+            case MeterException refused -> switch (refused.reason()) {
+                case INVALID -> answer(invalid(refused.getMessage()));
+                case NOT_FOUND -> answer(404, "NotFound", refused.getMessage());
+                case CONFLICT -> answer(409, "Conflict", refused.getMessage());
+                case UNAVAILABLE -> answer(503, "Unavailable", refused.getMessage());
+            };
             case TimeoutException late -> answer(503, "Unavailable", "the cloud did not answer in time; try again");
             default -> {
                 LOG.error("a management request has failed", failure);

@@ -6,5 +6,5 @@ import io.lazuli.host.packages.PackageSource;
 /** All that the management API looks at and looks after. */
 public record ManagedCloud(
         CloudView view, FabricService fabric, QueueOperations queues, AccountOperations accounts, PartitionView partitions, ChunkView chunks,
-        QuotaOperations quotas,
+        QuotaOperations quotas, BillingOperations billing,
         BlobSettingsOperations blobSettings, NodeOperations nodes, GatewayView gateways, PackageSource packages, EntityOperations entities) {}

@@ -63,7 +63,7 @@ abstract class AdminTest {
     }
 
     AdminApi start(AdminSettings settings) throws Exception {
-        return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, new ManagedCloud(cloud, cloud, cloud, accounts, accounts, accounts, null, accounts, cloud, cloud,
+        return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, new ManagedCloud(cloud, cloud, cloud, accounts, accounts, accounts, null, null, accounts, cloud, cloud,
                 new FakePackages(), null)));
     }
 

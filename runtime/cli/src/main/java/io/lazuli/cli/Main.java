@@ -4,6 +4,8 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.blob.BlobCommand;
 import io.lazuli.cli.command.AccountCommand;
 import io.lazuli.cli.command.AskCommand;
+import io.lazuli.cli.command.BillCommand;
+import io.lazuli.cli.command.BudgetCommand;
 import io.lazuli.cli.command.BuildCommand;
 import io.lazuli.cli.command.DeployCommand;
 import io.lazuli.cli.command.DevCommand;
@@ -18,6 +20,7 @@ import io.lazuli.cli.command.LogsCommand;
 import io.lazuli.cli.command.NewCommand;
 import io.lazuli.cli.command.NodeCommand;
 import io.lazuli.cli.command.PrepareCommand;
+import io.lazuli.cli.command.PricesCommand;
 import io.lazuli.cli.command.PsCommand;
 import io.lazuli.cli.command.QueueCommand;
 import io.lazuli.cli.command.RehearseCommand;
@@ -30,7 +33,9 @@ import io.lazuli.cli.command.ScaleCommand;
 import io.lazuli.cli.command.SetCommand;
 import io.lazuli.cli.command.StatusCommand;
 import io.lazuli.cli.command.SwapCommand;
+import io.lazuli.cli.command.TagCommand;
 import io.lazuli.cli.command.UpCommand;
+import io.lazuli.cli.command.UsageCommand;
 import io.lazuli.cli.demo.DemoCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -65,6 +70,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             SetCommand.class, DiffCommand.class, SwapCommand.class, ResumeCommand.class, RollbackCommand.class, HistoryCommand.class,
             RunCommand.class, JobsCommand.class, AskCommand.class, EntitiesCommand.class, NewCommand.class, DevCommand.class,
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
+            UsageCommand.class, BillCommand.class, PricesCommand.class, TagCommand.class, BudgetCommand.class,
             DemoCommand.class, NodeCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
             RehearseCommand.class
         })

@@ -26,12 +26,16 @@ import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.TimeMemory;
+import io.lazuli.node.billing.LogExpiry;
+import io.lazuli.node.billing.NodeBilling;
+import io.lazuli.node.billing.StoredDocuments;
 import io.lazuli.node.entity.Entities;
 import io.lazuli.node.membership.Downing;
 import io.lazuli.node.membership.Entering;
 import io.lazuli.node.membership.OtherClusters;
 import io.lazuli.node.packages.StoredPackages;
 import io.lazuli.node.state.RoleState;
+import io.lazuli.node.usage.HourlyRows;
 import io.lazuli.node.usage.NodeUsage;
 import io.lazuli.node.usage.StoredQuotas;
 import io.lazuli.security.ConfiguredAccounts;
@@ -43,6 +47,8 @@ import io.lazuli.storage.chunk.node.Chunks;
 import io.lazuli.storage.journal.JournalStore;
 import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.Partitions;
+import io.lazuli.storage.protocol.analytics.AnalyticsLogs;
+import io.lazuli.storage.protocol.analytics.LogContainers;
 import io.lazuli.storage.store.StoreNode;
 import io.lazuli.storage.store.StoreRoom;
 import io.lazuli.storage.store.StoreSettings;
@@ -188,6 +194,11 @@ final class NodeStart {
                 account -> new StoredAccountData(services).purge(account).thenCompose(purged -> quotas.remove(account)),
                 clock, new SecureRandom());
         services.blobUpkeep().start(chunks.upkeep());
+        LogContainers logContainers = LogContainers.of(services.blobs(), services.queues(), services.tables());
+        NodeBilling billing = new NodeBilling(
+                new HourlyRows(stores.rowStore()), new StoredDocuments(stores.rowStore(), blocking), leadsStore(storeNode), clock);
+        started.push(billing);
+        billing.start(config, fabric, warnings, new LogExpiry(logContainers, accounts.names(), cloudAccounts.service(), clock));
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
         if (settings.isCompute()) {
             NodeExits.watch(facts.node(), directory.host().resolve("exits"), fabric::noteExit, Clock.system());
@@ -205,12 +216,15 @@ final class NodeStart {
             ClusterView view = new ClusterView(
                     system, settings, roster, stores, storeSettings.maxGroups(), services.queues(), home, fabric, all::areKnown,
                     gateway::isDrained, waiting.orElse("this node is not a member of the cluster yet"));
+            AnalyticsLogs analytics = new AnalyticsLogs(config, logContainers, all, clock);
+            started.push(analytics);
+            shutdown.addTask(CoordinatedShutdown.PhaseServiceStop(), "analytics-logs", () -> done(analytics.stop()));
             FrontEnds frontEnds = FrontEnds.start(web, withUploadsIn(packages.scratch()), settings, clock, services, all, new ManagedCloud(
                     view, fabric, new AccountQueues(services.queues(), home), all,
                     new TablePartitions(services.tables(), all, stores.leaderBoard()),
-                    new StoredChunks(chunks.upkeep()), quotas, new AccountBlobSettings(services.blobs(), all),
+                    new StoredChunks(chunks.upkeep()), quotas, billing, new AccountBlobSettings(services.blobs(), all),
                     new NodeRetirements(view, stores), gateway, packages, entities.operations()),
-                    usage.quotaGate(), usage.storageRequests());
+                    usage.quotaGate(), usage.storageRequests(), analytics);
             shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
         }
         storeNode.ifPresent(replicas -> shutdown.addTask(

@@ -32,14 +32,15 @@ class CommandLineIT {
 
     @Test
     void aUserStartsUsesBreaksAndStopsACloud(@TempDir Path files) throws IOException, InterruptedException {
-        LazuliCloud cloud = LazuliCloud.start(3);
+        LazuliCloud cloud = LazuliCloud.start(3, BillingSteps.NODE_OPTIONS);
         try (cloud) {
             cloud.keepLogs();
             statusNamesEveryNodeAndGroup(cloud);
             queuesTakeAndGiveMessages(cloud);
             blobsArePutListedComparedAndRemoved(cloud, files);
             rulesForAgesAreSetShownAndCleared(cloud, files);
-            rolesAreDeployedScaledRestartedAndRemoved(cloud);
+            rolesAreDeployedScaledRestartedAndRemoved(cloud, files);
+            BillingSteps.theRequestsOfAllNodesAreLogged(cloud);
             wrongUseIsRefusedInOneLine(cloud);
             aRunningCloudIsLeftAloneAndAKilledNodeStartsAgain(cloud);
             downStopsItWholeAndUpFindsTheDataAgain(cloud);
@@ -145,7 +146,7 @@ class CommandLineIT {
         assertEquals(0, cloud.command("account", "lifecycle", account).json().path("rules").size());
     }
 
-    private static void rolesAreDeployedScaledRestartedAndRemoved(LazuliCloud cloud) {
+    private static void rolesAreDeployedScaledRestartedAndRemoved(LazuliCloud cloud, Path files) throws IOException {
         cloud.command("deploy", "word-count", "--name", "wc", "--count", "counter=3");
         JsonNode instances = instances(cloud);
         assertEquals(3, instances.size());
@@ -159,11 +160,12 @@ class CommandLineIT {
         cloud.command("restart", "wc/counter/0");
         assertNotEquals(0, sinceMillis);
         cloud.command("logs", "wc");
+        BillingSteps.aBudgetStopsATaggedDeploymentUntilItIsResumed(cloud, files);
         cloud.command("rm", "wc");
         assertEquals(1, cloud.run("ps", "wc").status());
     }
 
-    private static JsonNode instances(LazuliCloud cloud) {
+    static JsonNode instances(LazuliCloud cloud) {
         return cloud.command("ps", "wc", "--json").json().path("instances");
     }
 
@@ -195,7 +197,7 @@ class CommandLineIT {
         assertEquals(first, cloud.pid("node-1"));
     }
 
-    private static void await(String what, BooleanSupplier condition) {
+    static void await(String what, BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
             assertTrue(System.nanoTime() - start < TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS), () -> "waited too long until " + what);

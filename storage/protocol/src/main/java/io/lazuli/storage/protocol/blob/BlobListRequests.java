@@ -3,6 +3,7 @@ package io.lazuli.storage.protocol.blob;
 import io.lazuli.kernel.Clock;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.partition.blob.BlobService.BlobQuery;
+import io.lazuli.storage.partition.blob.BlobService.ContainerListing;
 import io.lazuli.storage.partition.blob.BlobService.Include;
 import io.lazuli.storage.partition.blob.TagExpression;
 import io.lazuli.storage.partition.blob.TagExpressions;
@@ -11,7 +12,11 @@ import io.lazuli.storage.protocol.http.Reply;
 import io.lazuli.storage.protocol.http.ServiceRequest;
 import io.lazuli.storage.protocol.http.StorageProtocol.PlannedRequest;
 import io.lazuli.storage.protocol.service.Parameters;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 
 /** The lists of containers and of blobs, and searches by tags. Source: "List Containers", "List Blobs", "Find Blobs by Tags". */
 final class BlobListRequests {
@@ -30,17 +35,30 @@ final class BlobListRequests {
         this.clock = clock;
     }
 
-    /** There are no containers of the system, so that asking for them changes nothing. */
     PlannedRequest listContainers(ServiceRequest request) {
         ListParameters asked = ListParameters.read(request);
         Set<String> include = ListParameters.include(request, CONTAINER_PARTS);
         String marker = Parameters.optional(request, "marker", ListParameters.MAX_MARKER_CHARS);
         String endpoint = request.accountEndpoint();
         int expectedBytes = Math.min(asked.maxResults() * ContainerListBody.CONTAINER_BYTES, BlobEnumeration.MAX_ANSWER_BYTES);
-        return new PlannedRequest(0, expectedBytes, body -> blobs.listContainers(
-                        request.account(), asked.prefix(), marker.isEmpty() ? null : marker, asked.maxResults(), include.contains("deleted"))
+        BiFunction<String, Integer, CompletionStage<ContainerListing>> pages =
+                (from, max) -> blobs.listContainers(request.account(), asked.prefix(), from, max, include.contains("deleted"));
+        return new PlannedRequest(0, expectedBytes, body -> pages.apply(marker.isEmpty() ? null : marker, asked.maxResults())
+                .thenCompose(page -> include.contains("system") || !beginsWithLogs(page)
+                        ? CompletableFuture.completedStage(page) : pageAfterLogs(pages, asked.maxResults()))
                 .thenApply(listing -> Reply.xml(200, ContainerListBody.write(
                         asked, endpoint, listing, include.contains("metadata"), clock.epochMillis()))));
+    }
+
+    /** No other container sorts before it. */
+    private static boolean beginsWithLogs(ContainerListing page) {
+        return !page.containers().isEmpty() && page.containers().getFirst().name().equals(BlobNames.LOGS);
+    }
+
+    private static CompletionStage<ContainerListing> pageAfterLogs(
+            BiFunction<String, Integer, CompletionStage<ContainerListing>> pages, int maxResults) {
+        return pages.apply(null, 1).thenCompose(logs -> logs.next() == null
+                ? CompletableFuture.completedStage(new ContainerListing(List.of(), null)) : pages.apply(logs.next(), maxResults));
     }
 
     PlannedRequest listBlobs(ServiceRequest request, String container) {

@@ -11,11 +11,14 @@ public final class BlobNames {
     /** The container of blobs whose address has no container. */
     public static final String ROOT = "$root";
 
+    /** The container of Storage Analytics logs. */
+    public static final String LOGS = "$logs";
+
     public static final int MIN_CONTAINER_CHARS = 3;
     public static final int MAX_CONTAINER_CHARS = 63;
     public static final int MAX_BLOB_SEGMENTS = 254;
 
-    private static final Set<String> SYSTEM_CONTAINERS = Set.of(ROOT, "$web", "$logs", "$blobchangefeed");
+    private static final Set<String> SYSTEM_CONTAINERS = Set.of(ROOT, "$web", LOGS, "$blobchangefeed");
 
     private BlobNames() {}
 

@@ -91,6 +91,7 @@ final class BlobProtocol implements StorageProtocol {
         Access access = authorizer.authorize(request, operation.requirement(resource, request));
         if (operation.isWrite()) {
             request.requirePrimary();
+            protectLogs(operation, resource);
         }
         requireCurrent(operation, request);
         PlannedRequest planned = plan(operation, request, resource, access);
@@ -98,6 +99,17 @@ final class BlobProtocol implements StorageProtocol {
         return isBatch ? planned : planned.allowedBy(
                 access, named -> policies(request.account(), named),
                 named -> blobs.container(request.account(), named).thenApply(ContainerState::publicAccess));
+    }
+
+    /** Clients may delete logs, and change nothing else in their container. Creating it is refused for its name. */
+    private static void protectLogs(BlobOperation write, BlobResource resource) {
+        boolean allowed = switch (write) {
+            case DELETE_BLOB, DELETE_VERSION, DELETE_PERMANENTLY, BATCH_IN_CONTAINER, CREATE_CONTAINER, RESTORE_CONTAINER -> true;
+            default -> !resource.container().equals(BlobNames.LOGS);
+        };
+        if (!allowed) {
+            throw new StorageException(StorageErrorCode.INSUFFICIENT_ACCOUNT_PERMISSIONS);
+        }
     }
 
     /** @throws StorageException if it would change a snapshot or version in ways in which none changes */

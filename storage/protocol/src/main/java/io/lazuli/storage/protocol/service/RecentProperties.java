@@ -44,11 +44,18 @@ public final class RecentProperties {
     }
 
     /** Never fails. An account that does not exist has the initial properties. */
-    CompletionStage<ServiceProperties> of(String account) {
+    public CompletionStage<ServiceProperties> of(String account) {
         Reading known = readings.get(account);
         boolean fresh = known != null && clock.nanos() - known.beganNanos < TimeUnit.MILLISECONDS.toNanos(MAX_AGE_MILLIS);
         Reading reading = fresh ? known : refresh(account, known == null ? ServiceProperties.initial() : known.properties);
         return reading.awaited.thenApply(done -> reading.properties);
+    }
+
+    /** As {@link #of}, after a change whose result the caller does not have. */
+    public CompletionStage<ServiceProperties> reread(String account) {
+        Reading known = readings.get(account);
+        changed(account, known == null ? ServiceProperties.initial() : known.properties);
+        return of(account);
     }
 
     /** This front end has changed them. They are read again, because answers to concurrent changes come in any order. */

@@ -68,16 +68,17 @@ final class ServicePropertiesBodies {
         XmlElement minute = root.child("MinuteMetrics");
         XmlElement cors = root.child("Cors");
         return new Change(
-                logging == null ? null : logging(logging),
+                logging == null ? null : logging(logging, service),
                 hour == null ? null : metrics(hour),
                 minute == null ? null : metrics(minute),
                 cors == null ? null : corsRules(cors),
                 ofBlobs ? BlobSettingsBodies.read(root) : null);
     }
 
-    private static Logging logging(XmlElement logging) {
+    private static Logging logging(XmlElement logging, StorageService service) {
+        String version = XmlBodies.required(logging, "Version").text().trim();
         return new Logging(
-                version(logging),
+                version.equals("2.0") && service != StorageService.TABLE ? version : version(logging),
                 XmlBodies.requiredFlag(logging, "Delete"),
                 XmlBodies.requiredFlag(logging, "Read"),
                 XmlBodies.requiredFlag(logging, "Write"),

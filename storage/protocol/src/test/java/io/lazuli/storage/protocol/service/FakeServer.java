@@ -39,7 +39,7 @@ public abstract class FakeServer<S> implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 30;
 
     /** Starts a service's front end. */
-    protected interface FrontEnd<S> {
+    public interface FrontEnd<S> {
 
         CompletionStage<HttpEdge> start(Vertx vertx, HttpEdgeSettings settings, S service, AccountKeys accounts);
     }

@@ -1,0 +1,26 @@
+package io.lazuli.cli.report;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** RFC 4180. A cell that a spreadsheet would run as a formula gets an apostrophe in front. */
+final class Csv {
+    /** With the full-width forms, which spreadsheets take for the same in some locales. */
+    private static final Pattern FORMULA = Pattern.compile("[\t\r\n]|[\\s\\h]*[=+@\\-\\uFF1D\\uFF0B\\uFF20\\uFF0D]");
+    /** Where the separator is a semicolon, a cell begins behind it whatever the quotes say. */
+    private static final Pattern INNER_FORMULA = Pattern.compile("([;\t])(?=[\\s\"]*[=+@\\-])");
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\t\r\n]");
+
+    private Csv() {}
+
+    static String of(List<List<String>> rows) {
+        return rows.stream().map(row -> row.stream().map(Csv::cell).collect(Collectors.joining(",", "", "\r\n")))
+                .collect(Collectors.joining());
+    }
+
+    private static String cell(String value) {
+        String text = (FORMULA.matcher(value).lookingAt() ? "'" : "") + INNER_FORMULA.matcher(value).replaceAll("$1'");
+        return NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text;
+    }
+}

@@ -1,0 +1,34 @@
+package io.lazuli.meter.bill;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.lazuli.meter.Inputs;
+import io.lazuli.meter.Owner;
+import java.util.Map;
+import java.util.Optional;
+
+/** Whom a report or a budget covers: all owners (empty text), one owner, or those with a tag ({@code team=shop}). */
+public record Scope(@JsonValue String text) {
+    public static final Scope ALL = new Scope("");
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public Scope {
+        if (text.contains("=")) {
+            Map.Entry<String, String> tag = Tags.parse(text);
+            text = tag.getKey() + "=" + tag.getValue();
+        } else if (!text.isEmpty()) {
+            text = Inputs.owner(text).toString();
+        }
+    }
+
+    public Optional<Owner> owner() {
+        return text.isEmpty() || text.contains("=") ? Optional.empty() : Optional.of(Owner.parse(text));
+    }
+
+    /** A tag with an empty value covers those that lack it. */
+    public boolean covers(String owner, Map<String, String> tags) {
+        int equals = text.indexOf('=');
+        return equals < 0 ? text.isEmpty() || text.equals(owner)
+                : tags.getOrDefault(text.substring(0, equals), "").equals(text.substring(equals + 1));
+    }
+}

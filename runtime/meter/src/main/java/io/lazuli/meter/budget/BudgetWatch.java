@@ -1,0 +1,107 @@
+package io.lazuli.meter.budget;
+
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.meter.Owner;
+import io.lazuli.meter.bill.Charges;
+import io.lazuli.meter.bill.Scope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares budgets with charges, and then warns, stops and starts. Every step can be repeated: counts are stored before a
+ * deployment is stopped, and forgotten after it is started. One thread, which may block.
+ */
+public final class BudgetWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(BudgetWatch.class);
+
+    private final Budgets budgets;
+    private final Deployments deployments;
+    private final NodeWarnings warnings;
+    private final BooleanSupplier inCharge;
+    private final Webhooks webhooks;
+    private List<String> shown = List.of();
+
+    /** {@code inCharge} is true on one node of the cloud. */
+    public BudgetWatch(Budgets budgets, Deployments deployments, NodeWarnings warnings, BooleanSupplier inCharge, Clock clock) {
+        this.budgets = budgets;
+        this.deployments = deployments;
+        this.warnings = warnings;
+        this.inCharge = inCharge;
+        this.webhooks = new Webhooks(budgets.book(), clock);
+    }
+
+    /** Without budgets it reads one row. */
+    public void check() {
+        BudgetBook book = inCharge.getAsBoolean() ? budgets.book().read() : BudgetBook.empty();
+        if (book.budgets().isEmpty() && book.stopped().isEmpty()) {
+            show(List.of());
+            return;
+        }
+        Charges charges = budgets.charges();
+        List<BudgetStatus> statuses = BudgetStatus.of(book, charges);
+        List<String> texts = new ArrayList<>(statuses.stream().map(BudgetStatus::text).filter(text -> !text.isEmpty()).toList());
+        List<Scope> exhausted = statuses.stream().filter(BudgetStatus::stopping).map(BudgetStatus::scope).toList();
+        if (!exhausted.isEmpty() || !book.stopped().isEmpty()) {
+            Predicate<String> mustStop =
+                    name -> exhausted.stream().anyMatch(scope -> charges.covers(scope, Owner.deployment(name).toString()));
+            attempt("the deployments", texts, () -> reconcile(book, mustStop, texts));
+        }
+        attempt("their webhooks", texts, () -> texts.addAll(webhooks.deliver(book, statuses)));
+        show(texts);
+    }
+
+    private void reconcile(BudgetBook book, Predicate<String> mustStop, List<String> problems) {
+        Map<String, Deployments.Scale> all = deployments.all();
+        all.forEach((name, now) -> {
+            if (mustStop.test(name)) {
+                attempt("deployment '" + name + "'", problems, () -> stop(name, now));
+            }
+        });
+        book.stopped().forEach((name, former) -> {
+            if (!mustStop.test(name)) {
+                attempt("deployment '" + name + "'", problems,
+                        () -> start(name, all.containsKey(name) ? all.get(name).missingFrom(former) : Map.of()));
+            }
+        });
+    }
+
+    private void stop(String name, Deployments.Scale now) {
+        if (!now.zeroed().isEmpty()) {
+            budgets.book().update(book -> book.stopping(name, now));
+            deployments.scale(name, now.zeroed());
+            LOG.warn("a budget has stopped deployment '{}', which had the instances {}", name, now.counts());
+        }
+        deployments.stopRuns(name);
+    }
+
+    private void start(String name, Map<String, Integer> counts) {
+        if (!counts.isEmpty()) {
+            deployments.scale(name, counts);
+            LOG.info("no budget stops deployment '{}' any more; it has the instances {} again", name, counts);
+        }
+        budgets.book().update(book -> book.started(name));
+    }
+
+    /** One failure holds up nothing else. */
+    private void attempt(String target, List<String> problems, Runnable step) {
+        try {
+            if (inCharge.getAsBoolean()) {
+                step.run();
+            }
+        } catch (RuntimeException e) {
+            problems.add("budgets cannot act on " + target + " now: " + e.getMessage());
+        }
+    }
+
+    private void show(List<String> texts) {
+        texts.forEach(text -> warnings.raise(text, text));
+        shown.stream().filter(text -> !texts.contains(text)).forEach(warnings::clear);
+        shown = texts;
+    }
+}

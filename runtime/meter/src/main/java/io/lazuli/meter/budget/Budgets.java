@@ -1,0 +1,52 @@
+package io.lazuli.meter.budget;
+
+import io.lazuli.meter.Documents;
+import io.lazuli.meter.JsonDocument;
+import io.lazuli.meter.bill.Billing;
+import io.lazuli.meter.bill.Charges;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Shows and changes budgets; {@link BudgetWatch} acts on them. Any thread that may block. */
+public final class Budgets {
+    private final Billing billing;
+    private final JsonDocument<BudgetBook> book;
+
+    public Budgets(Billing billing, Documents documents) {
+        this.billing = billing;
+        this.book = new JsonDocument<>(documents, "budgets", BudgetBook.class, BudgetBook::empty);
+    }
+
+    public List<BudgetStatus> list() {
+        return BudgetStatus.of(book.read(), charges());
+    }
+
+    /** Of the open month. */
+    public String currency() {
+        return billing.prices().of(billing.openMonth()).firstEntry().getValue().currency().getCurrencyCode();
+    }
+
+    /** Replaces the budget of that name by what {@code change} makes of it, or creates it. */
+    public void set(String name, Function<Optional<Budget>, Budget> change) {
+        book.update(all -> all.with(name,
+                change.apply(Optional.ofNullable(all.budgets().get(name)).map(BudgetBook.Entry::budget))));
+    }
+
+    public void remove(String name) {
+        book.update(all -> all.without(name));
+    }
+
+    /** The budget stops nothing until the next month, or until it is changed. */
+    public void resume(String name) {
+        book.update(all -> all.resumed(name, billing.openMonth().toString()));
+    }
+
+    JsonDocument<BudgetBook> book() {
+        return book;
+    }
+
+    Charges charges() {
+        return billing.charges(billing.openMonth());
+    }
+}

@@ -1,0 +1,28 @@
+package io.lazuli.meter.price;
+
+import io.lazuli.meter.UsageKey;
+import java.math.BigDecimal;
+import java.util.Currency;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** A currency, and prices by item. */
+public record PriceSheet(Currency currency, Map<String, Price> prices) {
+
+    /** Throws a {@link MeterException} that names the wrong line. */
+    public static PriceSheet parse(String text) {
+        return new PriceSheetParser().parse(text);
+    }
+
+    /** The price of the most specific item. What no item covers costs nothing. */
+    public Price priceOf(UsageKey key) {
+        String meter = key.meter().id();
+        String resource = meter + "/" + key.resource();
+        return Stream.of(resource + "/" + key.variant(), resource, meter + "/*/" + key.variant(), meter)
+                .map(prices::get).filter(Objects::nonNull).findFirst()
+                .orElseGet(() -> new Price(meter, PriceUnit.of(key.meter()).getFirst(), 1,
+                        List.of(new Price.Step(BigDecimal.ZERO, BigDecimal.ZERO))));
+    }
+}

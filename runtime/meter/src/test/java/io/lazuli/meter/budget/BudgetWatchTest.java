@@ -1,0 +1,172 @@
+package io.lazuli.meter.budget;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.meter.MemoryCloud;
+import io.lazuli.meter.Meter;
+import io.lazuli.meter.MeterJson;
+import io.lazuli.meter.Owner;
+import io.lazuli.meter.UsageKey;
+import io.lazuli.meter.bill.Billing;
+import io.lazuli.meter.bill.Scope;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The deployment "shop" costs 1 USD an hour. */
+class BudgetWatchTest implements Deployments {
+    private static final Map<String, Integer> RUNNING = Map.of("web", 3, "worker", 2);
+    private static final Map<String, Integer> STOPPED = Map.of("web", 0, "worker", 0);
+
+    private final MemoryCloud cloud = new MemoryCloud();
+    private final Billing billing = new Billing(cloud, cloud, cloud.clock);
+    private final Budgets budgets = new Budgets(billing, cloud);
+    private final NodeWarnings warnings = new NodeWarnings();
+    private final Map<String, Integer> shop = new HashMap<>(RUNNING);
+    private final Set<String> runsStopped = new HashSet<>();
+    private BudgetWatch watch = newWatch();
+    private long createdAtMillis = 1;
+    private boolean inCharge = true;
+    private boolean answersAreLost;
+
+    @BeforeEach
+    void use() {
+        cloud.setTime("2026-11-01T10");
+        billing.setPrices(LocalDate.parse("2026-11-01"), "currency USD\ninstances 1 per hour");
+        billing.tag(Owner.deployment("shop"), List.of("team=shop"));
+        cloud.use(new UsageKey(Owner.deployment("shop"), Meter.INSTANCES, "web", "128"), 3600, "2026-11-01", 32);
+    }
+
+    @Test
+    void eachThresholdIsPostedUntilItIsConfirmedAndAgainInTheNextMonth() throws IOException {
+        List<Integer> posted = new CopyOnWriteArrayList<>();
+        HttpServer hook = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/secret", exchange -> {
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            posted.add(MeterJson.read(body, BudgetStatus.class).reachedPercent());
+            exchange.sendResponseHeaders(posted.size() == 1 ? 500 : 204, -1);
+            exchange.close();
+        });
+        hook.start();
+        try {
+            set("b", 10, "http://127.0.0.1:" + hook.getAddress().getPort() + "/secret", false);
+            assertEquals("", checkAt("2026-11-01T07"));
+            checkAt("2026-11-01T08");
+            String failed = checkAt("2026-11-01T08");
+            assertTrue(failed.contains("HTTP status 500") && !failed.contains("secret"), failed);
+            cloud.clock.advanceMillis(60_000);
+            assertEquals("budget 'b' has reached 80% of 10 USD in 2026-11", checkAt("2026-11-01T09"));
+            watch = newWatch();
+            checkAt("2026-11-01T09");
+            checkAt("2026-11-01T10");
+            assertEquals(RUNNING, shop);
+            assertEquals("", checkAt("2026-12-01T01"));
+            checkAt("2026-12-01T08");
+            assertEquals(List.of(80, 80, 100, 80), posted);
+        } finally {
+            hook.stop(0);
+        }
+    }
+
+    @Test
+    void aStoppedDeploymentStartsByResumingRaisingRemovingOrANewMonth() {
+        for (Runnable release : List.<Runnable>of(() -> budgets.resume("b"), () -> set("b", 11, "", true),
+                () -> budgets.remove("b"), () -> cloud.setTime("2026-12-01T00"))) {
+            set("b", 9, "", true);
+            set("b", 10, "", true);
+            assertAfterCheck(STOPPED);
+            release.run();
+            assertAfterCheck(RUNNING);
+        }
+        assertEquals(Set.of("shop"), runsStopped);
+    }
+
+    @Test
+    void theCountsOutliveALostAnswerANewLeaderAndASecondBudget() {
+        set("a", 5, "", true);
+        set("b", 10, "", true);
+        answersAreLost = true;
+        assertAfterCheck(STOPPED);
+        answersAreLost = false;
+        watch = newWatch();
+        budgets.resume("a");
+        shop.put("web", 1);
+        assertAfterCheck(STOPPED);
+        budgets.resume("b");
+        assertAfterCheck(Map.of("web", 1, "worker", 2));
+    }
+
+    @Test
+    void storedCountsAreGivenBackOnlyToTheSameDeployment() {
+        shop.putAll(STOPPED);
+        for (long created : List.of(2L, 1L)) {
+            createdAtMillis = created;
+            cloud.documents.put("budgets", """
+                    {"budgets":{"b":{"budget":{"scope":"","amount":"1","currency":"USD","warnAt":[100],"webhook":"","stop":true},
+                    "month":"2026-11","notifiedPercent":0,"resumed":true}},
+                    "stopped":{"shop":{"createdAtMillis":1,"counts":{"web":3,"worker":2,"gone":1}}}}""");
+            assertAfterCheck(created == 1 ? RUNNING : STOPPED);
+        }
+    }
+
+    @Test
+    void aBudgetInAnotherCurrencyOnlyWarnsAndOnlyOnTheLeader() {
+        set("b", 10, "", true);
+        billing.setPrices(LocalDate.parse("2026-11-01"), "currency JPY\ninstances 150 per hour");
+        assertAfterCheck(RUNNING);
+        assertTrue(warnings.current().getFirst().contains("has no effect"));
+        inCharge = false;
+        assertEquals("", checkAt("2026-11-01T10"));
+    }
+
+    private BudgetWatch newWatch() {
+        return new BudgetWatch(budgets, this, warnings, () -> inCharge, cloud.clock);
+    }
+
+    private void set(String name, int amount, String webhook, boolean stop) {
+        budgets.set(name,
+                present -> new Budget(new Scope("team=shop"), BigDecimal.valueOf(amount), "USD", List.of(80), webhook, stop));
+    }
+
+    private String checkAt(String hour) {
+        cloud.setTime(hour);
+        watch.check();
+        return String.join("\n", warnings.current());
+    }
+
+    private void assertAfterCheck(Map<String, Integer> counts) {
+        watch.check();
+        assertEquals(counts, shop, warnings.current().toString());
+    }
+
+    @Override
+    public Map<String, Scale> all() {
+        return Map.of("shop", new Scale(createdAtMillis, Map.copyOf(shop)), "untagged", new Scale(1, RUNNING));
+    }
+
+    @Override
+    public void scale(String deployment, Map<String, Integer> counts) {
+        assertEquals("shop", deployment);
+        shop.putAll(counts);
+        if (answersAreLost) {
+            throw new IllegalStateException("no answer");
+        }
+    }
+
+    @Override
+    public void stopRuns(String deployment) {
+        runsStopped.add(deployment);
+    }
+}

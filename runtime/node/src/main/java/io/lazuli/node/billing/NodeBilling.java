@@ -1,0 +1,104 @@
+package io.lazuli.node.billing;
+
+import com.typesafe.config.Config;
+import io.lazuli.admin.AdminException;
+import io.lazuli.admin.BillingOperations;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.kernel.SettingsReader;
+import io.lazuli.meter.Documents;
+import io.lazuli.meter.HourlyUsage;
+import io.lazuli.meter.bill.Billing;
+import io.lazuli.meter.budget.BudgetWatch;
+import io.lazuli.meter.budget.Budgets;
+import io.lazuli.storage.store.StoreUnavailableException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Bills and budgets on a node. Every node answers requests. The leader of the store's first group does the periodic work. */
+public final class NodeBilling implements BillingOperations, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeBilling.class);
+    /** Each may hold a month of usage in memory. */
+    private static final int MAX_CALLS = 8;
+    private static final long ARCHIVE_INTERVAL_MILLIS = 60_000;
+
+    private final Billing billing;
+    private final Budgets budgets;
+    private final Clock clock;
+    private final BooleanSupplier inCharge;
+    private final Semaphore calls = new Semaphore(MAX_CALLS);
+    private final List<Thread> loops = new CopyOnWriteArrayList<>();
+
+    public NodeBilling(HourlyUsage usage, Documents documents, BooleanSupplier leadsStore, Clock clock) {
+        this.billing = new Billing(usage, documents, clock);
+        this.budgets = new Budgets(billing, documents);
+        this.clock = clock;
+        this.inCharge = () -> FormatLevel.current() >= FormatLevel.ROLE_STATE && leadsStore.getAsBoolean();
+    }
+
+    public void start(Config config, FabricService fabric, NodeWarnings warnings, LogExpiry logExpiry) {
+        SettingsReader settings = new SettingsReader(config).under("lazuli");
+        BudgetWatch watch = new BudgetWatch(budgets, new FabricDeployments(fabric), warnings, inCharge, clock);
+        repeat("budget-check", settings.millisIn("billing.check-interval", 100, 3_600_000), () -> true, watch::check);
+        repeat("bill-archive", ARCHIVE_INTERVAL_MILLIS, inCharge, billing::archive);
+        repeat("log-expiry", settings.millisIn("analytics.expiry-interval", 100, 86_400_000), inCharge, logExpiry::run);
+    }
+
+    private void repeat(String name, long intervalMillis, BooleanSupplier wanted, Runnable work) {
+        loops.add(Thread.ofVirtual().name(name).start(() -> {
+            while (true) {
+                try {
+                    Thread.sleep(intervalMillis);
+                    if (wanted.getAsBoolean()) {
+                        work.run();
+                    }
+                } catch (InterruptedException closed) {
+                    return;
+                } catch (RuntimeException e) {
+                    LOG.warn("{} has failed and is tried again: {}", name, e.toString());
+                }
+            }
+        }));
+    }
+
+    @Override
+    public Billing billing() {
+        return billing;
+    }
+
+    @Override
+    public Budgets budgets() {
+        return budgets;
+    }
+
+    @Override
+    public <T> CompletionStage<T> call(Supplier<T> work) {
+        if (!calls.tryAcquire()) {
+            return CompletableFuture.failedFuture(new AdminException(503, "ServerBusy",
+                    "this node is already handling " + MAX_CALLS + " billing requests; try again in a moment"));
+        }
+        return CompletableFuture.supplyAsync(() -> {
+            try {
+                return work.get();
+            } catch (StoreUnavailableException e) {
+                throw new AdminException(503, "Unavailable", "the store does not answer: " + e.getMessage());
+            } finally {
+                calls.release();
+            }
+        }, Thread::startVirtualThread);
+    }
+
+    @Override
+    public void close() {
+        loops.forEach(Thread::interrupt);
+    }
+}
