@@ -127,8 +127,8 @@ public final class NodeUsage implements AutoCloseable {
 
     private void gather() {
         InstanceTimes.Drained ran = instances.drain();
+        Map<UsageKey, Long> used = requests.drain();
         if (UsageCounter.isCounting()) {
-            Map<UsageKey, Long> used = requests.drain();
             urgent |= ran.anyEnded() || !used.isEmpty();
             used.putAll(ran.seconds());
             used.forEach((key, amount) -> writer.add(HourlyRows.increment(clock.epochMillis(), key, amount)));

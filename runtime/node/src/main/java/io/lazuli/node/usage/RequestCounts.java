@@ -30,7 +30,7 @@ final class RequestCounts implements RequestListener, TrafficListener {
 
     @Override
     public void finished(FinishedRequest request) {
-        if (isMetered(request)) {
+        if (UsageCounter.isCounting() && isMetered(request)) {
             Owner owner = Owner.account(request.account());
             String service = request.service().label();
             kind(request).ifPresent(kind -> add(new UsageKey(owner, Meter.TRANSACTIONS, service, kind), 1));
@@ -87,7 +87,7 @@ final class RequestCounts implements RequestListener, TrafficListener {
     }
 
     private void add(UsageKey key, long amount) {
-        if (amount > 0 && UsageCounter.isCounting()) {
+        if (amount > 0) {
             sums.merge(key, amount, Long::sum);
         }
     }

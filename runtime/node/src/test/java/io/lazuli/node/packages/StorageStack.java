@@ -54,6 +54,7 @@ public final class StorageStack implements AutoCloseable {
 
     public final ActorTestKit kit;
     public final Stores stores;
+    public final Partitions.Services services;
     final Chunks chunks;
     final BlobService blobs;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -81,7 +82,7 @@ public final class StorageStack implements AutoCloseable {
         started.push(kit::shutdownTestKit);
         stores = own(Stores.start(kit.system(), storeSettings, replicas, Map::of));
         chunks = own(Chunks.start(kit.system(), chunkSettings, "test", id, stores.leaderBoard(), chunkNode, clock));
-        Partitions.Services services = Partitions.start(
+        services = Partitions.start(
                 kit.system(), stores.rowStore(), stores.leaderBoard(), chunks.store(),
                 (url, etag, offset) -> CompletableFuture.failedStage(new UnsupportedOperationException()),
                 PartitionSettings.of(CONFIG), clock);

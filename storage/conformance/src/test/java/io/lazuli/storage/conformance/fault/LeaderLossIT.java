@@ -49,11 +49,11 @@ class LeaderLossIT {
     private static final Duration HIDDEN = Duration.ofHours(1);
 
     static final String NAME = "orders";
-    private static final String PATH = "/" + LazuliCloud.ACCOUNT + "/" + NAME;
-    private static final String SIGNATURE = "?" + AccountSas
-            .until(Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS).toString(), "qt", "sco", "rwdlacup")
+    static final String PATH = "/" + LazuliCloud.ACCOUNT + "/" + NAME;
+    static final String SIGNATURE = "?" + AccountSas
+            .until(Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS).toString(), "bqt", "sco", "rwdlacup")
             .token(LazuliCloud.ACCOUNT, SigningKey.ofBase64(LazuliCloud.ACCOUNT_KEY));
-    private static final Map<String, String> HEADERS = Map.of(
+    static final Map<String, String> HEADERS = Map.of(
             "x-ms-version", "2021-12-02", "Content-Type", "application/json", "Accept", "application/json",
             "Prefer", "return-no-content");
 

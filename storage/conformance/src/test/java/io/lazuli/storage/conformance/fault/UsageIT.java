@@ -1,0 +1,120 @@
+package io.lazuli.storage.conformance.fault;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.azure.data.tables.TableServiceClient;
+import com.azure.data.tables.TableServiceClientBuilder;
+import com.azure.storage.blob.BlobContainerClient;
+import com.azure.storage.blob.BlobServiceClientBuilder;
+import com.azure.storage.queue.QueueClient;
+import com.azure.storage.queue.QueueClientBuilder;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
+import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
+import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * The meter beside a client's own count, while ranges split and nodes are killed in turn. Runs with
+ * {@code -Dlazuli.usage.kills=3}.
+ */
+@EnabledIfSystemProperty(named = "lazuli.usage.kills", matches = "\\d+")
+class UsageIT {
+
+    private static final int REQUESTS_PER_SECOND = 96;
+    private static final int SUCCESSES_BETWEEN_KILLS = 50;
+    private static final String OPTIONS = "-Dlazuli.cluster.stable-after=6s -Dlazuli.partition.table-directory.split-bytes=16KiB";
+    private static final String NAME = LeaderLossIT.NAME;
+
+    @Test
+    void writesAreCountedExactlyAndReadsNeverTwice() throws InterruptedException, IOException {
+        try (LazuliCloud cloud = LazuliCloud.start(3, OPTIONS)) {
+            cloud.keepLogs();
+            String connection = cloud.connectionString(cloud.nodeIds().getFirst());
+            QueueClient queue = new QueueClientBuilder().connectionString(connection).queueName(NAME).buildClient();
+            TableServiceClient tables = new TableServiceClientBuilder().connectionString(connection).buildClient();
+            BlobContainerClient container =
+                    new BlobServiceClientBuilder().connectionString(connection).buildClient().getBlobContainerClient(NAME);
+            Traffic.create(attempt -> queue.createIfNotExists());
+            Traffic.create(attempt -> tables.createTableIfNotExists(NAME));
+            Traffic.create(attempt -> container.createIfNotExists());
+            Map<String, Long> before = transactions(cloud);
+
+            ConstantRateClient.Report report = loadWithKills(cloud);
+
+            Map<String, Long> stored = Map.of(
+                    "queue", (long) queue.getProperties().getApproximateMessagesCount(),
+                    "table", tables.getTableClient(NAME).listEntities().stream().count(),
+                    "blob", container.listBlobs().stream().count());
+            System.out.println(report + "\nranges: " + cloud.ranges().findValues("partition"));
+            Map<String, Long> after = transactions(cloud);
+            Map<String, Long> metered = new HashMap<>();
+            stored.forEach((service, found) -> {
+                metered.put(service, after.get(service + " write") - before.getOrDefault(service + " write", 0L));
+                System.out.printf("%s: %d writes acknowledged, %d failed, %d found, %d metered%n",
+                        service, count(report, service, true), count(report, service, false), found, metered.get(service));
+            });
+            long reads = after.get("blob read");
+            long answered = count(report, "read", true);
+            System.out.printf("%d reads answered, %d metered%n", answered, reads);
+            assertEquals(stored, metered);
+            assertTrue(reads <= answered, "reads were counted twice");
+            cloud.deleteLogs();
+        }
+    }
+
+    private static ConstantRateClient.Report loadWithKills(LazuliCloud cloud) throws InterruptedException {
+        List<Operation> operations = new ArrayList<>();
+        cloud.status().path("nodes").forEach(node -> operations.addAll(operationsAt(node)));
+        try (ConstantRateClient client = new ConstantRateClient(REQUESTS_PER_SECOND, operations)) {
+            client.awaitSuccesses(2 * SUCCESSES_BETWEEN_KILLS);
+            for (int kill = 0; kill < Integer.getInteger("lazuli.usage.kills"); kill++) {
+                cloud.kill(cloud.nodeIds().get(kill % cloud.nodeIds().size()));
+                cloud.awaitWhole(TimeUnit.MINUTES.toMillis(3));
+                client.awaitSuccesses(SUCCESSES_BETWEEN_KILLS);
+            }
+            return client.finish();
+        }
+    }
+
+    /** Each write makes something of its own, so that it can be looked up. */
+    private static List<Operation> operationsAt(JsonNode node) {
+        String container = node.at("/endpoints/blob").asText() + LeaderLossIT.PATH;
+        String table = node.at("/endpoints/table").asText() + LeaderLossIT.PATH + LeaderLossIT.SIGNATURE;
+        Map<String, String> headers = Map.of("x-ms-version", "2021-12-02", "x-ms-blob-type", "BlockBlob");
+        return List.of(
+                LeaderLossIT.putsAt(node),
+                new Operation("table", "insert", number -> Call.post(
+                        table, LeaderLossIT.HEADERS, "{\"PartitionKey\":\"" + number + "\",\"RowKey\":\"r\"}")),
+                new Operation("blob", "put", number -> new Call(
+                        HttpMethod.PUT, container + "/" + number + LeaderLossIT.SIGNATURE, headers, "content", answer -> { })),
+                new Operation("read", "get", number -> new Call(
+                        HttpMethod.GET, container + LeaderLossIT.SIGNATURE + "&restype=container", headers, "", answer -> { })));
+    }
+
+    private static long count(ConstantRateClient.Report report, String service, boolean succeeded) {
+        return report.requests().stream()
+                .filter(request -> request.operation().service().equals(service) && (request.refusal() == null) == succeeded)
+                .count();
+    }
+
+    private static Map<String, Long> transactions(LazuliCloud cloud) throws IOException {
+        Map<String, Long> counts = new HashMap<>();
+        for (JsonNode line : new ObjectMapper().readTree(cloud.command("usage", "--json").text()).path("lines")) {
+            if (line.path("meter").asText().equals("transactions")) {
+                counts.put(line.path("resource").asText() + " " + line.path("variant").asText(), line.path("quantity").asLong());
+            }
+        }
+        return counts;
+    }
+}
