@@ -15,7 +15,8 @@ import io.lazuli.storage.partition.ActorTest;
 import io.lazuli.storage.partition.MemoryRowStore;
 import io.lazuli.storage.partition.queue.QueueService.MessageDraft;
 import io.lazuli.storage.partition.queue.QueueService.QueueMessage;
-import io.lazuli.storage.partition.writer.Calls;
+import io.lazuli.storage.store.Counters;
+import io.lazuli.storage.store.Increment;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -42,7 +43,7 @@ class QueuePartitionTest extends ActorTest {
 
     @BeforeAll
     static void reachTheLevelThatKeepsAnswers() {
-        FormatLevel.learn(Calls.FORMAT_LEVEL);
+        FormatLevel.learn(Counters.FORMAT_LEVEL);
     }
 
     @BeforeEach
@@ -408,6 +409,8 @@ class QueuePartitionTest extends ActorTest {
         assertEquals(new QueueReply.Done(), ask(successor, new QueueRequest.Delete(ENTITY, b.messageId(), b.popReceipt(), probe.ref(), 4)));
         assertEquals(new QueueReply.Counted(1), ask(successor, new QueueRequest.Count(ENTITY, probe.ref())));
         assertEquals(List.of("A"), texts(receive(successor, 32)));
+        assertEquals(4, store.commits().stream().flatMap(batch -> batch.increments().stream()).mapToLong(Increment::amount).sum(),
+                "each call is metered once");
     }
 
     @Test

@@ -74,7 +74,7 @@ public record LogContainers(
             String name = String.format(Locale.ROOT, "%s%06d.log", folder, number);
             BlobCommand put = new BlobCommand.PutBlockBlob(
                     name, draft, upload(account, name, batch.content()), IF_ABSENT, AccountRules.NONE);
-            if (succeeds(blobs.change(account, BlobNames.LOGS, put), StorageErrorCode.BLOB_ALREADY_EXISTS)) {
+            if (succeeds(blobs.changeUnmetered(account, BlobNames.LOGS, put), StorageErrorCode.BLOB_ALREADY_EXISTS)) {
                 return;
             }
         }
@@ -105,8 +105,9 @@ public record LogContainers(
             if (retention.enabled()) {
                 String firstKept = service.label() + HOUR.format(now.minus(Duration.ofDays(retention.days())));
                 names(account, service.label() + "/").takeWhile(name -> name.compareTo(firstKept) < 0).forEach(name -> succeeds(
-                        blobs.delete(account, BlobNames.LOGS, new BlobTarget(name), DeleteSnapshots.NONE, false,
-                                BlobConditions.NONE, AccountRules.NONE), StorageErrorCode.BLOB_NOT_FOUND));
+                        blobs.changeUnmetered(account, BlobNames.LOGS, new BlobCommand.Delete(new BlobTarget(name),
+                                DeleteSnapshots.NONE, List.of(), 0, false, BlobConditions.NONE, AccountRules.NONE)),
+                        StorageErrorCode.BLOB_NOT_FOUND));
             }
         });
     }
