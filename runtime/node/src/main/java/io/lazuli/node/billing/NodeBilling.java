@@ -64,7 +64,9 @@ public final class NodeBilling implements BillingOperations, AutoCloseable {
                 } catch (InterruptedException closed) {
                     return;
                 } catch (RuntimeException e) {
-                    LOG.warn("{} has failed and is tried again: {}", name, e.toString());
+                    if (!Thread.currentThread().isInterrupted()) {
+                        LOG.warn("{} has failed and is tried again: {}", name, e.toString());
+                    }
                 }
             }
         }));
