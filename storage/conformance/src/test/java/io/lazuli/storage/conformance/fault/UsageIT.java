@@ -33,7 +33,7 @@ class UsageIT {
 
     private static final int REQUESTS_PER_SECOND = 96;
     private static final int SUCCESSES_BETWEEN_KILLS = 50;
-    private static final String OPTIONS = "-Dlazuli.cluster.stable-after=6s -Dlazuli.partition.table-directory.split-bytes=16KiB";
+    private static final String OPTIONS = "-Dlazuli.cluster.stable-after=6s -Dlazuli.partition.table-directory.split-bytes=64KiB";
     private static final String NAME = LeaderLossIT.NAME;
 
     @Test
@@ -94,8 +94,8 @@ class UsageIT {
         Map<String, String> headers = Map.of("x-ms-version", "2021-12-02", "x-ms-blob-type", "BlockBlob");
         return List.of(
                 LeaderLossIT.putsAt(node),
-                new Operation("table", "insert", number -> Call.post(
-                        table, LeaderLossIT.HEADERS, "{\"PartitionKey\":\"" + number + "\",\"RowKey\":\"r\"}")),
+                new Operation("table", "insert", number -> Call.post(table, LeaderLossIT.HEADERS,
+                        "{\"PartitionKey\":\"" + number + "\",\"RowKey\":\"" + "r".repeat(200) + "\"}")),
                 new Operation("blob", "put", number -> new Call(
                         HttpMethod.PUT, container + "/" + number + LeaderLossIT.SIGNATURE, headers, "content", answer -> { })),
                 new Operation("read", "get", number -> new Call(
