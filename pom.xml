@@ -49,6 +49,8 @@
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.18</logback.version>
+    <micrometer.version>1.17.3</micrometer.version>
+    <opentelemetry.version>1.66.0</opentelemetry.version>
     <junit.version>5.14.4</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>

@@ -11,8 +11,9 @@
     <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
       <maxFileSize>10MB</maxFileSize>
     </triggeringPolicy>
-    <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} %msg%n%ex{12}</pattern>
+    <encoder class="io.lazuli.node.monitoring.LogEncoder">
+      <format>${lazuli.log.format:-text}</format>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} %msg%replace(%kvp{NONE}){'^(?=.)', ' '}%n%ex{12}</pattern>
     </encoder>
   </appender>
 

@@ -51,10 +51,12 @@ public final class AdminApi {
      * @throws io.lazuli.kernel.SettingsException if the API must not be bound to this host with these settings
      */
     public static CompletionStage<AdminApi> start(
-            Vertx vertx, AdminSettings settings, String host, int port, ManagedCloud cloud) {
+            Vertx vertx, AdminSettings settings, String host, int port, ManagedCloud cloud, MetricsEndpoint metrics) {
         AdminAccess.checkBinding(settings, host);
         AdminApi api = new AdminApi(settings, cloud.view());
         Router router = api.router(vertx, cloud);
+        // Before all others: it has a token and a limit of its own.
+        router.route(MetricsEndpoint.PATH).order(-1).handler(context -> metrics.handle(context.request()));
         HttpServerOptions options = new HttpServerOptions()
                 .setMaxInitialLineLength(MAX_URI_BYTES)
                 .setMaxHeaderSize(MAX_HEADER_BYTES)

@@ -14,7 +14,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -64,7 +66,8 @@ abstract class AdminTest {
 
     AdminApi start(AdminSettings settings) throws Exception {
         return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, new ManagedCloud(cloud, cloud, cloud, accounts, accounts, accounts, null, null, accounts, cloud, cloud,
-                new FakePackages(), null)));
+                new FakePackages(), null),
+                new MetricsEndpoint(List.of(), () -> CompletableFuture.completedStage("up 1\n"))));
     }
 
     AdminSettings settings(Optional<String> token, long requestTimeoutMillis) {

@@ -32,6 +32,7 @@ final class Exchange {
     private final Attempts attempts = new Attempts();
     private final ReplayBuffer replay;
     private final AnswerRelay answer;
+    private final RequestObserver.Observation observation;
     private State state = State.CHOOSING;
     private ServedRole role;
     /** Both are set while CONNECTING and SENT. */
@@ -40,6 +41,8 @@ final class Exchange {
     private String lastInstance = "";
     private long bodyBytes;
     private boolean answerWasPaused;
+    private long sentNanos;
+    private long answeredNanos;
 
     Exchange(ProxyLoop loop, ClientConnection client, RequestHead request, String requestId, RouteTable.Match match) {
         this.loop = loop;
@@ -52,6 +55,7 @@ final class Exchange {
         startNanos = loop.nowNanos();
         replay = new ReplayBuffer(loop.limits, shared.replayBytes);
         answer = new AnswerRelay(loop, client, request);
+        observation = shared.observer.begin(role.info().deployment(), request.headers());
     }
 
     void begin() {
@@ -123,6 +127,7 @@ final class Exchange {
     private void send() {
         enter(State.SENT);
         attempts.sent();
+        sentNanos = loop.nowNanos();
         lastInstance = upstream.name();
         client.progressed();
         connection.serve(this, request);
@@ -184,6 +189,9 @@ final class Exchange {
 
     void answerReceived(Object message) {
         replay.discard();
+        if (!answer.begun()) {
+            answeredNanos = loop.nowNanos();
+        }
         switch (answer.pass(message)) {
             case MORE -> {
                 if (client.congested()) {
@@ -287,12 +295,22 @@ final class Exchange {
             return;
         }
         answer.reportTraffic(role.info().deployment());
+        RequestObserver.Times times = times(loop.nowNanos());
         enter(State.ENDED);
         replay.discard();
-        shared.log.add(role.info().deployment(), new LoggedRequest(
+        LoggedRequest logged = new LoggedRequest(
                 shared.clock.epochMillis(), request.method().name(), RequestLog.printable(request.target().path()), status,
-                TimeUnit.NANOSECONDS.toMicros(loop.nowNanos() - startNanos), role.info().role(), lastInstance, requestId));
+                TimeUnit.NANOSECONDS.toMicros(loop.nowNanos() - startNanos), role.info().role(), lastInstance, requestId);
+        shared.log.add(role.info().deployment(), logged);
+        observation.end(logged, times);
         leaveUpstream();
+    }
+
+    private RequestObserver.Times times(long nowNanos) {
+        long dispatchedNanos = state == State.SENT ? sentNanos : nowNanos;
+        long begunNanos = answer.begun() ? answeredNanos : nowNanos;
+        return new RequestObserver.Times(dispatchedNanos - startNanos, begunNanos - dispatchedNanos,
+                answer.stream() ? 0 : nowNanos - begunNanos, attempts.sends());
     }
 
     private void leaveUpstream() {

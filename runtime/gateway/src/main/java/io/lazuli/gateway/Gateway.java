@@ -86,6 +86,11 @@ public final class Gateway implements AutoCloseable {
         shared.traffic = listener;
     }
 
+    /** Replaces the observer, for requests that begin after the call. */
+    public void observe(RequestObserver observer) {
+        shared.observer = observer;
+    }
+
     /** As {@link #listen} for the shared port. Does nothing if there is none, or if it is the own port. */
     public CompletionStage<Void> listenShared() {
         return sharedListener.map(Listener::bind).orElseGet(() -> CompletableFuture.completedFuture(null));

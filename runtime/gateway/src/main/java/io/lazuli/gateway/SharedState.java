@@ -16,6 +16,7 @@ final class SharedState {
     final Semaphore connections;
     final Semaphore waitingRequests;
     final AtomicLong replayBytes = new AtomicLong();
+    volatile RequestObserver observer = RequestObserver.NONE;
     volatile RouteTable table;
     volatile boolean stopping;
     volatile TrafficListener traffic = (deployment, requests, bytesIn, bytesOut) -> { };

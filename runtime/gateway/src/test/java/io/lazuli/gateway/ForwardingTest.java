@@ -13,6 +13,7 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class ForwardingTest extends GatewayFixture {
@@ -51,6 +52,26 @@ class ForwardingTest extends GatewayFixture {
         assertEquals(new Wire.Head("HTTP/1.1 201 Made", Map.of("Set-Cookie", "a|b", "Content-Length", "0", "X-Request-Id", id)),
                 client.head());
         assertEquals(new LoggedRequest(1_000_007, "POST", "/a%2Fb/../%C3%A4", 201, 7000, "web", "web/0", id), lastLogged());
+    }
+
+    @Test
+    void anObserverAddsHeadersAndHearsWhereTheTimeWent() throws Exception {
+        start("");
+        CompletableFuture<RequestObserver.Times> heard = new CompletableFuture<>();
+        gateway.observe((deployment, headers) -> {
+            headers.set("traceparent", deployment);
+            return (request, times) -> heard.complete(times);
+        });
+        Wire client = get("shop.localhost", "/");
+        Wire instance = first.accept();
+        assertEquals("shop", instance.head().get("traceparent"));
+        passMillis(7);
+        instance.send("HTTP/1.1 200 OK\nContent-Length: 2\n\nh");
+        client.head();
+        passMillis(3);
+        instance.send("i");
+
+        assertEquals(new RequestObserver.Times(0, 7_000_000, 3_000_000, 1), await(heard));
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.lazuli.admin.AdminApi;
 import io.lazuli.admin.AdminSettings;
 import io.lazuli.admin.ManagedCloud;
+import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.storage.partition.Partitions;
@@ -37,7 +38,7 @@ final class FrontEnds {
     /** @throws NodeStartException if a port is in use */
     static FrontEnds start(
             Web web, Config config, NodeSettings settings, Clock clock, Partitions.Services services, AccountKeys accounts, ManagedCloud cloud,
-            RequestListener... listeners) {
+            MetricsEndpoint metrics, RequestListener... listeners) {
         Vertx vertx = web.vertx();
         String host = settings.bindHost();
         NodeSettings.Ports ports = settings.ports();
@@ -53,7 +54,7 @@ final class FrontEnds {
                 TableFrontEnd.start(vertx, edge, host, ports.table(), services.tables(), accounts, clock, listeners),
                 BIND_TIMEOUT_MILLIS, "the table service at port " + ports.table());
         AdminApi admin = NodeStart.await(
-                AdminApi.start(vertx, AdminSettings.of(config), host, ports.admin(), cloud),
+                AdminApi.start(vertx, AdminSettings.of(config), host, ports.admin(), cloud, metrics),
                 BIND_TIMEOUT_MILLIS, "the management API at port " + ports.admin());
         return new FrontEnds(blob, queue, table, admin);
     }

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.files.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,6 +72,7 @@ public final class Main implements Callable<Integer> {
             NodeSettings settings = NodeSettings.of(config);
             Path data = settings.dataDirectory();
             System.setProperty("lazuli.log.dir", data.resolve("log").toString());
+            System.setProperty("lazuli.log.format", new SettingsReader(config).oneOf("lazuli.log.format", "text", "json"));
             try (NodeDirectory directory = NodeDirectory.open(data, settings.configuredId())) {
                 Joining joining = joining(settings, directory);
                 noteDisk(directory);

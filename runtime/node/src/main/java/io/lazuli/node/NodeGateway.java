@@ -5,6 +5,7 @@ import io.lazuli.admin.GatewayView;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.GatewayPlace;
 import io.lazuli.gateway.GatewaySettings;
+import io.lazuli.gateway.RequestObserver;
 import io.lazuli.gateway.TrafficListener;
 import io.lazuli.gateway.feed.CloudRequestLog;
 import io.lazuli.gateway.feed.EdgeState;
@@ -62,6 +63,10 @@ final class NodeGateway implements GatewayView, AutoCloseable {
 
     void onTraffic(TrafficListener listener) {
         gateway.onTraffic(listener);
+    }
+
+    void observe(RequestObserver observer) {
+        gateway.observe(observer);
     }
 
     boolean isDrained(NodeId node) {

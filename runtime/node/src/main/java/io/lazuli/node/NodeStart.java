@@ -33,6 +33,7 @@ import io.lazuli.node.entity.Entities;
 import io.lazuli.node.membership.Downing;
 import io.lazuli.node.membership.Entering;
 import io.lazuli.node.membership.OtherClusters;
+import io.lazuli.node.monitoring.Monitoring;
 import io.lazuli.node.packages.StoredPackages;
 import io.lazuli.node.state.RoleState;
 import io.lazuli.node.usage.HourlyRows;
@@ -69,6 +70,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -199,10 +201,15 @@ final class NodeStart {
                 new HourlyRows(stores.rowStore()), new StoredDocuments(stores.rowStore(), blocking), leadsStore(storeNode), clock);
         started.push(billing);
         billing.start(config, fabric, warnings, new LogExpiry(logContainers, accounts.names(), cloudAccounts.service(), clock));
+        Monitoring monitoring = startMonitoring(system, web);
+        storeNode.ifPresent(replicas -> monitoring.watchStorage(system, replicas, chunkNode.orElseThrow(), stores.rowStore()));
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
         if (settings.isCompute()) {
             NodeExits.watch(facts.node(), directory.host().resolve("exits"), fabric::noteExit, Clock.system());
-            InstanceShutdown.register(system, spawn(system, agent(packages, entities, usage.runs()), "agent", DispatcherSelector.defaultDispatcher()));
+            ActorRef<NodeAgentProtocol.Command> agent =
+                    spawn(system, agent(packages, entities, usage.runs()), "agent", DispatcherSelector.defaultDispatcher());
+            InstanceShutdown.register(system, agent);
+            monitoring.watchInstances(system, agent);
         }
         if (settings.isEdge()) {
             AccountKeyCache cache = cloudAccounts.newCache();
@@ -212,6 +219,7 @@ final class NodeStart {
             NodeGateway gateway = new NodeGateway(system, config, settings, facts.node(), fabricSettings.cloudDomain(), clock);
             gateway.onTraffic(usage.gatewayTraffic());
             started.push(gateway);
+            gateway.observe(monitoring.gatewayRequests());
             spawn(system, gateway.feed(warnings), "gateway", DispatcherSelector.defaultDispatcher());
             ClusterView view = new ClusterView(
                     system, settings, roster, stores, storeSettings.maxGroups(), services.queues(), home, fabric, all::areKnown,
@@ -224,7 +232,7 @@ final class NodeStart {
                     new TablePartitions(services.tables(), all, stores.leaderBoard()),
                     new StoredChunks(chunks.upkeep()), quotas, billing, new AccountBlobSettings(services.blobs(), all),
                     new NodeRetirements(view, stores), gateway, packages, entities.operations()),
-                    usage.quotaGate(), usage.storageRequests(), analytics);
+                    monitoring.endpoint(), monitoring.storageRequests(), usage.quotaGate(), usage.storageRequests(), analytics);
             shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
         }
         storeNode.ifPresent(replicas -> shutdown.addTask(
@@ -237,6 +245,16 @@ final class NodeStart {
         enter(system, storeNode);
         LOG.info("node {} has started; it joins by way of {}", directory.id(), joining.seeds());
         return node;
+    }
+
+    private Monitoring startMonitoring(ActorSystem<?> system, Web web) {
+        Monitoring monitoring = new Monitoring(config, settings.cloudName(), facts.node(), clock);
+        started.push(monitoring);
+        monitoring.watchCluster(system, warnings);
+        OptionalInt adminPort = settings.isEdge() ? OptionalInt.of(settings.ports().admin()) : OptionalInt.empty();
+        await(monitoring.listen(web.vertx(), settings.bindHost(), adminPort, settings.ports().cluster()),
+                SPAWN_TIMEOUT.toMillis(), "the metrics at lazuli.ports.metrics");
+        return monitoring;
     }
 
     /** The system's directory for temporary files may be in memory, and keeps what a crash leaves there. */

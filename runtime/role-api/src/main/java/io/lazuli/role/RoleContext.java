@@ -64,6 +64,17 @@ public interface RoleContext {
     default void heartbeat() {}
 
     /**
+     * The headers that tie a call to the web request that this thread handles: {@code X-Request-Id}, and {@code traceparent} and
+     * {@code tracestate} if it is traced. Add them to calls to storage and to other roles; {@link #queue} does so itself. They
+     * are not part of a storage signature.
+     *
+     * @return an immutable map; empty on a thread that handles no web request
+     */
+    default Map<String, String> traceHeaders() {
+        return Map.of();
+    }
+
+    /**
      * A directory of this instance alone, as an absolute path. It is empty at each start and removed when the instance
      * ends. Relative paths do not lead here, because instances share a process.
      *

@@ -3,6 +3,7 @@ package io.lazuli.host.code;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.lazuli.host.log.CurrentRequest;
 import io.lazuli.host.log.InstanceLog;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -87,6 +88,7 @@ final class HandlerServer {
         Thread.currentThread().setContextClassLoader(handler.getClass().getClassLoader());
         RoleOutput.to(log);
         HandlerExchange exchange = new HandlerExchange(received);
+        CurrentRequest.enter(received.getRequestHeaders());
         try {
             handler.handle(exchange);
             exchange.finish();
@@ -95,6 +97,8 @@ final class HandlerServer {
                 log.write("ERROR", received.getRequestMethod() + " " + received.getRequestURI().getRawPath() + " failed", e);
             }
             exchange.fail();
+        } finally {
+            CurrentRequest.leave();
         }
     }
 }

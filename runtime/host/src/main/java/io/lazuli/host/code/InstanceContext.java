@@ -2,6 +2,7 @@ package io.lazuli.host.code;
 
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.log.CurrentRequest;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.queue.QueueClient;
@@ -140,6 +141,11 @@ final class InstanceContext implements RoleContext {
     @Override
     public RoleQueue queue(String name) {
         return queues.queue(name, stopped);
+    }
+
+    @Override
+    public Map<String, String> traceHeaders() {
+        return CurrentRequest.traceHeaders();
     }
 
     @Override

@@ -53,7 +53,8 @@ public final class InstanceLog implements AutoCloseable {
     /** Appends a record; its further lines are kept as they are. */
     public void write(String level, String text) {
         String bounded = text.length() <= MAX_RECORD_CHARS ? text : text.substring(0, MAX_RECORD_CHARS) + "…";
-        append((STAMP.format(Instant.now()) + " " + level + " " + bounded.stripTrailing() + "\n").getBytes(StandardCharsets.UTF_8));
+        append((STAMP.format(Instant.now()) + " " + level + " " + CurrentRequest.logPrefix() + bounded.stripTrailing() + "\n")
+                .getBytes(StandardCharsets.UTF_8));
     }
 
     public void write(String level, String text, Throwable thrown) {

@@ -2,6 +2,7 @@ package io.lazuli.host.queue;
 
 import io.lazuli.host.HostSettings.QueueSettings;
 import io.lazuli.host.StorageAccess;
+import io.lazuli.host.log.CurrentRequest;
 import io.lazuli.kernel.Clock;
 import io.lazuli.role.RoleQueue;
 import io.lazuli.role.RoleStorageException;
@@ -184,7 +185,7 @@ public final class QueueClient {
 
     private Optional<HttpResponse<byte[]>> sendOnce(
             URI uri, String method, byte[] body, Duration maxWait, CompletableFuture<Void> givenUp) throws IOException {
-        Map<String, String> headers = new LinkedHashMap<>();
+        Map<String, String> headers = new LinkedHashMap<>(CurrentRequest.traceHeaders());
         headers.put("x-ms-version", VERSION);
         if (body.length > 0) {
             headers.put("Content-Type", "application/xml");

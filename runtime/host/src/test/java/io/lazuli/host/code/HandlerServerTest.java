@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpHandler;
+import io.lazuli.host.log.CurrentRequest;
 import io.lazuli.host.log.InstanceLog;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,6 +159,20 @@ class HandlerServerTest {
         Socket client = connect();
         ask(client, GET, END_OF_HEAD);
         assertTrue(ask(client, GET, END_OF_HEAD).startsWith("HTTP/1.1 204"));
+    }
+
+    @Test
+    void aHandlerKnowsTheUsableTraceHeadersOfItsRequestAndLogsItsId() throws IOException {
+        serve(exchange -> {
+            log.write("INFO", new TreeMap<>(CurrentRequest.traceHeaders()).toString());
+            exchange.sendResponseHeaders(204, -1);
+        });
+        Socket client = connect();
+        ask(client, "GET / HTTP/1.1\r\nx-request-id: abc\r\nTraceParent: p\r\ntracestate: ä\r\n\r\n", END_OF_HEAD);
+        ask(client, GET, END_OF_HEAD);
+
+        String logged = Files.readString(directory.resolve("log"));
+        assertTrue(logged.contains("INFO [abc] {X-Request-Id=abc, traceparent=p}\n") && logged.endsWith("INFO {}\n"), logged);
     }
 
     private void serve(HttpHandler handler) throws IOException {

@@ -15,6 +15,7 @@ import io.lazuli.storage.chunk.node.Chunks;
 import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.partition.blob.BlobService;
+import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.store.StoreNode;
 import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.Stores;
@@ -55,6 +56,9 @@ public final class StorageStack implements AutoCloseable {
     public final ActorTestKit kit;
     public final Stores stores;
     public final Partitions.Services services;
+    public final QueueService queues;
+    public Optional<StoreNode> replicas = Optional.empty();
+    public Optional<ChunkNode> chunkNode = Optional.empty();
     final Chunks chunks;
     final BlobService blobs;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -65,8 +69,6 @@ public final class StorageStack implements AutoCloseable {
         StoreSettings storeSettings = StoreSettings.of(CONFIG);
         ChunkSettings chunkSettings = ChunkSettings.of(CONFIG);
         Optional<String> raftAddress = Optional.empty();
-        Optional<StoreNode> replicas = Optional.empty();
-        Optional<ChunkNode> chunkNode = Optional.empty();
         if (founder.isEmpty()) {
             RaftHost raft = own(RaftHost.start(RaftSettings.of(CONFIG, "test", HOST, 0)));
             raftAddress = Optional.of(raft.self().address());
@@ -88,6 +90,7 @@ public final class StorageStack implements AutoCloseable {
                 PartitionSettings.of(CONFIG), clock);
         services.blobUpkeep().start(chunks.upkeep());
         blobs = services.blobs();
+        queues = services.queues();
         cluster().manager().tell(Join.create(founder.orElse(this).cluster().selfMember().address()));
         kit.createTestProbe().awaitAssert(Duration.ofMinutes(2), () -> {
             assertEquals(MemberStatus.up(), cluster().selfMember().status());

@@ -39,7 +39,7 @@ record Guestbook(Storage storage, RoleQueue queue) {
 
     static Guestbook of(RoleContext context) {
         String name = nameOf(context);
-        StorageAccount account = new StorageAccount(context.storageConnectionString(), RETRY_TIME);
+        StorageAccount account = new StorageAccount(context.storageConnectionString(), RETRY_TIME, context::traceHeaders);
         return new Guestbook(new RestStorage(account, name), context.queue(name));
     }
 

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -46,9 +47,11 @@ final class StorageAccount {
     private final Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Semaphore underWay = new Semaphore(MAX_REQUESTS_UNDER_WAY, /* fair= */ true);
     private final Duration retryTime;
+    private final Supplier<Map<String, String>> traceHeaders;
 
     /** @param retryTime how long a request may wait for its turn and be repeated */
-    StorageAccount(String connectionString, Duration retryTime) {
+    StorageAccount(String connectionString, Duration retryTime, Supplier<Map<String, String>> traceHeaders) {
+        this.traceHeaders = traceHeaders;
         this.retryTime = retryTime;
         for (String field : connectionString.split(";")) {
             String[] pair = field.split("=", 2);
@@ -78,6 +81,7 @@ final class StorageAccount {
             throws IOException {
         String account = field("AccountName");
         Map<String, String> signed = new TreeMap<>(headers);
+        signed.putAll(traceHeaders.get());
         signed.put("Authorization", "SharedKeyLite " + account + ":" + hmac(signedLines + "/" + account + uri.getRawPath()));
         long deadlineNanos = System.nanoTime() + retryTime.toNanos();
         try {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterEach;
@@ -72,6 +73,6 @@ class RestStorageTest {
         });
         server.start();
         String connection = "AccountName=a;AccountKey=a2V5cw==;TableEndpoint=http://127.0.0.1:" + server.getAddress().getPort();
-        return new RestStorage(new StorageAccount(connection, retryTime), "book");
+        return new RestStorage(new StorageAccount(connection, retryTime, Map::of), "book");
     }
 }

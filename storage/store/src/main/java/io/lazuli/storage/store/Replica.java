@@ -6,9 +6,11 @@ import io.lazuli.storage.store.raft.RaftGroup;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 
 /**
  * One group's replica on this node: the Raft group, its state machine, its committer. Calls of {@link GroupAccess} succeed
@@ -25,11 +27,20 @@ final class Replica implements GroupAccess, AutoCloseable {
     private final PointReads pointReads = new PointReads(this::readKeys);
     private long reclaimedIndex;
 
-    Replica(RaftGroup raft, RowStateMachine machine, ReadPool readPool, StoreSettings settings) {
+    Replica(RaftGroup raft, RowStateMachine machine, ReadPool readPool, StoreSettings settings, LongConsumer commitNanos) {
         this.raft = raft;
         this.machine = machine;
         this.readPool = readPool;
-        this.committer = new GroupCommitter(raft::submit, settings.maxEntryBytes(), settings.maxPendingBytes());
+        this.committer = new GroupCommitter(entry -> {
+            long startNanos = System.nanoTime();
+            CompletionStage<RaftGroup.Applied> applied = raft.submit(entry);
+            applied.thenRun(() -> commitNanos.accept(System.nanoTime() - startNanos));
+            return applied;
+        }, settings.maxEntryBytes(), settings.maxPendingBytes());
+    }
+
+    ReplicaFigures figures(long electionsWon, Set<String> databaseProperties) {
+        return new ReplicaFigures(raft.status(), electionsWon, machine.properties(databaseProperties));
     }
 
     RaftGroup raft() {

@@ -5,8 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -344,6 +347,24 @@ final class RowDatabase implements AutoCloseable {
             try (ReadOptions ofScan = new ReadOptions(options)) {
                 return RowDatabase.this.scan(ofScan, from, to, maxRows, maxBytes, reverse);
             }
+        }
+    }
+
+    /** Numeric properties of RocksDB by their names; none if it is closed. */
+    Map<String, Long> properties(Set<String> names) {
+        use.lock();
+        try {
+            Map<String, Long> values = new HashMap<>();
+            if (rocks != null) {
+                for (String name : names) {
+                    values.put(name, rocks.getLongProperty(name));
+                }
+            }
+            return values;
+        } catch (RocksDBException e) {
+            throw new IllegalStateException("cannot read the properties of " + directory, e);
+        } finally {
+            use.unlock();
         }
     }
 

@@ -241,6 +241,10 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
     }
 
     /** Only when no thread applies any more. */
+    Map<String, Long> properties(Set<String> names) {
+        return database.properties(names);
+    }
+
     @Override
     public void close() {
         database.close();

@@ -78,6 +78,8 @@ public final class StoreNode implements AutoCloseable {
     private final CopyOnWriteArrayList<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
     private final LeadershipBan leadershipBan = new LeadershipBan();
     private final Set<Integer> halfReopened = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, Long> electionsWon = new ConcurrentHashMap<>();
+    private volatile ReplicaFigures.CommitListener commitListener = (group, durationNanos) -> {};
     private volatile boolean leaving;
     private boolean closed;
 
@@ -241,6 +243,17 @@ public final class StoreNode implements AutoCloseable {
         return diskHealth;
     }
 
+    /** Of the replicas that are open; blocks. */
+    public List<ReplicaFigures> figures(Set<String> databaseProperties) {
+        return replicas.entrySet().stream()
+                .map(open -> open.getValue().figures(electionsWon.getOrDefault(open.getKey(), 0L), databaseProperties)).toList();
+    }
+
+    /** Replaces the listener before it. */
+    public void onCommit(ReplicaFigures.CommitListener listener) {
+        commitListener = listener;
+    }
+
     NodeId node() {
         return node;
     }
@@ -322,7 +335,7 @@ public final class StoreNode implements AutoCloseable {
             Path log = home.resolve("raft");
             DurableFiles.createDirectory(log);
             RaftGroup raft = opener.open(group, incarnation, peers, machine, log);
-            replicas.put(group, new Replica(raft, machine, readPool, settings));
+            replicas.put(group, new Replica(raft, machine, readPool, settings, nanos -> commitListener.committed(group, nanos)));
         } catch (IOException | RuntimeException e) {
             machine.close();
             throw e;
@@ -403,6 +416,7 @@ public final class StoreNode implements AutoCloseable {
     private void onLeadership(int group, boolean leading, long term) {
         if (leading) {
             ledTerms.put(group, term);
+            electionsWon.merge(group, 1L, Long::sum);
         } else {
             ledTerms.remove(group);
         }

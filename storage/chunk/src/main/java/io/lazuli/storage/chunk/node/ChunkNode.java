@@ -3,6 +3,7 @@ package io.lazuli.storage.chunk.node;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.ChunkBuffers;
+import io.lazuli.storage.chunk.ChunkNodeStatus;
 import io.lazuli.storage.chunk.PooledBuffers;
 import io.lazuli.storage.chunk.custody.LocalNode;
 import io.lazuli.storage.chunk.local.LocalChunks;
@@ -11,6 +12,7 @@ import io.lazuli.storage.chunk.transport.ChunkServer;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 
 /**
  * What a storage node has of the chunk store before it is a member of a cluster, and until after it was one: its own chunks and the port at
@@ -71,6 +73,10 @@ public final class ChunkNode implements AutoCloseable {
     /** By group that this node is a voter of and has all chunks of, as of its last comparison: the nodes that it compared with. */
     public Map<Integer, Set<NodeId>> wholeGroups() {
         return local.wholeGroups();
+    }
+
+    public CompletionStage<ChunkNodeStatus> status() {
+        return local.status();
     }
 
     LocalNode local() {

@@ -1,0 +1,257 @@
+# promtool test rules alerts-test.yml
+# In each test the cloud is well for ten minutes, and the alert is silent. Then the trouble begins, and it fires.
+rule_files: [alerts.yml]
+tests:
+  - interval: 1m
+    input_series:
+      - series: 'up{job="lazuli", instance="a"}'
+        values: 1+0x9 0+0x60
+    alert_rule_test:
+      - {alertname: LazuliNodeDown, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliNodeDown
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, instance: "a"}
+            exp_annotations: {summary: "a does not answer scrapes."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_cluster_joined{job="lazuli", instance="a"}'
+        values: 1+0x9 0+0x60
+    alert_rule_test:
+      - {alertname: LazuliNodeNotJoined, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliNodeNotJoined
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, instance: "a"}
+            exp_annotations: {summary: "a runs, but is no member of the cluster."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_node_warnings{job="lazuli", instance="a"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliNodeWarns, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliNodeWarns
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, instance: "a"}
+            exp_annotations: {summary: "a has a warning. See 'lazuli status'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_metrics_source_up{job="lazuli", instance="a", source="queues"}'
+        values: 1+0x9 0+0x60
+    alert_rule_test:
+      - {alertname: LazuliMetricsIncomplete, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliMetricsIncomplete
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, instance: "a", source: "queues"}
+            exp_annotations: {summary: "a gives no figures of queues. See its node.log."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_raft_leader{job="lazuli", instance="a", group="0"}'
+        values: 1+0x9 0+0x60
+      - series: 'lazuli_raft_leader{job="lazuli", instance="b", group="0"}'
+        values: 0+0x9 0+0x60
+    alert_rule_test:
+      - {alertname: LazuliGroupWithoutLeader, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliGroupWithoutLeader
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, group: "0"}
+            exp_annotations: {summary: "Group 0 has no leader. Start the nodes that hold its replicas."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_raft_peer_up{job="lazuli", instance="a", group="0", peer="b"}'
+        values: 1+0x9 0+0x60
+    alert_rule_test:
+      - {alertname: LazuliReplicaDown, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliReplicaDown
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, instance: "a", group: "0", peer: "b"}
+            exp_annotations: {summary: "Group 0 lacks its replica at b."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_raft_lag_entries{job="lazuli", instance="a", group="0", peer="b"}'
+        values: 3+0x9 5000+0x60
+    alert_rule_test:
+      - {alertname: LazuliReplicaLags, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliReplicaLags
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, instance: "a", group: "0", peer: "b"}
+            exp_annotations: {summary: "The replica of group 0 at b is far behind."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_raft_term{job="lazuli", instance="a", group="0"}'
+        values: 0+0x9 2+2x60
+    alert_rule_test:
+      - {alertname: LazuliFrequentElections, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliFrequentElections
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, group: "0"}
+            exp_annotations: {summary: "Group 0 keeps changing its leader. Check network and load."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_raft_commit_duration_seconds_bucket{job="lazuli", instance="a", group="0", le="1.0"}'
+        values: 0+60x9 540+0x60
+      - series: 'lazuli_raft_commit_duration_seconds_bucket{job="lazuli", instance="a", group="0", le="2.5"}'
+        values: 0+60x9 600+60x60
+      - series: 'lazuli_raft_commit_duration_seconds_bucket{job="lazuli", instance="a", group="0", le="+Inf"}'
+        values: 0+60x9 600+60x60
+    alert_rule_test:
+      - {alertname: LazuliSlowCommits, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliSlowCommits
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, group: "0"}
+            exp_annotations: {summary: "Commits of group 0 take over a second. Check the disks."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_disk_free_bytes{job="lazuli", instance="a"}'
+        values: 900+0x9 150+0x60
+      - series: 'lazuli_disk_reserve_bytes{job="lazuli", instance="a"}'
+        values: 100+0x9 100+0x60
+    alert_rule_test:
+      - {alertname: LazuliDiskNearlyFull, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliDiskNearlyFull
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, instance: "a"}
+            exp_annotations: {summary: "a will soon refuse writes for lack of space."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_rocksdb_write_stopped{job="lazuli", instance="a", group="0"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliRocksDbStalled, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliRocksDbStalled
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, instance: "a", group: "0"}
+            exp_annotations: {summary: "RocksDB on a takes no writes for group 0."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_chunks_missing{job="lazuli", instance="a"}'
+        values: 0+0x9 4+0x60
+      - series: 'lazuli_chunks_damaged{job="lazuli", instance="a"}'
+        values: 0+0x9 0+0x60
+    alert_rule_test:
+      - {alertname: LazuliChunksMissing, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliChunksMissing
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, instance: "a"}
+            exp_annotations: {summary: "a lacks copies of chunks that repair has not brought back."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_storage_request_duration_seconds_count{job="lazuli", service="queue", status="201"}'
+        values: 0+100x9 1000+100x60
+      - series: 'lazuli_storage_request_duration_seconds_count{job="lazuli", service="queue", status="503"}'
+        values: 0+1x9 29+20x60
+    alert_rule_test:
+      - {alertname: LazuliStorageErrors, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliStorageErrors
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, service: "queue"}
+            exp_annotations: {summary: "Over 5% of queue requests fail."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_storage_request_duration_seconds_bucket{job="lazuli", service="table", le="1.0"}'
+        values: 0+60x9 540+0x60
+      - series: 'lazuli_storage_request_duration_seconds_bucket{job="lazuli", service="table", le="2.5"}'
+        values: 0+60x9 600+60x60
+      - series: 'lazuli_storage_request_duration_seconds_bucket{job="lazuli", service="table", le="+Inf"}'
+        values: 0+60x9 600+60x60
+      - series: 'lazuli_storage_request_duration_seconds_bucket{job="lazuli", service="blob", le="1.0"}'
+        values: 0+60x9 540+0x60
+      - series: 'lazuli_storage_request_duration_seconds_bucket{job="lazuli", service="blob", le="2.5"}'
+        values: 0+60x9 600+60x60
+      - series: 'lazuli_storage_request_duration_seconds_bucket{job="lazuli", service="blob", le="+Inf"}'
+        values: 0+60x9 600+60x60
+    alert_rule_test:
+      - {alertname: LazuliStorageSlow, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliStorageSlow
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, service: "table"}
+            exp_annotations: {summary: "Over 1% of table requests take more than a second."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_gateway_request_duration_seconds_count{job="lazuli", deployment="shop", role="web", status="2xx"}'
+        values: 0+100x9 1000+100x60
+      - series: 'lazuli_gateway_request_duration_seconds_count{job="lazuli", deployment="shop", role="web", status="5xx"}'
+        values: 0+1x9 29+20x60
+    alert_rule_test:
+      - {alertname: LazuliWebErrors, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliWebErrors
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, deployment: "shop", role: "web"}
+            exp_annotations: {summary: "Over 5% of the requests to shop/web fail."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_instances{job="lazuli", deployment="shop", role="web", state="Failed"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliInstancesNotReady, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliInstancesNotReady
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop", role: "web"}
+            exp_annotations: {summary: "shop/web has instances that are not Ready. See 'lazuli ps'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_instance_restarts_total{job="lazuli", deployment="shop", role="web"}'
+        values: 0+0x9 1+1x60
+    alert_rule_test:
+      - {alertname: LazuliInstancesRestart, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliInstancesRestart
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop", role: "web"}
+            exp_annotations: {summary: "shop/web keeps restarting. See 'lazuli logs'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_queue_oldest_message_age_seconds{job="lazuli", account="shop", queue="orders"}'
+        values: 0+0x9 60+60x60
+      - series: 'lazuli_queue_oldest_message_age_seconds{job="lazuli", account="shop", queue="orders-poison"}'
+        values: 0+0x9 60+60x60
+    alert_rule_test:
+      - {alertname: LazuliQueueStuck, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliQueueStuck
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, account: "shop", queue: "orders"}
+            exp_annotations: {summary: "A message in shop/orders has waited for over 15 minutes."}
+
+  - interval: 1m
+    input_series:
+      - series: 'jvm_gc_pause_seconds_sum{job="lazuli", instance="a"}'
+        values: 0+1x9 29+20x60
+    alert_rule_test:
+      - {alertname: LazuliGarbageCollection, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliGarbageCollection
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, instance: "a"}
+            exp_annotations: {summary: "a pauses for garbage collection a fifth of the time. Raise -Xmx."}

@@ -1,0 +1,144 @@
+# Alert rules for Prometheus. One job is one cloud, and its name begins with "lazuli".
+groups:
+  - name: lazuli
+    rules:
+      - alert: LazuliNodeDown
+        expr: up{job=~"lazuli.*"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer scrapes."
+
+      - alert: LazuliNodeNotJoined
+        expr: lazuli_cluster_joined == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} runs, but is no member of the cluster."
+
+      - alert: LazuliNodeWarns
+        expr: lazuli_node_warnings > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has a warning. See 'lazuli status'."
+
+      - alert: LazuliMetricsIncomplete
+        expr: lazuli_metrics_source_up == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} gives no figures of {{ $labels.source }}. See its node.log."
+
+      - alert: LazuliGroupWithoutLeader
+        expr: max by (job, group) (lazuli_raft_leader) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Group {{ $labels.group }} has no leader. Start the nodes that hold its replicas."
+
+      - alert: LazuliReplicaDown
+        expr: lazuli_raft_peer_up == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.group }} lacks its replica at {{ $labels.peer }}."
+
+      - alert: LazuliReplicaLags
+        expr: lazuli_raft_lag_entries > 1000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The replica of group {{ $labels.group }} at {{ $labels.peer }} is far behind."
+
+      - alert: LazuliFrequentElections
+        expr: delta((max by (job, group) (lazuli_raft_term))[15m:1m]) > 10
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.group }} keeps changing its leader. Check network and load."
+
+      - alert: LazuliSlowCommits
+        expr: |
+          histogram_quantile(0.99, sum by (job, group, le) (
+            rate(lazuli_raft_commit_duration_seconds_bucket[5m]))) > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Commits of group {{ $labels.group }} take over a second. Check the disks."
+
+      - alert: LazuliDiskNearlyFull
+        expr: lazuli_disk_free_bytes < 2 * lazuli_disk_reserve_bytes
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} will soon refuse writes for lack of space."
+
+      - alert: LazuliRocksDbStalled
+        expr: lazuli_rocksdb_write_stopped == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "RocksDB on {{ $labels.instance }} takes no writes for group {{ $labels.group }}."
+
+      - alert: LazuliChunksMissing
+        expr: lazuli_chunks_missing + lazuli_chunks_damaged > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} lacks copies of chunks that repair has not brought back."
+
+      - alert: LazuliStorageErrors
+        expr: |
+          sum by (job, service) (rate(lazuli_storage_request_duration_seconds_count{status=~"5.."}[5m]))
+            / sum by (job, service) (rate(lazuli_storage_request_duration_seconds_count[5m])) > 0.05
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Over 5% of {{ $labels.service }} requests fail."
+
+      - alert: LazuliStorageSlow
+        expr: |
+          histogram_quantile(0.99, sum by (job, service, le) (
+            rate(lazuli_storage_request_duration_seconds_bucket{service!="blob"}[5m]))) > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Over 1% of {{ $labels.service }} requests take more than a second."
+
+      - alert: LazuliWebErrors
+        expr: |
+          sum by (job, deployment, role) (rate(lazuli_gateway_request_duration_seconds_count{status="5xx"}[5m]))
+            / sum by (job, deployment, role) (rate(lazuli_gateway_request_duration_seconds_count[5m])) > 0.05
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Over 5% of the requests to {{ $labels.deployment }}/{{ $labels.role }} fail."
+
+      - alert: LazuliInstancesNotReady
+        expr: sum by (job, deployment, role) (lazuli_instances{state=~"Starting|Cycling|Failed|Unhealthy"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.deployment }}/{{ $labels.role }} has instances that are not Ready. See 'lazuli ps'."
+
+      - alert: LazuliInstancesRestart
+        expr: sum by (job, deployment, role) (increase(lazuli_instance_restarts_total[15m])) > 5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.deployment }}/{{ $labels.role }} keeps restarting. See 'lazuli logs'."
+
+      - alert: LazuliQueueStuck
+        expr: max by (job, account, queue) (lazuli_queue_oldest_message_age_seconds{queue!~".*-poison"}) > 900
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A message in {{ $labels.account }}/{{ $labels.queue }} has waited for over 15 minutes."
+
+      - alert: LazuliGarbageCollection
+        expr: sum by (job, instance) (rate(jvm_gc_pause_seconds_sum{job=~"lazuli.*"}[5m])) > 0.2
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} pauses for garbage collection a fifth of the time. Raise -Xmx."

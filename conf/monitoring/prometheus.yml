@@ -1,0 +1,14 @@
+# Prometheus for the cloud of ../node-1.conf to ../node-3.conf.
+global:
+  scrape_interval: 15s
+  evaluation_interval: 15s
+
+rule_files: [alerts.yml]
+
+scrape_configs:
+  - job_name: lazuli
+    authorization:
+      credentials_file: /etc/prometheus/lazuli-token      # holds lazuli.metrics.token, or lazuli.admin.token
+    static_configs:
+      # Every node. One without the duty edge has the port 27529.
+      - targets: ["10.0.0.11:10080", "10.0.0.12:10080", "10.0.0.13:10080"]

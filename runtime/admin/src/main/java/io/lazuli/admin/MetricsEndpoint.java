@@ -1,0 +1,83 @@
+package io.lazuli.admin;
+
+import io.lazuli.kernel.Failures;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/** Answers {@code /metrics}, beside the management API or on a port of its own. */
+public final class MetricsEndpoint implements Handler<HttpServerRequest> {
+
+    static final String PATH = "/metrics";
+
+    private static final int MAX_SCRAPES = 8;
+    private static final int IDLE_TIMEOUT_SECONDS = 120;
+
+    private final List<AdminAccess> ways;
+    private final Supplier<CompletionStage<String>> scrape;
+    private final Semaphore scrapes = new Semaphore(MAX_SCRAPES);
+
+    /**
+     * Opens no port.
+     *
+     * @param tokens of which a request needs one; without any, only programs of this machine are answered
+     * @param scrape gives the text format of Prometheus; it does not block, and completes within a few seconds
+     */
+    public MetricsEndpoint(List<String> tokens, Supplier<CompletionStage<String>> scrape) {
+        this.ways = tokens.isEmpty() ? List.of(new AdminAccess(Optional.empty()))
+                : tokens.stream().map(token -> new AdminAccess(Optional.of(token))).toList();
+        this.scrape = scrape;
+    }
+
+    /** Completes with the port. It stays open until Vert.x is closed. */
+    public CompletionStage<Integer> listen(Vertx vertx, String host, int port) {
+        HttpServerOptions options = new HttpServerOptions().setIdleTimeout(IDLE_TIMEOUT_SECONDS).setHttp2ClearTextEnabled(false);
+        return vertx.createHttpServer(options).requestHandler(this).listen(port, host).map(HttpServer::actualPort)
+                .toCompletionStage();
+    }
+
+    @Override
+    public void handle(HttpServerRequest request) {
+        if (!PATH.equals(request.path())) {
+            refuse(request, 404, "this port serves only " + PATH);
+        } else if (ways.stream().noneMatch(access -> allows(access, request))) {
+            request.response().putHeader("WWW-Authenticate", "Bearer");
+            refuse(request, 401, "send lazuli.metrics.token or lazuli.admin.token of this node as 'Authorization: Bearer TOKEN'");
+        } else if (!List.of(HttpMethod.GET, HttpMethod.HEAD).contains(request.method())) {
+            request.response().putHeader(HttpHeaders.ALLOW, "GET, HEAD");
+            refuse(request, 405, "only GET and HEAD are possible at " + PATH);
+        } else if (!scrapes.tryAcquire()) {
+            refuse(request, 503, "this node is already answering " + MAX_SCRAPES + " scrapes");
+        } else {
+            Future.succeededFuture().compose(begun -> Future.fromCompletionStage(scrape.get(), Vertx.currentContext()))
+                    .onFailure(failure -> refuse(request, 503, "the metrics cannot be read: " + Failures.cause(failure)))
+                    .compose(text -> request.response()
+                            .putHeader(HttpHeaders.CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8").end(text))
+                    .onComplete(sent -> scrapes.release());
+        }
+    }
+
+    private static boolean allows(AdminAccess access, HttpServerRequest request) {
+        try {
+            access.check(request);
+            return true;
+        } catch (AdminException refused) {
+            return false;
+        }
+    }
+
+    private static void refuse(HttpServerRequest request, int status, String reason) {
+        request.response().setStatusCode(status).putHeader(HttpHeaders.CONTENT_TYPE, "text/plain; charset=utf-8")
+                .end(reason + "\n");
+    }
+}

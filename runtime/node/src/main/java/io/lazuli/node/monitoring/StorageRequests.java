@@ -1,0 +1,91 @@
+package io.lazuli.node.monitoring;
+
+import io.lazuli.security.StorageService;
+import io.lazuli.storage.protocol.http.FinishedRequest;
+import io.lazuli.storage.protocol.http.RequestListener;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.net.HttpURLConnection;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** Measures, traces and logs the requests of the storage front ends. */
+final class StorageRequests implements RequestListener {
+
+    private static final String REQUESTS = "lazuli.account.requests";
+    private static final String RECEIVED = "lazuli.account.received.bytes";
+    private static final String SENT = "lazuli.account.sent.bytes";
+    private static final Map<String, String> HELP = Map.of(
+            REQUESTS, "Storage requests", RECEIVED, "Bodies of storage requests", SENT, "Bodies of storage answers");
+
+    private record Kind(StorageService service, String operation, int status) {}
+
+    private final MeterRegistry registry;
+    private final RequestLogger logger;
+    private final Tracing tracing;
+    private final Map<Kind, Timer> durations = new ConcurrentHashMap<>();
+    private final Busiest<String, NamedMeters<Counter>> accounts;
+
+    StorageRequests(MeterRegistry registry, int maxNames, RequestLogger logger, Tracing tracing) {
+        this.registry = registry;
+        this.logger = logger;
+        this.tracing = tracing;
+        accounts = new Busiest<>(maxNames, Busiest.OTHER, account -> new NamedMeters<>(registry, name ->
+                Counter.builder(name).description(HELP.get(name)).tag("account", account).register(registry)),
+                NamedMeters::remove);
+    }
+
+    void rank(long nowNanos) {
+        accounts.rank(nowNanos);
+    }
+
+    @Override
+    public void finished(FinishedRequest request) {
+        long latencyNanos = request.times().totalNanos() - request.times().pollNanos();
+        durations.computeIfAbsent(new Kind(request.service(), request.operation(), request.status()), this::timer)
+                .record(latencyNanos, TimeUnit.NANOSECONDS);
+        NamedMeters<Counter> account = accounts.use(accountExists(request) ? request.account() : Busiest.OTHER);
+        account.get(REQUESTS).ifPresent(Counter::increment);
+        account.get(RECEIVED).ifPresent(counter -> counter.increment((double) request.bytesIn()));
+        account.get(SENT).ifPresent(counter -> counter.increment((double) request.bytesOut()));
+        Tracing.Span span = tracing.begin(request.http().headers()::getAll, request.times().totalNanos());
+        logger.finished(span, request.status(), latencyNanos, () -> details(request));
+    }
+
+    /** Anybody can make up names. */
+    private static boolean accountExists(FinishedRequest request) {
+        return switch (request.credentials()) {
+            case SAS, SHARED_KEY -> true;
+            case ANONYMOUS, UNVERIFIED -> request.status() < HttpURLConnection.HTTP_MULT_CHOICE;
+        };
+    }
+
+    private Timer timer(Kind kind) {
+        return Histograms.of("lazuli.storage.request.duration", "Storage requests, without the wait of a long poll")
+                .tags("service", lower(kind.service().name()), "operation", lower(kind.operation()))
+                .tag("status", Integer.toString(kind.status())).register(registry);
+    }
+
+    private static RequestDetails details(FinishedRequest request) {
+        FinishedRequest.Times times = request.times();
+        String service = lower(request.service().name());
+        return new RequestDetails(service + " " + lower(request.operation()))
+                .text("request_id", Objects.requireNonNullElse(request.http().getHeader("X-Request-Id"), request.requestId()))
+                .text("storage_request_id", request.requestId())
+                .text("client_request_id", request.http().getHeader("x-ms-client-request-id"))
+                .text("account", request.account()).text("service", service).text("operation", lower(request.operation()))
+                .http(request.http().method().name(), request.head() == null ? "" : request.head().rawPath(), request.status())
+                .text("error", request.errorCode()).count("bytes_in", request.bytesIn()).count("bytes_out", request.bytesOut())
+                .time("total_ms", times.totalNanos()).time("receive_ms", times.receiveNanos()).time("poll_ms", times.pollNanos())
+                .time("queued_ms", times.queuedNanos()).time("service_ms", times.serviceNanos())
+                .time("send_ms", times.sendNanos());
+    }
+
+    private static String lower(String constant) {
+        return constant.toLowerCase(Locale.ROOT);
+    }
+}
