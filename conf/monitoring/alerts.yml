@@ -52,7 +52,7 @@ groups:
           summary: "The replica of group {{ $labels.group }} at {{ $labels.peer }} is far behind."
 
       - alert: LazuliFrequentElections
-        expr: delta((max by (job, group) (lazuli_raft_term))[15m:1m]) > 10
+        expr: delta((max by (job, group) (lazuli_raft_term))[15m:15s]) > 10
         for: 5m
         labels: {severity: warning}
         annotations:
