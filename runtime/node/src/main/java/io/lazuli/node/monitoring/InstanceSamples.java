@@ -31,7 +31,7 @@ final class InstanceSamples {
         for (InstanceStatus instance : instances) {
             RoleName role = named.contains(role(instance)) ? role(instance) : RoleName.OTHER;
             states.computeIfAbsent(role, name -> new ArrayList<>()).add(instance.state());
-            long more = instance.restartCount() - counted.getOrDefault(instance.copy(), 0);
+            long more = (long) instance.restartCount() - counted.getOrDefault(instance.copy(), 0);
             restarts.merge(role, more < 0 ? instance.restartCount() : more, Long::sum);
             seen.put(instance.copy(), instance.restartCount());
         }

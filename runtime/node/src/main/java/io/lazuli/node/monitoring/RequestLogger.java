@@ -2,6 +2,7 @@ package io.lazuli.node.monitoring;
 
 import io.lazuli.kernel.Clock;
 import java.net.HttpURLConnection;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -49,7 +50,9 @@ final class RequestLogger {
                 all.count("skipped", skippedBefore);
             }
             LoggingEventBuilder line = LOG.atInfo();
-            all.fields().forEach(line::addKeyValue);
+            for (Map.Entry<String, Object> field : all.fields().entrySet()) {
+                line = line.addKeyValue(field.getKey(), field.getValue());
+            }
             line.log((slow ? "slow " : "") + (failed ? "failed " : "") + kind + " request");
         });
     }
