@@ -60,7 +60,7 @@ public final class BudgetWatch {
         Map<String, Deployments.Scale> all = deployments.all();
         all.forEach((name, now) -> {
             if (mustStop.test(name)) {
-                attempt("deployment '" + name + "'", problems, () -> stop(name, now));
+                attempt("deployment '" + name + "'", problems, () -> stop(name, now, problems));
             }
         });
         book.stopped().forEach((name, former) -> {
@@ -71,8 +71,15 @@ public final class BudgetWatch {
         });
     }
 
-    private void stop(String name, Deployments.Scale now) {
-        if (!now.zeroed().isEmpty()) {
+    /** A stop would end an update's migration, or let its remaining steps pass without a health check. */
+    private void stop(String name, Deployments.Scale seen, List<String> problems) {
+        if (deployments.isUpdating(name)) {
+            problems.add("a budget stops deployment '" + name + "' when its update has ended");
+            return;
+        }
+        if (!seen.zeroed().isEmpty()) {
+            // An update may have ended since the counts were read.
+            Deployments.Scale now = deployments.all().getOrDefault(name, seen);
             budgets.book().update(book -> book.stopping(name, now));
             deployments.scale(name, now.zeroed());
             LOG.warn("a budget has stopped deployment '{}', which had the instances {}", name, now.counts());

@@ -11,6 +11,9 @@ public interface Deployments {
     /** By name, without those that are being removed. */
     Map<String, Scale> all();
 
+    /** Whether an update of it is under way and not paused. */
+    boolean isUpdating(String deployment);
+
     void scale(String deployment, Map<String, Integer> counts);
 
     /** Stops the runs of its jobs. */

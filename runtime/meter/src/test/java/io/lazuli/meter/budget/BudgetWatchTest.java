@@ -41,6 +41,7 @@ class BudgetWatchTest implements Deployments {
     private long createdAtMillis = 1;
     private boolean inCharge = true;
     private boolean answersAreLost;
+    private boolean updating;
 
     @BeforeEach
     void use() {
@@ -131,6 +132,16 @@ class BudgetWatchTest implements Deployments {
         assertEquals("", checkAt("2026-11-01T10"));
     }
 
+    @Test
+    void aStopWaitsForTheEndOfAnUpdate() {
+        set("b", 10, "", true);
+        updating = true;
+        assertAfterCheck(RUNNING);
+        assertEquals(Set.of(), runsStopped);
+        updating = false;
+        assertAfterCheck(STOPPED);
+    }
+
     private BudgetWatch newWatch() {
         return new BudgetWatch(budgets, this, warnings, () -> inCharge, cloud.clock);
     }
@@ -154,6 +165,11 @@ class BudgetWatchTest implements Deployments {
     @Override
     public Map<String, Scale> all() {
         return Map.of("shop", new Scale(createdAtMillis, Map.copyOf(shop)), "untagged", new Scale(1, RUNNING));
+    }
+
+    @Override
+    public boolean isUpdating(String deployment) {
+        return updating;
     }
 
     @Override

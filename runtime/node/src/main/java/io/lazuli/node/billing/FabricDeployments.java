@@ -1,6 +1,7 @@
 package io.lazuli.node.billing;
 
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.meter.budget.Deployments;
@@ -19,6 +20,12 @@ record FabricDeployments(FabricService fabric) implements Deployments {
     private static Scale scaleOf(FabricService.DeploymentInfo deployment) {
         return new Scale(deployment.createdAtMillis(), deployment.roles().stream().filter(role -> role.kind() != RoleKind.JOB)
                 .collect(Collectors.toMap(FabricService.RoleInfo::name, FabricService.RoleInfo::instances)));
+    }
+
+    @Override
+    public boolean isUpdating(String deployment) {
+        return Blocking.await(fabric.updates().history(deployment)).update()
+                .filter(update -> update.stage() != UpdateStage.PAUSED).isPresent();
     }
 
     @Override
