@@ -116,6 +116,9 @@ record BillingRoutes(BillingOperations operations, FabricService fabric, Account
             String currency = operations.budgets().currency();
             operations.budgets().set(name, present -> {
                 Budget former = present.orElse(new Budget(Scope.ALL, amount, currency, DEFAULT_WARN_AT, "", false));
+                if (stop.orElse(former.stop())) {
+                    scope.ifPresent(Scope::requireValueForStop);
+                }
                 return new Budget(scope.orElse(former.scope()), amount, currency, warnAt.orElse(former.warnAt()),
                         webhook.orElse(former.webhook()), stop.orElse(former.stop()));
             });

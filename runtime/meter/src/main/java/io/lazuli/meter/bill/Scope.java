@@ -3,6 +3,7 @@ package io.lazuli.meter.bill;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.lazuli.meter.Inputs;
+import io.lazuli.meter.MeterException;
 import io.lazuli.meter.Owner;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,14 @@ public record Scope(@JsonValue String text) {
 
     public Optional<Owner> owner() {
         return text.isEmpty() || text.contains("=") ? Optional.empty() : Optional.of(Owner.parse(text));
+    }
+
+    /** Refuses the wide scopes that an empty shell variable yields: all owners, and those without a tag. */
+    public void requireValueForStop() {
+        if (text.matches("([^=]*=)?")) {
+            throw MeterException.invalid("the scope '" + text + "' has no value, so the budget could stop any deployment; "
+                    + "if that is meant, set the scope with --no-stop first, then --stop without --for");
+        }
     }
 
     /** A tag with an empty value covers those that lack it. */

@@ -1,12 +1,14 @@
 package io.lazuli.meter.budget;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.meter.MemoryCloud;
 import io.lazuli.meter.Meter;
+import io.lazuli.meter.MeterException;
 import io.lazuli.meter.MeterJson;
 import io.lazuli.meter.Owner;
 import io.lazuli.meter.UsageKey;
@@ -140,6 +142,12 @@ class BudgetWatchTest implements Deployments {
         assertEquals(Set.of(), runsStopped);
         updating = false;
         assertAfterCheck(STOPPED);
+    }
+
+    @Test
+    void aScopeWithoutAValueIsRefusedForAStop() {
+        List.of("", "team=", "team= ").forEach(text -> assertThrows(MeterException.class, new Scope(text)::requireValueForStop));
+        List.of("deployment/shop", "team=shop", "team=a=").forEach(text -> new Scope(text).requireValueForStop());
     }
 
     private BudgetWatch newWatch() {
