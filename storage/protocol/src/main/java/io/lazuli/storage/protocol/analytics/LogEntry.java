@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  *
  * @param fields the 29 that follow the version
  */
-record LogEntry(Instant started, Instant ended, LoggedOperations.Type type, String fields) {
+record LogEntry(Instant started, Instant ended, LoggedOperations.Type type, boolean unverified, String fields) {
+    private static final int MAX_UNVERIFIED_FIELD_CHARS = 256;
     private static final DateTimeFormatter START_TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSS'Z'", Locale.ENGLISH).withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter MODIFIED_TIME =
@@ -59,8 +60,18 @@ record LogEntry(Instant started, Instant ended, LoggedOperations.Type type, Stri
                 quoted(sent.get("Content-MD5")), quoted(answered.get("Content-MD5")), quoted(answered.get("ETag")),
                 modified(answered.get("Last-Modified")), quoted(conditions(sent)), quoted(sent.get("User-Agent")),
                 quoted(masked(sent.get("Referer"))), quoted(sent.get("x-ms-client-request-id")));
-        return new LogEntry(started, now, LoggedOperations.type(request),
-                fields.map(Object::toString).collect(Collectors.joining(";")));
+        boolean unverified = LoggedOperations.isUnverified(request);
+        return new LogEntry(started, now, LoggedOperations.type(request), unverified, fields.map(Object::toString)
+                .map(field -> unverified ? truncated(field) : field).collect(Collectors.joining(";")));
+    }
+
+    /** Keeps the closing quote, and no part of an escape. */
+    private static String truncated(String field) {
+        if (field.length() <= MAX_UNVERIFIED_FIELD_CHARS) {
+            return field;
+        }
+        return field.substring(0, MAX_UNVERIFIED_FIELD_CHARS - 1).replaceFirst("&[^;]*$", "")
+                + (field.startsWith("\"") ? "\"" : "");
     }
 
     String line(String version) {

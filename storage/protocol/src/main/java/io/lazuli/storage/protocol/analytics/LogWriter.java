@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,8 @@ final class LogWriter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
     private static final int FLUSH_BYTES = 4 << 20;
     private static final int MAX_BUFFERED_BYTES = 16 << 20;
+    /** For each account and flush. The account pays for its logs, and they count towards its quota. */
+    private static final int MAX_UNVERIFIED_ENTRIES = 20;
 
     private final LogContainers containers;
     private final AccountKeys accounts;
@@ -36,6 +39,7 @@ final class LogWriter implements AutoCloseable {
     /** Only on {@link #thread}. */
     private final List<LogBatch> unwritten = new ArrayList<>();
     private final Map<LogBatch.Target, LogBatch> open = new LinkedHashMap<>();
+    private final Map<String, Long> unverifiedByAccount = new HashMap<>();
     private int openBytes;
     private int bufferedBytes;
     private long droppedEntries;
@@ -53,6 +57,9 @@ final class LogWriter implements AutoCloseable {
     }
 
     private synchronized void add(LogBatch.Target target, LogEntry entry, byte[] line) {
+        if (entry.unverified() && unverifiedByAccount.merge(target.account(), 1L, Long::sum) > MAX_UNVERIFIED_ENTRIES) {
+            return;
+        }
         if (bufferedBytes + line.length > MAX_BUFFERED_BYTES) {
             droppedEntries++;
             return;
@@ -116,6 +123,7 @@ final class LogWriter implements AutoCloseable {
         }
         List<LogBatch> batches = List.copyOf(open.values());
         open.clear();
+        unverifiedByAccount.clear();
         openBytes = 0;
         droppedEntries = 0;
         return batches;

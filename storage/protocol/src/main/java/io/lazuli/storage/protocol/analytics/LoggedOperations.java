@@ -58,6 +58,14 @@ final class LoggedOperations {
                 && (request.status() / 100 != 4 || Authentication.of(request.head()) != Authentication.ANONYMOUS);
     }
 
+    /** Whether anybody could have sent it, also to a private account. */
+    static boolean isUnverified(FinishedRequest request) {
+        return switch (request.credentials()) {
+            case SAS, SHARED_KEY -> false;
+            case ANONYMOUS, UNVERIFIED -> request.status() >= 400 || request.operation().equals("PREFLIGHT");
+        };
+    }
+
     static Type type(FinishedRequest request) {
         if (request.operation().startsWith("DELETE_") || request.operation().equals("CLEAR_MESSAGES")) {
             return Type.DELETE;

@@ -111,6 +111,24 @@ class AnalyticsLogsTest {
         wire.send("DELETE", FOLDER + "000000.log", "").is(202);
     }
 
+    @Test
+    void strangersLeaveOnlyAFewShortEntriesInEachLog() {
+        switchOn("1.0", true);
+        String name = "a".repeat(500);
+        for (String log : List.of("000001.log", "000002.log")) {
+            for (int i = 0; i < 25; i++) {
+                seen(wire.sendUnsigned("GET", "/box/" + name + "?sv=2023-11-03&sr=b&sp=r&se=2099-01-01&sig=anVuaw"));
+            }
+            get("/box/" + name).is(404, "BlobNotFound");
+            logs.flush().join();
+
+            List<String> lines = get(FOLDER + log).is(200).text().lines().toList();
+            assertEquals(20, lines.stream().filter(line -> line.contains("SASAuthorizationError")).count());
+            assertEquals(List.of(lines.getLast()), lines.stream().filter(line -> line.contains(name)).toList());
+            lines.forEach(line -> assertEquals(30, fields(line).size(), line));
+        }
+    }
+
     /** This request is the log 000000. */
     private void switchOn(String version, boolean reads) {
         seen(wire.put("?restype=service&comp=properties", """
