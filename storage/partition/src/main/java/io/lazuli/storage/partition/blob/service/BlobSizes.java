@@ -17,7 +17,7 @@ import java.util.Map;
 
 /**
  * Adds up the bytes of a container by tier, from its index rows in order. Content that snapshots or versions share counts once,
- * in the tier of the first state that names it.
+ * in the tier of the first state that names it. Each Put Block List makes a new content, so the blocks that it keeps count again.
  */
 public final class BlobSizes {
 
