@@ -9,6 +9,8 @@ final class RateLimit {
     private static final double SECOND_NANOS = 1e9;
     /** Time constant of the moving averages. Nodes report at different moments, so one second alone says little. */
     private static final double SMOOTHING_SECONDS = 2;
+    /** Of the quota. Refused anonymous requests are no demand, so a node with only those would never get a share again. */
+    private static final double MIN_SHARE = 0.02;
 
     private final double quota;
     private double share;
@@ -67,6 +69,7 @@ final class RateLimit {
             ownRate += weight * (reported / seconds - ownRate);
             othersRate += weight * (Math.max(0, newTotal - total - reported) / seconds - othersRate);
             share = ownRate + othersRate <= quota ? quota - othersRate : quota * ownRate / (ownRate + othersRate);
+            share = Math.max(share, quota * MIN_SHARE);
         }
         total = newTotal;
         totalNanos = nowNanos;

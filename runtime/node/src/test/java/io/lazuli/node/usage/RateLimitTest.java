@@ -1,16 +1,30 @@
 package io.lazuli.node.usage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RateLimitTest {
 
     private static final int QUOTA = 100;
+
+    @Test
+    void anonymousReadersAreAdmittedWhileOtherNodesAskForMoreThanTheQuota() {
+        RateLimit node = new RateLimit(QUOTA, 0);
+        for (long second = 0; second < 30; second++) {
+            long nanos = TimeUnit.SECONDS.toNanos(second);
+            node.report();
+            node.learn(second * 10 * QUOTA, nanos);
+            assertTrue(node.hasToken(nanos), "second " + second);
+            node.take(nanos);
+        }
+    }
 
     /** Three nodes, each of which reports at another moment of the second. */
     @ParameterizedTest
