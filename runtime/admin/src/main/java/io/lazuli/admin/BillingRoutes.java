@@ -127,12 +127,20 @@ record BillingRoutes(BillingOperations operations, FabricService fabric, Account
 
     CompletionStage<Answer> removeBudget(RoutingContext request) {
         String name = request.pathParam("name");
-        return budgetsAfter(() -> operations.budgets().remove(name));
+        return confirm(name, () -> operations.budgets().remove(name));
     }
 
     CompletionStage<Answer> resumeBudget(RoutingContext request) {
         String name = request.pathParam("name");
-        return budgetsAfter(() -> operations.budgets().resume(name));
+        return confirm(name, () -> operations.budgets().resume(name));
+    }
+
+    /** Reads no usage, which needs every group of the store. */
+    private CompletionStage<Answer> confirm(String name, Runnable change) {
+        return answer(() -> {
+            change.run();
+            return Map.of("name", name);
+        });
     }
 
     private CompletionStage<Answer> budgetsAfter(Runnable change) {

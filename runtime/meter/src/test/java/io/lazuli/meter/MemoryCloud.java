@@ -23,6 +23,7 @@ public final class MemoryCloud implements Documents, HourlyUsage {
     public final Map<String, String> documents = new ConcurrentHashMap<>();
     public final List<UsageRow> rows = new ArrayList<>();
     public final ManualClock clock = new ManualClock(0);
+    public boolean usageIsAway;
 
     /** Takes a time such as {@code 2026-11-01T00}. */
     public void setTime(String hour) {
@@ -37,6 +38,9 @@ public final class MemoryCloud implements Documents, HourlyUsage {
 
     @Override
     public CompletionStage<Void> read(Instant from, Instant until, Consumer<List<UsageRow>> pages) {
+        if (usageIsAway) {
+            return CompletableFuture.failedFuture(new IllegalStateException("no leader"));
+        }
         pages.accept(rows.stream().filter(row -> !row.hour().isBefore(from) && row.hour().isBefore(until))
                 .filter(row -> row.hour().toEpochMilli() < clock.epochMillis()).toList());
         return CompletableFuture.completedFuture(null);

@@ -103,7 +103,8 @@ public final class BudgetCommand extends CloudCommand {
 
         @Override
         public Integer call() {
-            console().print(table(admin().post(path(name) + "/resume", Map.of())) + "\n" + STARTS_AGAIN);
+            admin().post(path(name) + "/resume", Map.of());
+            console().print("Resumed. " + STARTS_AGAIN);
             return 0;
         }
     }

@@ -43,7 +43,17 @@ public final class BudgetWatch {
             show(List.of());
             return;
         }
-        Charges charges = budgets.charges();
+        Charges charges;
+        try {
+            charges = budgets.charges();
+        } catch (RuntimeException e) {
+            // Usage needs every group of the store. Starting what a person has released does not.
+            List<String> problems = new ArrayList<>(List.of("budgets cannot read the usage now"));
+            budgets.released(book).forEach(name ->
+                    attempt("deployment '" + name + "'", problems, () -> start(name, book, deployments.all())));
+            show(problems);
+            throw e;
+        }
         List<BudgetStatus> statuses = BudgetStatus.of(book, charges);
         List<String> texts = new ArrayList<>(statuses.stream().map(BudgetStatus::text).filter(text -> !text.isEmpty()).toList());
         List<Scope> exhausted = statuses.stream().filter(BudgetStatus::stopping).map(BudgetStatus::scope).toList();
@@ -63,10 +73,9 @@ public final class BudgetWatch {
                 attempt("deployment '" + name + "'", problems, () -> stop(name, now, problems));
             }
         });
-        book.stopped().forEach((name, former) -> {
+        book.stopped().keySet().forEach(name -> {
             if (!mustStop.test(name)) {
-                attempt("deployment '" + name + "'", problems,
-                        () -> start(name, all.containsKey(name) ? all.get(name).missingFrom(former) : Map.of()));
+                attempt("deployment '" + name + "'", problems, () -> start(name, book, all));
             }
         });
     }
@@ -87,7 +96,8 @@ public final class BudgetWatch {
         deployments.stopRuns(name);
     }
 
-    private void start(String name, Map<String, Integer> counts) {
+    private void start(String name, BudgetBook known, Map<String, Deployments.Scale> all) {
+        Map<String, Integer> counts = all.containsKey(name) ? all.get(name).missingFrom(known.stopped().get(name)) : Map.of();
         if (!counts.isEmpty()) {
             deployments.scale(name, counts);
             LOG.info("no budget stops deployment '{}' any more; it has the instances {} again", name, counts);

@@ -2,9 +2,11 @@ package io.lazuli.meter.budget;
 
 import io.lazuli.meter.Documents;
 import io.lazuli.meter.JsonDocument;
+import io.lazuli.meter.Owner;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.bill.Charges;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -44,6 +46,17 @@ public final class Budgets {
 
     JsonDocument<BudgetBook> book() {
         return book;
+    }
+
+    /** The stopped deployments that no budget would stop, whatever is spent. Reads no usage. */
+    List<String> released(BudgetBook all) {
+        String month = billing.openMonth().toString();
+        Map<String, Map<String, String>> tags = billing.tags();
+        return all.stopped().keySet().stream().filter(name -> {
+            String owner = Owner.deployment(name).toString();
+            return all.budgets().values().stream().noneMatch(entry -> entry.budget().stop() && !entry.in(month).resumed()
+                    && entry.budget().scope().covers(owner, tags.getOrDefault(owner, Map.of())));
+        }).toList();
     }
 
     Charges charges() {

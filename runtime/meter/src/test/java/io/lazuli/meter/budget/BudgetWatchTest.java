@@ -150,6 +150,20 @@ class BudgetWatchTest implements Deployments {
         List.of("deployment/shop", "team=shop", "team=a=").forEach(text -> new Scope(text).requireValueForStop());
     }
 
+    @Test
+    void resumingAndRemovingStartADeploymentWhileUsageCannotBeRead() {
+        set("a", 5, "", true);
+        set("b", 10, "", true);
+        assertAfterCheck(STOPPED);
+        cloud.usageIsAway = true;
+        budgets.resume("a");
+        assertThrows(RuntimeException.class, watch::check);
+        assertEquals(STOPPED, shop);
+        budgets.remove("b");
+        assertThrows(RuntimeException.class, watch::check);
+        assertEquals(RUNNING, shop);
+    }
+
     private BudgetWatch newWatch() {
         return new BudgetWatch(budgets, this, warnings, () -> inCharge, cloud.clock);
     }
