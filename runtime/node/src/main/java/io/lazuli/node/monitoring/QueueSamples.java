@@ -15,10 +15,12 @@ import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.StoreLimits;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -32,6 +34,8 @@ final class QueueSamples implements Consumer<Samples> {
     private static final QueueName OTHER = new QueueName(Busiest.OTHER, Busiest.OTHER);
 
     private record QueueName(String account, String queue) {}
+
+    private record Read(PartitionId partition, CompletionStage<QueueBacklog> backlog) {}
 
     private final RowStore store;
     private final BooleanSupplier responsible;
@@ -71,32 +75,40 @@ final class QueueSamples implements Consumer<Samples> {
 
     private Map<QueueName, QueueBacklog> survey() {
         Map<QueueName, QueueBacklog> queues = new LinkedHashMap<>();
+        Set<Integer> failedGroups = new HashSet<>();
         List<PartitionId> accounts = List.of();
         do {
             String after = accounts.isEmpty() ? "" : accounts.getLast().name();
             accounts = store.partitions(DIRECTORY_GROUP, PartitionKind.ACCOUNT, after, StoreLimits.MAX_PAGE_PARTITIONS)
                     .toCompletableFuture().join();
-            accounts.forEach(account -> survey(account, queues));
+            accounts.forEach(account -> survey(account, queues, failedGroups));
         } while (accounts.size() == StoreLimits.MAX_PAGE_PARTITIONS);
         return queues;
     }
 
-    private void survey(PartitionId account, Map<QueueName, QueueBacklog> queues) {
+    /** A group that has failed is not asked again, because each page would wait for its time-out. */
+    private void survey(PartitionId account, Map<QueueName, QueueBacklog> queues, Set<Integer> failedGroups) {
         byte[] from = AccountRows.queueKey("");
         boolean more = true;
         while (more && queues.size() < MAX_QUEUES) {
             RowRange range = RowRange.ascending(from, AccountRows.queuesEnd(), QUEUES_AT_ONCE);
             RowPage page = store.scan(account, range, ReadPoint.latest()).toCompletableFuture().join();
-            Map<QueueName, CompletionStage<QueueBacklog>> reads = new LinkedHashMap<>();
+            Map<QueueName, Read> reads = new LinkedHashMap<>();
             for (Row row : page.rows()) {
                 DirectoryEntry entry = AccountRows.entryOf(row.value());
-                if (entry.exists()) {
+                if (entry.exists() && !failedGroups.contains(entry.partition().group())) {
                     reads.put(new QueueName(account.name(), DirectoryRows.nameOf(row.key())),
-                            QueueBacklog.read(store, entry.partition(), clock.epochMillis()));
+                            new Read(entry.partition(), QueueBacklog.read(store, entry.partition(), clock.epochMillis())));
                 }
                 from = Arrays.copyOf(row.key(), row.key().length + 1);
             }
-            reads.forEach((name, read) -> queues.put(name, read.toCompletableFuture().join()));
+            reads.forEach((name, read) -> {
+                try {
+                    queues.put(name, read.backlog().toCompletableFuture().join());
+                } catch (CompletionException e) {
+                    failedGroups.add(read.partition().group());
+                }
+            });
             more = page.more();
         }
     }
