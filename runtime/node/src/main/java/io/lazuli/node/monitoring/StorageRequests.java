@@ -3,6 +3,7 @@ package io.lazuli.node.monitoring;
 import io.lazuli.security.StorageService;
 import io.lazuli.storage.protocol.http.FinishedRequest;
 import io.lazuli.storage.protocol.http.RequestListener;
+import io.lazuli.storage.protocol.http.ServiceRequest;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Measures, traces and logs the requests of the storage front ends. */
 final class StorageRequests implements RequestListener {
@@ -21,6 +24,9 @@ final class StorageRequests implements RequestListener {
     private static final String SENT = "lazuli.account.sent.bytes";
     private static final Map<String, String> HELP = Map.of(
             REQUESTS, "Storage requests", RECEIVED, "Bodies of storage requests", SENT, "Bodies of storage answers");
+
+    /** Of a container, table or queue, as it is sent. */
+    private static final Pattern NAME = Pattern.compile("(\\$|%24)?[\\w-]*");
 
     private record Kind(StorageService service, String operation, int status) {}
 
@@ -78,11 +84,26 @@ final class StorageRequests implements RequestListener {
                 .text("storage_request_id", request.requestId())
                 .text("client_request_id", request.http().getHeader("x-ms-client-request-id"))
                 .text("account", request.account()).text("service", service).text("operation", lower(request.operation()))
-                .http(request.http().method().name(), request.head() == null ? "" : request.head().rawPath(), request.status())
+                .http(request.http().method().name(), request.head() == null ? "" : path(request), request.status())
                 .text("error", request.errorCode()).count("bytes_in", request.bytesIn()).count("bytes_out", request.bytesOut())
                 .time("total_ms", times.totalNanos()).time("receive_ms", times.receiveNanos()).time("poll_ms", times.pollNanos())
                 .time("queued_ms", times.queuedNanos()).time("service_ms", times.serviceNanos())
                 .time("send_ms", times.sendNanos());
+    }
+
+    /** Ends after the container, table or queue, because names of blobs and keys of entities are users' data. */
+    private static String path(FinishedRequest request) {
+        ServiceRequest head = request.head();
+        String below = head.rawBelowAccount();
+        boolean inRoot = request.service() == StorageService.BLOB && !below.contains("/")
+                && !"container".equals(head.query().first("restype"));
+        String account = head.rawPath().substring(0, head.rawPath().length() - below.length());
+        return inRoot || head.website() ? account : account + leadingName(below);
+    }
+
+    static String leadingName(String rawBelowAccount) {
+        Matcher name = NAME.matcher(rawBelowAccount);
+        return name.lookingAt() ? name.group() : "";
     }
 
     private static String lower(String constant) {

@@ -64,6 +64,13 @@ class TroubledNodeTest {
         }
     }
 
+    @Test
+    void loggedStoragePathsNameNoBlobMessageOrEntity() {
+        assertEquals(List.of("my-box", "%24web", "jobs", "People", "People", ""),
+                Stream.of("my-box/a/b.pdf", "%24web/a", "jobs/messages/1", "People(PartitionKey='a')", "People%28RowKey", "")
+                        .map(StorageRequests::leadingName).toList());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"metrics.token = short", "ports.metrics = 10001", "tracing.endpoint = \"localhost:4318\"",
         "tracing.sample-ratio = 50, tracing.endpoint = \"http://localhost\""})
