@@ -20,8 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -30,12 +31,14 @@ final class QueueSamples implements Consumer<Samples> {
 
     private static final int MAX_QUEUES = 20_000;
     private static final int QUEUES_AT_ONCE = 32;
+    /** The store waits longer for a leader than a scrape waits for this source. */
+    private static final int READ_TIMEOUT_SECONDS = 3;
     private static final int DIRECTORY_GROUP = 0;
     private static final QueueName OTHER = new QueueName(Busiest.OTHER, Busiest.OTHER);
 
     private record QueueName(String account, String queue) {}
 
-    private record Read(PartitionId partition, CompletionStage<QueueBacklog> backlog) {}
+    private record Read(PartitionId partition, CompletableFuture<QueueBacklog> backlog) {}
 
     private final RowStore store;
     private final BooleanSupplier responsible;
@@ -98,13 +101,14 @@ final class QueueSamples implements Consumer<Samples> {
                 DirectoryEntry entry = AccountRows.entryOf(row.value());
                 if (entry.exists() && !failedGroups.contains(entry.partition().group())) {
                     reads.put(new QueueName(account.name(), DirectoryRows.nameOf(row.key())),
-                            new Read(entry.partition(), QueueBacklog.read(store, entry.partition(), clock.epochMillis())));
+                            new Read(entry.partition(), QueueBacklog.read(store, entry.partition(), clock.epochMillis())
+                                    .toCompletableFuture().orTimeout(READ_TIMEOUT_SECONDS, TimeUnit.SECONDS)));
                 }
                 from = Arrays.copyOf(row.key(), row.key().length + 1);
             }
             reads.forEach((name, read) -> {
                 try {
-                    queues.put(name, read.backlog().toCompletableFuture().join());
+                    queues.put(name, read.backlog().join());
                 } catch (CompletionException e) {
                     failedGroups.add(read.partition().group());
                 }
