@@ -22,6 +22,7 @@
     <module>storage/protocol</module>
     <module>runtime/host</module>
     <module>runtime/gateway</module>
+    <module>runtime/meter</module>
     <module>runtime/fabric</module>
     <module>runtime/admin</module>
     <module>runtime/cli</module>
@@ -49,6 +50,8 @@
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.18</logback.version>
+    <micrometer.version>1.17.3</micrometer.version>
+    <opentelemetry.version>1.66.0</opentelemetry.version>
     <junit.version>5.14.4</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
@@ -76,6 +79,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-meter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fabric</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cli</artifactId><version>${project.version}</version></dependency>

@@ -51,10 +51,12 @@ public final class AdminApi {
      * @throws io.lazuli.kernel.SettingsException if the API must not be bound to this host with these settings
      */
     public static CompletionStage<AdminApi> start(
-            Vertx vertx, AdminSettings settings, String host, int port, ManagedCloud cloud) {
+            Vertx vertx, AdminSettings settings, String host, int port, ManagedCloud cloud, MetricsEndpoint metrics) {
         AdminAccess.checkBinding(settings, host);
         AdminApi api = new AdminApi(settings, cloud.view());
         Router router = api.router(vertx, cloud);
+        // Before all others: it has a token and a limit of its own.
+        router.route(MetricsEndpoint.PATH).order(-1).handler(context -> metrics.handle(context.request()));
         HttpServerOptions options = new HttpServerOptions()
                 .setMaxInitialLineLength(MAX_URI_BYTES)
                 .setMaxHeaderSize(MAX_HEADER_BYTES)
@@ -141,6 +143,8 @@ public final class AdminApi {
         router.put(BASE + "/accounts/:account/lifecycle").handler(bodies);
         routes(router, "/accounts/:account/lifecycle", Map.of(
                 HttpMethod.GET, accounts::lifecycle, HttpMethod.PUT, accounts::setLifecycle, HttpMethod.DELETE, accounts::clearLifecycle));
+        QuotaRoutes quotas = new QuotaRoutes(managed.quotas(), managed.accounts());
+        routes(router, "/accounts/:account/quota", Map.of(HttpMethod.GET, quotas::show, HttpMethod.PUT, quotas::set));
         routes(router, "/accounts/:account/keys", Map.of(HttpMethod.GET, accounts::keys));
         routes(router, "/accounts/:account/keys/:key/roll", Map.of(HttpMethod.POST, accounts::rollKey));
         routes(router, "/nodes/:node/remove", Map.of(HttpMethod.POST, nodes::remove));
@@ -148,6 +152,7 @@ public final class AdminApi {
         routes(router, "/nodes/:node/drain", Map.of(HttpMethod.POST, nodes::drain));
         routes(router, "/nodes/:node/resume", Map.of(HttpMethod.POST, nodes::resume));
         routes(router, "/stopping", Map.of(HttpMethod.POST, nodes::stopping));
+        billingRoutes(router, new BillingRoutes(managed.billing(), managed.fabric(), managed.accounts()));
         routes(router, "/chunks", Map.of(HttpMethod.GET, chunks::list));
         routes(router, "/partitions", Map.of(HttpMethod.GET, partitions::list));
         router.errorHandler(400, context -> fail(context, AdminErrors.invalid("the request is malformed; check how its path and query are encoded")));
@@ -156,6 +161,17 @@ public final class AdminApi {
                 new AdminException(413, "RequestBodyTooLarge", "the request body is too large: at most " + settings.maxBodyBytes() + " bytes are allowed")));
         router.errorHandler(500, context -> fail(context, context.failure()));
         return router;
+    }
+
+    private void billingRoutes(Router router, BillingRoutes billing) {
+        routes(router, "/usage", Map.of(HttpMethod.GET, billing::usage));
+        routes(router, "/bill", Map.of(HttpMethod.GET, billing::bill));
+        routes(router, "/prices", Map.of(HttpMethod.GET, billing::prices, HttpMethod.POST, billing::setPrices));
+        routes(router, "/prices/:from", Map.of(HttpMethod.DELETE, billing::removePrices));
+        routes(router, "/tags", Map.of(HttpMethod.GET, billing::tags, HttpMethod.POST, billing::tags));
+        routes(router, "/budgets", Map.of(HttpMethod.GET, request -> billing.budgets()));
+        routes(router, "/budgets/:name", Map.of(HttpMethod.POST, billing::setBudget, HttpMethod.DELETE, billing::removeBudget));
+        routes(router, "/budgets/:name/resume", Map.of(HttpMethod.POST, billing::resumeBudget));
     }
 
     private void routes(Router router, String path, Map<HttpMethod, Operation> operations, String... otherMethods) {

@@ -84,6 +84,16 @@ public final class Gateway implements AutoCloseable {
         return ownListener.bind();
     }
 
+    /** Replaces the listener. */
+    public void onTraffic(TrafficListener listener) {
+        shared.traffic = listener;
+    }
+
+    /** Replaces the observer, for requests that begin after the call. */
+    public void observe(RequestObserver observer) {
+        shared.observer = observer;
+    }
+
     /** As {@link #listen} for the shared port. Does nothing if there is none, or if it is the own port. */
     public CompletionStage<Void> listenShared() {
         return sharedListener.map(Listener::bind).orElseGet(() -> CompletableFuture.completedFuture(null));

@@ -16,8 +16,10 @@ final class SharedState {
     final Semaphore connections;
     final Semaphore waitingRequests;
     final AtomicLong replayBytes = new AtomicLong();
+    volatile RequestObserver observer = RequestObserver.NONE;
     volatile RouteTable table;
     volatile boolean stopping;
+    volatile TrafficListener traffic = (deployment, requests, bytesIn, bytesOut) -> { };
 
     SharedState(GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
         this.settings = settings;

@@ -5,6 +5,8 @@ import io.lazuli.admin.GatewayView;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.GatewayPlace;
 import io.lazuli.gateway.GatewaySettings;
+import io.lazuli.gateway.RequestObserver;
+import io.lazuli.gateway.TrafficListener;
 import io.lazuli.gateway.feed.CloudRequestLog;
 import io.lazuli.gateway.feed.EdgeState;
 import io.lazuli.gateway.feed.GatewayFeed;
@@ -57,6 +59,14 @@ final class NodeGateway implements GatewayView, AutoCloseable {
 
     Behavior<GatewayFeed.Command> feed(NodeWarnings warnings) {
         return GatewayFeed.create(gateway, state, warnings);
+    }
+
+    void onTraffic(TrafficListener listener) {
+        gateway.onTraffic(listener);
+    }
+
+    void observe(RequestObserver observer) {
+        gateway.observe(observer);
     }
 
     boolean isDrained(NodeId node) {

@@ -12,6 +12,7 @@ import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.RoleNetwork;
+import io.lazuli.host.RunListener;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.exit.NodeExits;
@@ -25,12 +26,19 @@ import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.TimeMemory;
+import io.lazuli.node.billing.LogExpiry;
+import io.lazuli.node.billing.NodeBilling;
+import io.lazuli.node.billing.StoredDocuments;
 import io.lazuli.node.entity.Entities;
 import io.lazuli.node.membership.Downing;
 import io.lazuli.node.membership.Entering;
 import io.lazuli.node.membership.OtherClusters;
+import io.lazuli.node.monitoring.Monitoring;
 import io.lazuli.node.packages.StoredPackages;
 import io.lazuli.node.state.RoleState;
+import io.lazuli.node.usage.HourlyRows;
+import io.lazuli.node.usage.NodeUsage;
+import io.lazuli.node.usage.StoredQuotas;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.storage.chunk.local.DiskChunks;
@@ -40,6 +48,8 @@ import io.lazuli.storage.chunk.node.Chunks;
 import io.lazuli.storage.journal.JournalStore;
 import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.Partitions;
+import io.lazuli.storage.protocol.analytics.AnalyticsLogs;
+import io.lazuli.storage.protocol.analytics.LogContainers;
 import io.lazuli.storage.store.StoreNode;
 import io.lazuli.storage.store.StoreRoom;
 import io.lazuli.storage.store.StoreSettings;
@@ -60,6 +70,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -178,14 +189,27 @@ final class NodeStart {
         RoleState roleState = new RoleState(system, stores.rowStore(), stores.leaderBoard());
         FabricService fabric = Fabric.start(system, fabricSettings, packages, roleState, clock, blocking);
         Entities entities = new Entities(system, facts.node(), roleState, fabric.updates(), clock);
+        NodeUsage usage = startUsage(system, stores, storeNode);
+        StoredQuotas quotas = new StoredQuotas(stores.rowStore());
         Accounts cloudAccounts = Accounts.start(
-                system, AccountSettings.of(config), accounts.names(), new StoredAccountData(services),
+                system, AccountSettings.of(config), accounts.names(),
+                account -> new StoredAccountData(services).purge(account).thenCompose(purged -> quotas.remove(account)),
                 clock, new SecureRandom());
         services.blobUpkeep().start(chunks.upkeep());
+        LogContainers logContainers = LogContainers.of(services.blobs(), services.queues(), services.tables());
+        NodeBilling billing = new NodeBilling(
+                new HourlyRows(stores.rowStore()), new StoredDocuments(stores.rowStore(), blocking), leadsStore(storeNode), clock);
+        started.push(billing);
+        billing.start(config, fabric, warnings, new LogExpiry(logContainers, accounts.names(), cloudAccounts.service(), clock));
+        Monitoring monitoring = startMonitoring(system, web);
+        storeNode.ifPresent(replicas -> monitoring.watchStorage(system, replicas, chunkNode.orElseThrow(), stores.rowStore()));
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
         if (settings.isCompute()) {
             NodeExits.watch(facts.node(), directory.host().resolve("exits"), fabric::noteExit, Clock.system());
-            InstanceShutdown.register(system, spawn(system, agent(packages, entities), "agent", DispatcherSelector.defaultDispatcher()));
+            ActorRef<NodeAgentProtocol.Command> agent =
+                    spawn(system, agent(packages, entities, usage.runs()), "agent", DispatcherSelector.defaultDispatcher());
+            InstanceShutdown.register(system, agent);
+            monitoring.watchInstances(system, agent);
         }
         if (settings.isEdge()) {
             AccountKeyCache cache = cloudAccounts.newCache();
@@ -193,16 +217,22 @@ final class NodeStart {
             CloudAccounts all = new CloudAccounts(accounts, cache, cloudAccounts.service(), services.blobs()::findImmutable);
             String home = accounts.home().account();
             NodeGateway gateway = new NodeGateway(system, config, settings, facts.node(), fabricSettings.cloudDomain(), clock);
+            gateway.onTraffic(usage.gatewayTraffic());
             started.push(gateway);
+            gateway.observe(monitoring.gatewayRequests());
             spawn(system, gateway.feed(warnings), "gateway", DispatcherSelector.defaultDispatcher());
             ClusterView view = new ClusterView(
                     system, settings, roster, stores, storeSettings.maxGroups(), services.queues(), home, fabric, all::areKnown,
                     gateway::isDrained, waiting.orElse("this node is not a member of the cluster yet"));
+            AnalyticsLogs analytics = new AnalyticsLogs(config, logContainers, all, clock);
+            started.push(analytics);
+            shutdown.addTask(CoordinatedShutdown.PhaseServiceStop(), "analytics-logs", () -> done(analytics.stop()));
             FrontEnds frontEnds = FrontEnds.start(web, withUploadsIn(packages.scratch()), settings, clock, services, all, new ManagedCloud(
                     view, fabric, new AccountQueues(services.queues(), home), all,
                     new TablePartitions(services.tables(), all, stores.leaderBoard()),
-                    new StoredChunks(chunks.upkeep()), new AccountBlobSettings(services.blobs(), all),
-                    new NodeRetirements(view, stores), gateway, packages, entities.operations()));
+                    new StoredChunks(chunks.upkeep()), quotas, billing, new AccountBlobSettings(services.blobs(), all),
+                    new NodeRetirements(view, stores), gateway, packages, entities.operations()),
+                    monitoring.endpoint(), monitoring.storageRequests(), usage.quotaGate(), usage.storageRequests(), analytics);
             shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
         }
         storeNode.ifPresent(replicas -> shutdown.addTask(
@@ -217,10 +247,28 @@ final class NodeStart {
         return node;
     }
 
+    private Monitoring startMonitoring(ActorSystem<?> system, Web web) {
+        Monitoring monitoring = new Monitoring(config, settings.cloudName(), facts.node(), clock);
+        started.push(monitoring);
+        monitoring.watchCluster(system, warnings);
+        OptionalInt adminPort = settings.isEdge() ? OptionalInt.of(settings.ports().admin()) : OptionalInt.empty();
+        await(monitoring.listen(web.vertx(), settings.bindHost(), adminPort, settings.ports().cluster()),
+                SPAWN_TIMEOUT.toMillis(), "the metrics at lazuli.ports.metrics");
+        return monitoring;
+    }
+
     /** The system's directory for temporary files may be in memory, and keeps what a crash leaves there. */
     private Config withUploadsIn(Path scratch) {
         String key = "lazuli.admin.upload-directory";
         return config.getString(key).isEmpty() ? config.withValue(key, ConfigValueFactory.fromAnyRef(scratch.toString())) : config;
+    }
+
+    private NodeUsage startUsage(ActorSystem<?> system, Stores stores, Optional<StoreNode> storeNode) {
+        NodeUsage usage = new NodeUsage(
+                stores.rowStore(), stores.leaderBoard(), facts.node(), settings.isEdge(), leadsStore(storeNode), clock);
+        started.push(usage);
+        CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseServiceStop(), "usage", () -> done(usage.stop()));
+        return usage;
     }
 
     private void followMembership(ActorSystem<NodeGuardian.Spawn<?>> system, Stores stores, Optional<StoreNode> storeNode) {
@@ -340,10 +388,11 @@ final class NodeStart {
         }
     }
 
-    private Behavior<NodeAgentProtocol.Command> agent(PackageSource packages, NodeServices services) {
+    private Behavior<NodeAgentProtocol.Command> agent(PackageSource packages, NodeServices services, RunListener runs) {
         RoleNetwork network = new RoleNetwork(settings.host(), settings.bindHost(), URI.create("http://" + settings.roleGatewayEndpoint()));
         return NodeAgent.create(
-                HostSettings.of(config), facts.node(), facts.faultDomain(), directory.root(), packages, storageAccess(), network, services);
+                HostSettings.of(config), facts.node(), facts.faultDomain(), directory.root(), packages, storageAccess(), network, services,
+                runs);
     }
 
     private StorageAccess storageAccess() {

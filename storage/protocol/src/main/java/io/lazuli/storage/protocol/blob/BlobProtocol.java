@@ -73,18 +73,25 @@ final class BlobProtocol implements StorageProtocol {
     @Override
     public PlannedRequest plan(ServiceRequest request) {
         if (request.method().equals("OPTIONS")) {
+            request.identified("PREFLIGHT", false);
             return serviceRequests.preflight(request, authorizer.isAccount(request.account()));
         }
-        return request.website() ? websiteRequests.plan(request, authorizer.isAccount(request.account())) : planService(request);
+        if (request.website()) {
+            request.identified("GET_WEB_CONTENT", false);
+            return websiteRequests.plan(request, authorizer.isAccount(request.account()));
+        }
+        return planService(request);
     }
 
     /** Of a request that is alone or within a batch. */
     private PlannedRequest planService(ServiceRequest request) {
         BlobResource resource = BlobResource.parse(request.rawBelowAccount(), request.query().first("restype"));
         BlobOperation operation = BlobOperation.of(request, resource);
+        request.identified(operation.name(), operation.isWrite());
         Access access = authorizer.authorize(request, operation.requirement(resource, request));
         if (operation.isWrite()) {
             request.requirePrimary();
+            protectLogs(operation, resource);
         }
         requireCurrent(operation, request);
         PlannedRequest planned = plan(operation, request, resource, access);
@@ -92,6 +99,17 @@ final class BlobProtocol implements StorageProtocol {
         return isBatch ? planned : planned.allowedBy(
                 access, named -> policies(request.account(), named),
                 named -> blobs.container(request.account(), named).thenApply(ContainerState::publicAccess));
+    }
+
+    /** Clients may delete logs, and change nothing else in their container. Creating it is refused for its name. */
+    private static void protectLogs(BlobOperation write, BlobResource resource) {
+        boolean allowed = switch (write) {
+            case DELETE_BLOB, DELETE_VERSION, DELETE_PERMANENTLY, BATCH_IN_CONTAINER, CREATE_CONTAINER, RESTORE_CONTAINER -> true;
+            default -> !resource.container().equals(BlobNames.LOGS);
+        };
+        if (!allowed) {
+            throw new StorageException(StorageErrorCode.INSUFFICIENT_ACCOUNT_PERMISSIONS);
+        }
     }
 
     /** @throws StorageException if it would change a snapshot or version in ways in which none changes */
