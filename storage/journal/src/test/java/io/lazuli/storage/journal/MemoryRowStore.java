@@ -84,6 +84,7 @@ final class MemoryRowStore implements RowStore, AutoCloseable {
                 switch (op) {
                     case RowOp.Put put -> partition.rows.put(put.key(), put.value());
                     case RowOp.Delete delete -> partition.rows.remove(delete.key());
+                    case RowOp.DeleteRange range when range.toExclusive() == null -> partition.rows.tailMap(range.fromInclusive()).clear();
                     case RowOp.DeleteRange range -> partition.rows.subMap(range.fromInclusive(), range.toExclusive()).clear();
                 }
             }
@@ -160,7 +161,7 @@ final class MemoryRowStore implements RowStore, AutoCloseable {
             bytes += 16 + switch (op) {
                 case RowOp.Put put -> put.key().length + put.value().length;
                 case RowOp.Delete delete -> delete.key().length;
-                case RowOp.DeleteRange range -> range.fromInclusive().length + range.toExclusive().length;
+                case RowOp.DeleteRange range -> range.fromInclusive().length + (range.toExclusive() == null ? 0 : range.toExclusive().length);
             };
         }
         if (bytes > StoreLimits.MAX_BATCH_BYTES) {
