@@ -7,9 +7,12 @@ import io.lazuli.role.EntityRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.WorkerRole;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -59,13 +62,20 @@ public final class LedgerRole implements EntityRole<LedgerRole.Command> {
         }
     }
 
-    /** Sends rising ids to one key without waiting for answers, until it is stopped. */
+    /** Sends rising ids to one key, several at a time, until it is stopped. Fails if a command does. */
     public static final class Sender implements WorkerRole {
+        /** Without a bound, a slow machine builds a backlog whose commands time out. */
+        private static final int MAX_UNANSWERED = 8;
+
         @Override
         public void run(RoleContext context) throws InterruptedException {
             EntityRef<Command> ordered = context.entity(LedgerRole.class, "ordered");
+            Queue<CompletableFuture<Void>> unanswered = new ArrayDeque<>();
             for (int id = 0; context.pause(Duration.ofMillis(50)); id++) {
-                ordered.tell(new Append(id, null));
+                unanswered.add(ordered.tell(new Append(id, null)).toCompletableFuture());
+                if (unanswered.size() == MAX_UNANSWERED) {
+                    unanswered.remove().join();
+                }
             }
         }
     }
