@@ -196,6 +196,8 @@ class TableDirectoryTest extends DirectoryTest {
 
     @Test
     void requestsBeyondThePendingBoundAreRefused() {
+        // An actor that is still opening has another bound.
+        made("first");
         store.holdCommits();
         for (int i = 0; i < SETTINGS.maxPendingRequests(); i++) {
             directory.tell(new TableDirectoryRequest.CreateTable(ENTITY, "t" + i, kit.<TableDirectoryReply>createTestProbe().ref()));

@@ -240,6 +240,8 @@ class AccountPartitionTest extends ActorTest {
 
     @Test
     void requestsBeyondThePendingBoundAreRefused() {
+        // An actor that is still opening has another bound.
+        made("first", Map.of());
         store.holdCommits();
         for (int i = 0; i < SETTINGS.maxPendingRequests(); i++) {
             account.tell(new AccountRequest.CreateQueue(ENTITY, "q" + i, Map.of(), kit.<AccountReply>createTestProbe().ref()));
