@@ -24,6 +24,7 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fabric</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-meter</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-backup</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-admin</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cli</artifactId></dependency>
     <!-- Not needed by the node: they make samples and testkit be built before, which are part of the distribution. -->

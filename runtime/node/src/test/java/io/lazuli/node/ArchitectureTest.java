@@ -51,7 +51,12 @@ class ArchitectureTest {
 
     @Test
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
-        check(importsOnlyOurs("io.lazuli.cli..", "io.lazuli.kernel.files.."));
+        check(importsOnlyOurs("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..", "io.lazuli.backup.."));
+    }
+
+    @Test
+    void backupKnowsNoPartOfACloud() {
+        check(importsOnlyOurs("io.lazuli.backup..", "io.lazuli.kernel.files.."));
     }
 
     @Test

@@ -1,0 +1,16 @@
+package io.lazuli.backup.api;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+/**
+ * One thing that is backed up and restored as a whole. Its data are {@link Entry entries}. Its JSON has at most
+ * {@link TransferLimits#MAX_ENTRY_BYTES}.
+ *
+ * @param account empty unless {@link ItemKind#hasAccount()}
+ * @param name unique within kind and account; of an account its own name. A container that is deleted softly is called
+ *     {@code NAME/VERSION}
+ * @param secrets what a backup holds only encrypted; empty if there is nothing, or if it was left out
+ * @param location tells the {@link Checkpoint} that listed the item where its entries are. Not part of a backup, so it is
+ *     empty in a restore
+ */
+public record Item(ItemKind kind, String account, String name, ObjectNode properties, ObjectNode secrets, String location) {}

@@ -1,0 +1,48 @@
+package io.lazuli.node.backup;
+
+import io.lazuli.backup.api.Checkpoint;
+import io.lazuli.backup.api.Content;
+import io.lazuli.backup.api.Entry;
+import io.lazuli.backup.api.Item;
+import io.lazuli.backup.api.Page;
+import io.lazuli.backup.api.RestoreOptions;
+import io.lazuli.backup.api.RestoreTarget;
+import java.io.InputStream;
+import java.util.List;
+
+/**
+ * Turns items of one kind into JSON and back. The methods mean what those of {@link Checkpoint} and {@link RestoreTarget} mean.
+ * They block, on virtual threads, and keep no state between calls: the next call may go to another node. Failures of the store
+ * and of the services may pass through.
+ */
+interface ItemTransfer {
+
+    /** False if something moved between the checkpoints of two groups, so that its rows are in neither. New ones are then taken. */
+    default boolean isWhole(FrozenRows rows, String account) {
+        return true;
+    }
+
+    Page<Item> items(FrozenRows rows, String account, String cursor);
+
+    /** @param item as {@link #items} gave it, without its properties and secrets */
+    Page<Entry> entries(FrozenRows rows, Item item, String cursor);
+
+    default byte[] read(FrozenRows rows, Content content, long offset) {
+        throw new IllegalArgumentException("items of this kind have no contents");
+    }
+
+    boolean exists(Item item);
+
+    /** The handle has at most 2,000 characters. */
+    String begin(Item item, RestoreOptions options);
+
+    default Content upload(String handle, long lengthBytes, InputStream bytes) {
+        throw new IllegalArgumentException("items of this kind have no contents");
+    }
+
+    void write(String handle, List<Entry> entries);
+
+    void finish(String handle, Item item, RestoreOptions options);
+
+    void abort(String handle);
+}
