@@ -1,7 +1,9 @@
 package io.lazuli.admin;
 
+import io.lazuli.kernel.config.TextEncoding;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -63,7 +65,9 @@ final class AccountRoutes {
     }
 
     CompletionStage<Answer> setLifecycle(RoutingContext request) {
-        return blobSettings.setLifecycle(account(request), Parameters.bytes(request)).thenApply(policy -> Answer.ok(new JsonObject(policy)));
+        byte[] body = Parameters.bytes(request);
+        byte[] utf8 = TextEncoding.wide(body).isEmpty() ? body : TextEncoding.decode(body).getBytes(StandardCharsets.UTF_8);
+        return blobSettings.setLifecycle(account(request), utf8).thenApply(policy -> Answer.ok(new JsonObject(policy)));
     }
 
     CompletionStage<Answer> clearLifecycle(RoutingContext request) {

@@ -11,6 +11,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -130,12 +131,18 @@ public final class AdminApi {
         routes(router, "/instances", Map.of(HttpMethod.GET, deployments::instances));
         router.put(BASE + "/packages/:digest").handler(context -> serve(context, packages::put, 2 * settings.uploadTimeoutMillis()));
         routes(router, "/packages/:digest", Map.of(HttpMethod.GET, packages::find), "PUT");
-        routes(router, "/queues", Map.of(HttpMethod.GET, queues::list));
-        routes(router, "/queues/:queue", Map.of(HttpMethod.PUT, queues::create, HttpMethod.DELETE, queues::delete));
-        routes(router, "/queues/:queue/messages", Map.of(HttpMethod.POST, queues::put));
-        routes(router, "/queues/:queue/receive", Map.of(HttpMethod.POST, queues::receive));
-        routes(router, "/queues/:queue/peek", Map.of(HttpMethod.GET, queues::peek));
-        routes(router, "/queues/:queue/requeue", Map.of(HttpMethod.POST, queues::requeue));
+        routes(router, "/packages/:digest/settings", Map.of(HttpMethod.GET, packages::settings));
+        routes(router, "/own-account", Map.of(HttpMethod.GET, queues::account));
+        for (String path : List.of("/queues", "/accounts/:account/queues")) {
+            AccountOperations known = managed.accounts();
+            routes(router, path, Map.of(HttpMethod.GET, queues.inAccount(known, QueueRoutes::list)::apply));
+            routes(router, path + "/:queue", Map.of(HttpMethod.PUT, queues.inAccount(known, QueueRoutes::create)::apply,
+                    HttpMethod.DELETE, queues.inAccount(known, QueueRoutes::delete)::apply));
+            routes(router, path + "/:queue/messages", Map.of(HttpMethod.POST, queues.inAccount(known, QueueRoutes::put)::apply));
+            routes(router, path + "/:queue/receive", Map.of(HttpMethod.POST, queues.inAccount(known, QueueRoutes::receive)::apply));
+            routes(router, path + "/:queue/peek", Map.of(HttpMethod.GET, queues.inAccount(known, QueueRoutes::peek)::apply));
+            routes(router, path + "/:queue/requeue", Map.of(HttpMethod.POST, queues.inAccount(known, QueueRoutes::requeue)::apply));
+        }
         routes(router, "/accounts", Map.of(HttpMethod.GET, accounts::list));
         routes(router, "/accounts/:account", Map.of(HttpMethod.PUT, accounts::create, HttpMethod.DELETE, accounts::delete));
         routes(router, "/accounts/:account/blob-settings", Map.of(

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** What the API does with packages, which it names by their digest. It never hands out their bytes. */
 final class PackageRoutes {
@@ -30,6 +31,16 @@ final class PackageRoutes {
         String digest = digest(request);
         return explained(packages.keep(digest), "looked up").thenApply(stored -> stored
                 ? Answer.ok(json(digest)) : AdminErrors.answer(404, "PackageNotFound", "no package " + digest + " is stored"));
+    }
+
+    /** The names of the settings that each role declares, without their values. */
+    CompletionStage<Answer> settings(RoutingContext request) {
+        return explained(packages.manifest(digest(request)), "read").thenApply(manifest -> {
+            JsonObject roles = new JsonObject();
+            manifest.roles().forEach(role -> roles.put(role.name(), Stream
+                    .concat(role.settings().keySet().stream(), role.requiredSettings().stream()).distinct().sorted().toList()));
+            return Answer.ok(new JsonObject().put("roles", roles));
+        });
     }
 
     CompletionStage<Answer> put(RoutingContext request) {

@@ -5,11 +5,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Queues of the cloud's own storage account, as far as managing a cloud needs them; the node module provides it.
+ * Queues of one storage account, as far as managing a cloud needs them; the node module provides it.
  * Arguments are validated by the caller. Stages fail with {@link AdminException}, which carries the status and the
  * storage service's error code (e.g. 404 {@code QueueNotFound}).
  */
 public interface QueueOperations {
+
+    String account();
+
+    /** The same for another account, which the caller knows to exist. */
+    QueueOperations of(String account);
 
     /** Queues in the order of their names, from {@code marker} (empty: the first) on. */
     CompletionStage<QueuePage> list(String marker, int maxResults);

@@ -1,13 +1,16 @@
 package io.lazuli.admin;
 
 import io.lazuli.role.delivery.QueueOptions;
+import io.vertx.core.Context;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
-/** What the API does with the queues of the cloud's own account. Keeps no state. */
+/** What the API does with the queues of one account. Keeps no state. */
 final class QueueRoutes {
 
     private static final int DEFAULT_PAGE = 1_000;
@@ -20,6 +23,25 @@ final class QueueRoutes {
 
     QueueRoutes(QueueOperations queues) {
         this.queues = queues;
+    }
+
+    /** The action in the account that the path names, if that exists. Where the path names none, in this one. */
+    Function<RoutingContext, CompletionStage<Answer>> inAccount(
+            AccountOperations accounts, BiFunction<QueueRoutes, RoutingContext, CompletionStage<Answer>> action) {
+        return request -> {
+            String account = request.pathParam("account");
+            if (account == null) {
+                return action.apply(this, request);
+            }
+            Context eventLoop = request.vertx().getOrCreateContext();
+            return accounts.keys(Parameters.account(account)).thenComposeAsync(
+                    exists -> action.apply(new QueueRoutes(queues.of(account)), request),
+                    task -> eventLoop.runOnContext(nothing -> task.run()));
+        };
+    }
+
+    CompletionStage<Answer> account(RoutingContext request) {
+        return CompletableFuture.completedStage(Answer.ok(new JsonObject().put("name", queues.account())));
     }
 
     CompletionStage<Answer> list(RoutingContext request) {

@@ -162,6 +162,17 @@ final class FakeCloud implements CloudView, FabricService, QueueOperations, Node
     }
 
     @Override
+    public String account() {
+        return "own";
+    }
+
+    @Override
+    public QueueOperations of(String account) {
+        calls.add("in " + account);
+        return this;
+    }
+
+    @Override
     public CompletionStage<QueuePage> list(String marker, int maxResults) {
         return answer("queues '" + marker + "' " + maxResults, new QueuePage(List.of(new QueueInfo("lines", 5)), Optional.of("more")));
     }

@@ -1,12 +1,14 @@
 package io.lazuli.cli;
 
-import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Endpoint;
 import io.lazuli.cli.blob.BlobCommand;
 import io.lazuli.cli.command.AccountCommand;
 import io.lazuli.cli.command.AskCommand;
 import io.lazuli.cli.command.BillCommand;
 import io.lazuli.cli.command.BudgetCommand;
 import io.lazuli.cli.command.BuildCommand;
+import io.lazuli.cli.command.CompletionCommand;
+import io.lazuli.cli.command.ContextCommand;
 import io.lazuli.cli.command.DeployCommand;
 import io.lazuli.cli.command.DevCommand;
 import io.lazuli.cli.command.DiffCommand;
@@ -36,14 +38,19 @@ import io.lazuli.cli.command.SwapCommand;
 import io.lazuli.cli.command.TagCommand;
 import io.lazuli.cli.command.UpCommand;
 import io.lazuli.cli.command.UsageCommand;
+import io.lazuli.cli.context.ContextChoice;
+import io.lazuli.cli.context.ContextFile;
+import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.demo.DemoCommand;
-import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
+import io.lazuli.cli.top.TopCommand;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,11 +58,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * The command line: a client of a cloud's management API, and the keeper of the node processes of this machine. It keeps
- * no state of its own; what it knows it reads from the data directory and asks the cloud.
+ * no state but its user's contexts; what it knows it reads from the data directory and asks the cloud.
  *
  * <p>Exit status: 0 done, 1 it went wrong (one line on standard error says why), 2 the command line was not understood.
  */
@@ -70,6 +76,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             SetCommand.class, DiffCommand.class, SwapCommand.class, ResumeCommand.class, RollbackCommand.class, HistoryCommand.class,
             RunCommand.class, JobsCommand.class, AskCommand.class, EntitiesCommand.class, NewCommand.class, DevCommand.class,
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
+            TopCommand.class, ContextCommand.class, CompletionCommand.class,
             UsageCommand.class, BillCommand.class, PricesCommand.class, TagCommand.class, BudgetCommand.class,
             DemoCommand.class, NodeCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
             RehearseCommand.class
@@ -79,6 +86,10 @@ public final class Main implements Runnable, GlobalOptions {
     private static final int DEFAULT_COLUMNS = 80;
 
     private final Console console;
+    private final Map<String, String> environment;
+    private final AtomicBoolean contextIsTold = new AtomicBoolean();
+    private boolean contextIsChosen;
+    private Optional<ContextChoice> context = Optional.empty();
 
     @Spec
     private CommandSpec spec;
@@ -95,39 +106,47 @@ public final class Main implements Runnable, GlobalOptions {
             description = "The lazuli.admin.token of the nodes behind --endpoint (default: $LAZULI_ADMIN_TOKEN).")
     private String token;
 
-    Main(Console console) {
+    @Option(names = "--context", paramLabel = "NAME", scope = ScopeType.INHERIT,
+            description = "A cloud that 'lazuli context' knows, or 'local' (default: the current context).")
+    private String contextName;
+
+    Main(Console console, Map<String, String> environment) {
         this.console = console;
+        this.environment = environment;
     }
 
     public static void main(String[] arguments) {
         Console console = new Console(
                 System.out, System.err, Boolean.getBoolean("lazuli.terminal"), Integer.getInteger("lazuli.columns", DEFAULT_COLUMNS));
-        Optional<String> problem = InputText.problemOfArguments(arguments);
-        problem.ifPresent(text -> console.note("lazuli: " + text));
-        System.exit(problem.isPresent() ? CommandLine.ExitCode.USAGE : run(console, arguments));
+        System.exit(InputText.problemOfArguments(arguments).map(new Failure(console, arguments)::misunderstood)
+                .orElseGet(() -> run(console, arguments)));
     }
 
     /** Runs one command and returns its exit status. */
     public static int run(Console console, String... arguments) {
-        Main main = new Main(console);
-        return new CommandLine(main)
-                .setCaseInsensitiveEnumValuesAllowed(true)
+        return run(console, System.getenv(), arguments);
+    }
+
+    static int run(Console console, Map<String, String> environment, String... arguments) {
+        Failure failure = new Failure(console, arguments);
+        CommandLine line = new CommandLine(new Main(console, environment));
+        Failure.addJsonOption(line);
+        return line.setCaseInsensitiveEnumValuesAllowed(true)
                 // The arguments of a job reach it as they are.
                 .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME))
-                .setParameterExceptionHandler((e, args) -> misunderstood(console, e))
-                .setExecutionExceptionHandler((e, line, result) -> failed(console, e))
+                .setParameterExceptionHandler((e, args) -> failure.misunderstood(e))
+                .setExecutionExceptionHandler((e, command, result) -> failure.failed(e))
                 .execute(arguments);
     }
 
     @Override
     public Path data() {
-        if (data != null) {
-            return data;
-        }
-        String configured = System.getenv("LAZULI_DATA");
-        return configured != null && !configured.isBlank()
-                ? Path.of(configured)
-                : Path.of(System.getProperty("user.home"), ".lazuli");
+        return givenData().or(() -> variable("LAZULI_DATA").map(Path::of))
+                .orElseGet(() -> Path.of(System.getProperty("user.home"), ".lazuli"));
+    }
+
+    private Optional<String> variable(String name) {
+        return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
     }
 
     @Override
@@ -137,12 +156,48 @@ public final class Main implements Runnable, GlobalOptions {
 
     @Override
     public List<String> endpoints() {
-        return endpoints.stream().map(endpoint -> endpoint.replaceFirst("/+$", "")).toList();
+        Optional<ContextChoice> chosen = context();
+        chosen.ifPresent(choice -> choice.permit(spec.commandLine().getParseResult()));
+        if (!contextIsTold.getAndSet(true)) {
+            chosen.filter(choice -> !choice.named()).ifPresent(choice -> console.note("lazuli: context " + choice));
+        }
+        return chosen.map(choice -> choice.context().endpoints()).orElseGet(this::givenEndpoints);
+    }
+
+    @Override
+    public List<String> givenEndpoints() {
+        return endpoints.stream().map(Endpoint::parse).toList();
     }
 
     @Override
     public Optional<String> token() {
-        return Optional.ofNullable(token).or(() -> Optional.ofNullable(System.getenv("LAZULI_ADMIN_TOKEN"))).filter(text -> !text.isBlank());
+        return Optional.ofNullable(token).or(() -> context().flatMap(choice -> choice.context().token()))
+                .or(() -> variable("LAZULI_ADMIN_TOKEN")).filter(text -> !text.isBlank());
+    }
+
+    @Override
+    public Optional<String> givenToken() {
+        return Optional.ofNullable(token).filter(text -> !text.isBlank());
+    }
+
+    @Override
+    public synchronized Optional<ContextChoice> context() {
+        if (!contextIsChosen) {
+            boolean cloudIsNamed = data != null || !endpoints.isEmpty();
+            if (cloudIsNamed && contextName != null && !contextName.equals(Contexts.LOCAL)) {
+                throw new ParameterException(spec.commandLine(), "--context cannot be given with --data or --endpoint");
+            }
+            if (contextName != null || !(cloudIsNamed || variable("LAZULI_DATA").isPresent())) {
+                context = ContextChoice.of(Optional.ofNullable(contextName), contextFile());
+            }
+            contextIsChosen = true;
+        }
+        return context;
+    }
+
+    @Override
+    public ContextFile contextFile() {
+        return ContextFile.of(environment);
     }
 
     @Override
@@ -153,41 +208,14 @@ public final class Main implements Runnable, GlobalOptions {
     @Override
     public int execute(String... command) {
         List<String> line = new ArrayList<>(List.of(command));
-        line.add("--data=" + data());
+        line.add(context().map(choice -> "--context=" + choice.name()).orElse("--data=" + data()));
         endpoints.forEach(endpoint -> line.add("--endpoint=" + endpoint));
         token().ifPresent(given -> line.add("--token=" + given));
-        return run(console, line.toArray(String[]::new));
+        return run(console, environment, line.toArray(String[]::new));
     }
 
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing");
-    }
-
-    private static int misunderstood(Console console, ParameterException e) {
-        console.note("lazuli: " + cause(e));
-        if (e instanceof UnmatchedArgumentException && e.getCommandLine().getCommand() instanceof RunCommand) {
-            console.note("Write -- before the arguments of the job.");
-        }
-        console.note("'" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help' shows what is possible.");
-        return CommandLine.ExitCode.USAGE;
-    }
-
-    private static int failed(Console console, Exception e) throws Exception {
-        if (e instanceof CliException) {
-            console.note("lazuli: " + e.getMessage());
-        } else if (e instanceof AdminException refused) {
-            console.note("lazuli: " + refused.getMessage() + " (" + refused.code() + ")");
-        } else {
-            throw e;
-        }
-        return CommandLine.ExitCode.SOFTWARE;
-    }
-
-    private static String cause(ParameterException e) {
-        if (e instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
-            return "unknown command or argument '" + unmatched.getUnmatched().getFirst() + "'";
-        }
-        return String.valueOf(e.getMessage()).lines().findFirst().orElse("the command line was not understood");
     }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -276,13 +277,13 @@ class CommandLineTest {
 
     @Test
     void anEndpointThatIsNoUrlIsRefusedInOneLine() {
-        assertEquals(1, run("ps", "--endpoint", "localhost:10080"));
-        assertTrue(err().startsWith("lazuli: 'localhost:10080' is not the URL"), err());
+        assertEquals(1, run("ps", "--endpoint", "localhost:port"));
+        assertTrue(err().startsWith("lazuli: 'localhost:port' is not the URL"), err());
     }
 
     @Test
     void theListOfCommandsHasWholeSentences() {
-        assertEquals(0, new CommandLine(new Main(null)).getSubcommands().values().stream()
+        assertEquals(0, new CommandLine(new Main(null, Map.of())).getSubcommands().values().stream()
                 .map(command -> command.getCommandSpec().usageMessage())
                 .filter(help -> !help.hidden() && !help.description()[0].endsWith("."))
                 .count());

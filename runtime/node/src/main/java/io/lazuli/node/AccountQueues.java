@@ -30,6 +30,16 @@ final class AccountQueues implements QueueOperations {
     }
 
     @Override
+    public String account() {
+        return account;
+    }
+
+    @Override
+    public QueueOperations of(String other) {
+        return new AccountQueues(queues, other);
+    }
+
+    @Override
     public CompletionStage<QueuePage> list(String marker, int maxResults) {
         return answered(queues.listQueues(account, "", marker, maxResults, false).thenCompose(listing -> {
             List<CompletableFuture<Optional<QueueInfo>>> counted =

@@ -7,6 +7,8 @@ import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.kernel.NameCache;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.config.ConfigFile;
+import io.lazuli.kernel.config.ConfigWarnings;
 import io.lazuli.kernel.files.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +32,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "lazuli node",
         description = "Runs one node of a cloud until it is stopped.",
+        footer = "'lazuli node drain|resume|remove|replace NAME' manage the nodes of a running cloud.",
         mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class Main implements Callable<Integer> {
@@ -56,6 +59,7 @@ public final class Main implements Callable<Integer> {
 
     public static void main(String[] args) {
         NameCache.shorten();
+        endWithRehearsal();
         int exitCode = new CommandLine(new Main())
                 .registerConverter(JoinTarget.class, JoinTarget::parse)
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
@@ -66,15 +70,27 @@ public final class Main implements Callable<Integer> {
         System.exit(exitCode);
     }
 
+    /** A throw-away node must not hold its ports after the command that started it was killed. */
+    private static void endWithRehearsal() {
+        String pid = System.getenv("LAZULI_REHEARSAL_OF");
+        if (pid != null) {
+            Runnable end = () -> Runtime.getRuntime().halt(1);
+            ProcessHandle.of(Long.parseLong(pid)).ifPresentOrElse(starter -> starter.onExit().thenRun(end), end);
+        }
+    }
+
     @Override
     public Integer call() throws InterruptedException {
         try {
             Config config = read(configFile, ConfigFactory.empty());
+            List<String> warnings = warnings(configFile, config);
+            warnings.forEach(warning -> System.err.println("lazuli node: warning: " + warning));
             NodeSettings settings = NodeSettings.of(config);
             Path data = settings.dataDirectory();
             System.setProperty("lazuli.log.dir", data.resolve("log").toString());
             System.setProperty("lazuli.log.format", new SettingsReader(config).oneOf("lazuli.log.format", "text", "json"));
             try (NodeDirectory directory = NodeDirectory.open(data, settings.configuredId())) {
+                warnings.forEach(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
                 Joining joining = joining(settings, directory);
                 noteDisk(directory);
                 if (isCrowded(settings, directory)) {
@@ -161,17 +177,31 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    private static Config read(Path file, Config machineDefaults) {
+    /** What the file says in vain. That never stops a start. */
+    static List<String> warnings(Path file, Config config) {
+        try {
+            Config reference = ConfigFactory.systemProperties().withFallback(defaults(file, ConfigFactory.empty())).resolve();
+            return ConfigWarnings.of(ConfigFile.parse(file), config, reference);
+        } catch (ConfigException e) {
+            return List.of("the keys of " + file + " could not be checked: " + e.getMessage());
+        }
+    }
+
+    private static Config defaults(Path file, Config machineDefaults) {
+        return ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(file).toString()))
+                .withFallback(machineDefaults)
+                .withFallback(ConfigFactory.parseResources("lazuli-pekko.conf"))
+                .withFallback(ConfigFactory.defaultReferenceUnresolved());
+    }
+
+    static Config read(Path file, Config machineDefaults) {
         if (!Files.isRegularFile(file)) {
             throw new NodeStartException("there is no configuration file " + file);
         }
         try {
             Config config = ConfigFactory.systemProperties()
-                    .withFallback(ConfigFactory.parseFile(file.toFile()))
-                    .withFallback(ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(file).toString())))
-                    .withFallback(machineDefaults)
-                    .withFallback(ConfigFactory.parseResources("lazuli-pekko.conf"))
-                    .withFallback(ConfigFactory.defaultReferenceUnresolved())
+                    .withFallback(ConfigFile.parse(file))
+                    .withFallback(defaults(file, machineDefaults))
                     .resolve();
             String data = config.getString(DATA_DIRECTORY);
             return data.isBlank()

@@ -234,6 +234,9 @@ final class NodeStart {
                     new NodeRetirements(view, stores), gateway, packages, entities.operations()),
                     monitoring.endpoint(), monitoring.storageRequests(), usage.quotaGate(), usage.storageRequests(), analytics);
             shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
+            new ReadyNotice(system, card()).whenServing(view);
+        } else {
+            new ReadyNotice(system, card()).whenMember();
         }
         storeNode.ifPresent(replicas -> shutdown.addTask(
                 CoordinatedShutdown.PhaseBeforeClusterShutdown(), "hand-over-leadership", () -> done(replicas.prepareLeave())));

@@ -23,6 +23,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
@@ -133,6 +135,18 @@ public final class AdminClient {
         }
     }
 
+    public List<String> endpoints() {
+        return endpoints;
+    }
+
+    /** The metrics of the node at that endpoint, in the text format of Prometheus; empty if it does not give them in time. */
+    public CompletableFuture<Optional<String>> metrics(String endpoint) {
+        return http.sendAsync(requestOutsideApi(endpoint, "/metrics", quickTimeout).build(), BodyHandlers.ofString())
+                .orTimeout(quickTimeout.toMillis(), TimeUnit.MILLISECONDS)
+                .handle((response, failure) -> Optional.ofNullable(response)
+                        .filter(answer -> answer.statusCode() == 200).map(HttpResponse::body));
+    }
+
     /** Percent-encoding for a path segment or a query value. */
     public static String encode(String value) {
         return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
@@ -179,13 +193,21 @@ public final class AdminClient {
     }
 
     private HttpRequest.Builder request(String endpoint, String path, Duration timeout) {
+        return requestOutsideApi(endpoint, "/api/v1" + path, timeout);
+    }
+
+    private HttpRequest.Builder requestOutsideApi(String endpoint, String path, Duration timeout) {
         HttpRequest.Builder request;
         try {
-            request = HttpRequest.newBuilder(URI.create(endpoint + "/api/v1" + path)).timeout(timeout);
+            request = HttpRequest.newBuilder(URI.create(endpoint + path)).timeout(timeout);
         } catch (IllegalArgumentException e) {
-            throw new CliException("'" + endpoint + "' is not the URL of an admin endpoint, for example http://host:10080");
+            throw Endpoint.invalid(endpoint);
         }
-        token.ifPresent(value -> request.header("Authorization", "Bearer " + value));
+        try {
+            token.ifPresent(value -> request.header("Authorization", "Bearer " + value.strip()));
+        } catch (IllegalArgumentException e) {
+            throw new CliException("the token has characters that HTTP cannot carry, such as a line break");
+        }
         return request;
     }
 

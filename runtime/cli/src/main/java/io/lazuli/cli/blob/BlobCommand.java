@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.ConnectionString;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.InputText;
@@ -55,9 +57,9 @@ public final class BlobCommand implements Runnable {
     abstract static class OfAccount extends CloudCommand {
 
         private static final int MAX_PARALLEL = 64;
+        private static final int NOT_FOUND = 404;
 
-        @Option(names = "--account", paramLabel = "ACCOUNT", defaultValue = "devstoreaccount1",
-                description = "The storage account (default: ${DEFAULT-VALUE}).")
+        @Option(names = "--account", paramLabel = "ACCOUNT", description = "The storage account (default: the cloud's own).")
         private String account;
 
         @Override
@@ -82,6 +84,9 @@ public final class BlobCommand implements Runnable {
 
         private BlobClient client() {
             AdminClient admin = admin();
+            if (account == null) {
+                account = ownAccount(admin);
+            }
             String key = admin.get("/accounts/" + AdminClient.encode(account) + "/keys").path("key1").asText("");
             List<String> endpoints = new ArrayList<>();
             for (JsonNode node : admin.get("/status").path("nodes")) {
@@ -94,6 +99,18 @@ public final class BlobCommand implements Runnable {
                 throw new CliException("no node that serves the blobs of " + account + " is up; 'lazuli status' shows the nodes");
             }
             return new BlobClient(endpoints, new AccountSignature(account, key));
+        }
+
+        /** Nodes of earlier releases do not tell it. */
+        private static String ownAccount(AdminClient admin) {
+            try {
+                return admin.get("/own-account").path("name").asText();
+            } catch (AdminException e) {
+                if (e.status() != NOT_FOUND) {
+                    throw e;
+                }
+                return ConnectionString.ACCOUNT;
+            }
         }
 
         static ExecutorService workers(int parallel) {

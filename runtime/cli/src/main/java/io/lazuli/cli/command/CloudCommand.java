@@ -30,11 +30,24 @@ public abstract class CloudCommand implements Callable<Integer> {
         return options().console();
     }
 
+    /** Refused while a context names a cloud elsewhere: its user would not expect the cloud of this machine to change. */
     protected final CloudDirectory directory() {
+        options().context().ifPresent(context -> {
+            throw context.refusalOfLocalCommand();
+        });
         return new CloudDirectory(options().data());
     }
 
-    /** Talks to the endpoints of the command line, or else to any node of the cloud's directory. */
+    /** The same, for a command that cannot work on an endpoint. */
+    protected final CloudDirectory directoryOnly() {
+        CloudDirectory directory = directory();
+        if (options().givenData().isEmpty() && !options().givenEndpoints().isEmpty()) {
+            console().note("lazuli: warning: this command ignores --endpoint and works on the cloud in " + directory.root());
+        }
+        return directory;
+    }
+
+    /** Talks to the endpoints of the command line or the context, or else to any node of the cloud's directory. */
     protected final AdminClient admin() {
         List<String> given = options().endpoints();
         if (!given.isEmpty()) {

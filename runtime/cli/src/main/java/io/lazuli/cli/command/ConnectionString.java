@@ -1,8 +1,11 @@
 package io.lazuli.cli.command;
 
 import io.lazuli.cli.local.LocalNode;
+import io.lazuli.cli.local.PortPlan;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What Azure's SDKs are given to find an account of a cloud. */
 public final class ConnectionString {
@@ -17,6 +20,16 @@ public final class ConnectionString {
     public static String development(LocalNode node) {
         Map<String, String> endpoints = node.conf().endpoints();
         return of(ACCOUNT, ACCOUNT_KEY, endpoints.get("queue"), Optional.of(endpoints.get("table")), Optional.of(endpoints.get("blob")));
+    }
+
+    /** What {@code up} tells clients. The short form means the emulator's addresses, whichever cloud has them. */
+    static String advice(LocalNode node) {
+        if (!node.conf().development()) {
+            return "Azure Storage clients: 'lazuli account connection-string NAME' prints what they need.";
+        }
+        boolean asEmulator = List.of("127.0.0.1", "localhost").contains(node.conf().host()) && Stream.of("blob", "queue", "table")
+                .allMatch(service -> node.conf().ports().get(service).equals(PortPlan.ports(1, 0).get(service)));
+        return "Azure Storage clients:" + (asEmulator ? " UseDevelopmentStorage=true, or" : "") + "\n  " + development(node);
     }
 
     /** @param queueEndpoint {@code http://host:port}, so also the others */

@@ -47,6 +47,7 @@ public final class DeployCommand extends UpdateCommand {
         if (digest.isEmpty()) {
             return deployToEarlierRelease(admin, file, query);
         }
+        SettingWarnings.print(admin, console(), digest::get, overrides.settingKeys());
         String given = name != null ? name
                 : UpdateWatch.patiently(() -> admin.get("/packages/" + digest.get() + "/name")).path("name").asText();
         boolean named = name != null || !given.isEmpty();

@@ -34,8 +34,10 @@ public final class DiffCommand extends CloudCommand {
         Query query = overrides.query();
         AdminClient admin = admin();
         admin.get(deploymentPath(name));
-        query.add("package", PackageSender.send(admin, console(), file)
-                .orElseThrow(() -> new CliException("the cloud's version of Lazuli knows no updates; upgrade it first")));
+        String digest = PackageSender.send(admin, console(), file)
+                .orElseThrow(() -> new CliException("the cloud's version of Lazuli knows no updates; upgrade it first"));
+        query.add("package", digest);
+        SettingWarnings.print(admin, console(), () -> digest, overrides.settingKeys());
         JsonNode answer = admin.get(deploymentPath(name) + "/diff" + query);
         if (json) {
             printJson(answer);

@@ -19,7 +19,7 @@ public final class DownCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        CloudDirectory cloud = directory();
+        CloudDirectory cloud = directoryOnly();
         if (cloud.nodes().isEmpty()) {
             throw new CliException("there is no cloud in " + cloud.root() + "; name its directory with --data");
         }

@@ -1,5 +1,7 @@
 package io.lazuli.cli.command;
 
+import io.lazuli.cli.context.ContextChoice;
+import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.terminal.Console;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,11 +16,20 @@ public interface GlobalOptions {
     /** The directory that the command line names, if it does. */
     Optional<Path> givenData();
 
-    /** Admin endpoints given on the command line; empty to use those of the cloud in {@link #data()}. */
+    /** Admin endpoints of the command line or the context; empty to use those of the cloud in {@link #data()}. */
     List<String> endpoints();
+
+    List<String> givenEndpoints();
 
     /** What goes with {@link #endpoints()}; a local cloud's token is in its own configuration. */
     Optional<String> token();
+
+    Optional<String> givenToken();
+
+    /** Empty if the command works on the cloud of this machine, or on that of {@code --endpoint}. */
+    Optional<ContextChoice> context();
+
+    ContextFile contextFile();
 
     Console console();
 

@@ -2,7 +2,10 @@ package io.lazuli.cli.command;
 
 import io.lazuli.cli.terminal.CliException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** By itself only for the list of commands: the launcher runs a node itself, in its own process, with a node's JVM options. */
 @Command(name = "node", subcommands = {
@@ -16,8 +19,14 @@ public final class NodeCommand extends CloudCommand {
     @Unmatched
     private java.util.List<String> ignored;
 
+    @Spec
+    private CommandSpec command;
+
     @Override
     public Integer call() {
+        if (ignored != null && !ignored.isEmpty() && !ignored.getFirst().startsWith("-")) {
+            throw new UnmatchedArgumentException(command.commandLine(), ignored);
+        }
         throw new CliException("'node' must be the first word: lazuli node --config FILE [--join HOST:PORT]...");
     }
 }

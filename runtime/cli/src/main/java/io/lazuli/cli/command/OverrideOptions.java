@@ -45,6 +45,17 @@ final class OverrideOptions {
         return query;
     }
 
+    List<SettingWarnings.Key> settingKeys() {
+        return settings.stream().map(OverrideOptions::assignment)
+                .map(setting -> new SettingWarnings.Key(setting.group(1), setting.group(2))).toList();
+    }
+
+    /** The settings among the arguments of {@code lazuli set}. */
+    static List<SettingWarnings.Key> settingKeys(List<String> assignments) {
+        return assignments.stream().map(OverrideOptions::assignment).filter(set -> !PROPERTIES.contains(set.group(2)))
+                .map(set -> new SettingWarnings.Key(set.group(1), property(set.group(2)).substring(SETTINGS.length()))).toList();
+    }
+
     boolean setsMemory() {
         return !memories.isEmpty();
     }

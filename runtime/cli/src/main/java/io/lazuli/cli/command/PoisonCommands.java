@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -25,14 +26,14 @@ final class PoisonCommands {
     private record Found(String queue, long poisoned) {
 
         /** @param name of either queue */
-        static Found of(AdminClient admin, String name) {
+        static Found of(AdminClient admin, QueueAccount account, String name) {
             Map<String, Long> counts = new HashMap<>();
-            QueueCommand.ListQueues.all(admin)
+            QueueCommand.ListQueues.all(admin, account)
                     .forEach(queue -> counts.put(queue.path("name").asText(), queue.path("approximateMessageCount").asLong()));
             String queue = name.endsWith(SUFFIX) && !counts.containsKey(name + SUFFIX)
                     ? name.substring(0, name.length() - SUFFIX.length()) : name;
             if (!counts.containsKey(queue) && !counts.containsKey(queue + SUFFIX)) {
-                throw new CliException("there is no queue '" + name + "'; 'lazuli queue list' shows the queues");
+                throw new CliException("there is no queue '" + name + "'; 'lazuli queue list" + account.option() + "' shows the queues");
             }
             return new Found(queue, counts.getOrDefault(queue + SUFFIX, 0L));
         }
@@ -40,6 +41,9 @@ final class PoisonCommands {
 
     @Command(name = "poison", description = "Shows the oldest messages that a queue role has given up, with their last errors.")
     static final class Show extends CloudCommand {
+
+        @Mixin
+        private QueueAccount account;
 
         @Parameters(paramLabel = "QUEUE", description = "The role's queue.")
         private String queue;
@@ -50,10 +54,10 @@ final class PoisonCommands {
         @Override
         public Integer call() {
             AdminClient admin = admin();
-            Found found = Found.of(admin, queue);
+            Found found = Found.of(admin, account, queue);
             List<JsonNode> messages = new ArrayList<>();
             if (found.poisoned() > 0) {
-                admin.get(QueueCommand.path(found.queue() + SUFFIX) + "/peek?count=" + QueueCommand.MAX_MESSAGES)
+                admin.get(account.path(found.queue() + SUFFIX) + "/peek?count=" + QueueCommand.MAX_MESSAGES)
                         .path("messages").forEach(messages::add);
             }
             if (json) {
@@ -67,7 +71,7 @@ final class PoisonCommands {
                         shortened(message.path("text").asText()), message.path("error").asText()));
                 console().print(table.toString());
                 console().note(messages.size() + " of " + found.poisoned() + " shown. 'lazuli queue requeue " + found.queue()
-                        + "' puts them back.");
+                        + account.option() + "' puts them back.");
             }
             return 0;
         }
@@ -80,6 +84,9 @@ final class PoisonCommands {
 
     @Command(name = "requeue", description = "Puts poison messages back into their queue, for new attempts.")
     static final class Requeue extends CloudCommand {
+
+        @Mixin
+        private QueueAccount account;
 
         @Parameters(paramLabel = "QUEUE", description = "The role's queue.")
         private String queue;
@@ -96,12 +103,12 @@ final class PoisonCommands {
                 throw new CliException("--count must be at least 1, not " + count);
             }
             AdminClient admin = admin();
-            Found found = Found.of(admin, queue);
+            Found found = Found.of(admin, account, queue);
             // Counted first, because messages that fail again would keep this going for ever.
             long wanted = Math.min(count, found.poisoned());
             long moved = 0;
             while (moved < wanted) {
-                long batch = admin.post(QueueCommand.path(found.queue()) + "/requeue?count="
+                long batch = admin.post(account.path(found.queue()) + "/requeue?count="
                         + Math.min(wanted - moved, QueueCommand.MAX_MESSAGES), Map.of()).path("requeued").asLong();
                 if (batch == 0) {
                     break;

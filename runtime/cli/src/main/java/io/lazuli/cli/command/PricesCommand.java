@@ -5,9 +5,9 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
+import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -64,8 +64,11 @@ public final class PricesCommand extends CloudCommand {
 
         private String read() {
             try (InputStream in = Files.newInputStream(file)) {
-                return InputText.decode(in.readNBytes(MAX_READ_BYTES), StandardCharsets.UTF_8)
-                        .orElseThrow(() -> new CliException(file + " is not text in UTF-8"));
+                byte[] bytes = in.readNBytes(MAX_READ_BYTES);
+                if (InputText.decode(bytes, TextEncoding.of(bytes)).isEmpty()) {
+                    throw new CliException(file + " is not text in " + TextEncoding.of(bytes) + "; save it as UTF-8");
+                }
+                return TextEncoding.decode(bytes);
             } catch (IOException e) {
                 throw new CliException(file + " does not exist or cannot be read");
             }

@@ -7,11 +7,13 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.terminal.Table;
+import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -38,19 +40,18 @@ public final class QueueCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "'queue' needs a command");
     }
 
-    static String path(String queue) {
-        return "/queues/" + AdminClient.encode(queue);
-    }
-
     @Command(name = "list", description = "Lists queues with the approximate number of their messages.")
     static final class ListQueues extends CloudCommand {
+
+        @Mixin
+        private QueueAccount account;
 
         @Option(names = "--json", description = "Print JSON.")
         private boolean json;
 
         @Override
         public Integer call() {
-            ArrayNode queues = all(admin());
+            ArrayNode queues = all(admin(), account);
             if (json) {
                 printJson(Map.of("queues", queues));
                 return 0;
@@ -61,11 +62,11 @@ public final class QueueCommand implements Runnable {
             return 0;
         }
 
-        static ArrayNode all(AdminClient admin) {
+        static ArrayNode all(AdminClient admin, QueueAccount account) {
             ArrayNode queues = JsonNodeFactory.instance.arrayNode();
             String marker = "";
             do {
-                JsonNode page = admin.get("/queues" + (marker.isEmpty() ? "" : "?marker=" + AdminClient.encode(marker)));
+                JsonNode page = admin.get(account.queuesPath() + (marker.isEmpty() ? "" : "?marker=" + AdminClient.encode(marker)));
                 page.path("queues").forEach(queues::add);
                 marker = page.path("nextMarker").asText("");
             } while (!marker.isEmpty());
@@ -76,12 +77,15 @@ public final class QueueCommand implements Runnable {
     @Command(name = "create", description = "Creates a queue, unless it exists.")
     static final class Create extends CloudCommand {
 
+        @Mixin
+        private QueueAccount account;
+
         @Parameters(paramLabel = "QUEUE", description = "The queue's name.")
         private String queue;
 
         @Override
         public Integer call() {
-            admin().put(path(queue));
+            admin().put(account.path(queue));
             return 0;
         }
     }
@@ -89,18 +93,24 @@ public final class QueueCommand implements Runnable {
     @Command(name = "delete", description = "Deletes a queue and every message in it.")
     static final class Delete extends CloudCommand {
 
+        @Mixin
+        private QueueAccount account;
+
         @Parameters(paramLabel = "QUEUE", description = "The queue's name.")
         private String queue;
 
         @Override
         public Integer call() {
-            admin().delete(path(queue));
+            admin().delete(account.path(queue));
             return 0;
         }
     }
 
     @Command(name = "put", description = "Puts a message into a queue.")
     static final class Put extends CloudCommand {
+
+        @Mixin
+        private QueueAccount account;
 
         @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue's name.")
         private String queue;
@@ -113,7 +123,7 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            JsonNode answer = admin().post(path(queue) + "/messages", Map.of("text", text.equals("-") ? standardInput() : text));
+            JsonNode answer = admin().post(account.path(queue) + "/messages", Map.of("text", text.equals("-") ? standardInput() : text));
             if (json) {
                 printJson(answer);
             }
@@ -126,6 +136,9 @@ public final class QueueCommand implements Runnable {
                 if (bytes.length > MAX_MESSAGE_BYTES) {
                     throw new CliException("the message is too large: at most " + MAX_MESSAGE_BYTES + " bytes are allowed");
                 }
+                TextEncoding.wide(bytes).ifPresent(encoding -> {
+                    throw new CliException("standard input is in " + encoding + "; convert it to UTF-8, or encode it as Base64");
+                });
                 return InputText.decode(bytes, StandardCharsets.UTF_8).orElseThrow(() ->
                         new CliException("standard input is not valid UTF-8; convert it, or encode it as Base64"));
             } catch (IOException e) {
@@ -137,6 +150,9 @@ public final class QueueCommand implements Runnable {
     @Command(name = "get", description = {
         "Receives messages and hides them from others for a while.", "Messages that are not deleted in that time can be received again."})
     static final class Get extends CloudCommand {
+
+        @Mixin
+        private QueueAccount account;
 
         @Parameters(paramLabel = "QUEUE", description = "The queue's name.")
         private String queue;
@@ -158,7 +174,7 @@ public final class QueueCommand implements Runnable {
         @Override
         public Integer call() {
             JsonNode answer = admin().post(
-                    path(queue) + "/receive?count=" + count + "&visibilityTimeoutSeconds=" + visibilityTimeoutSeconds + "&delete=" + delete,
+                    account.path(queue) + "/receive?count=" + count + "&visibilityTimeoutSeconds=" + visibilityTimeoutSeconds + "&delete=" + delete,
                     Map.of());
             printMessages(this, answer, json);
             return 0;
@@ -167,6 +183,9 @@ public final class QueueCommand implements Runnable {
 
     @Command(name = "peek", description = "Shows the first visible messages without receiving them.")
     static final class Peek extends CloudCommand {
+
+        @Mixin
+        private QueueAccount account;
 
         @Parameters(paramLabel = "QUEUE", description = "The queue's name.")
         private String queue;
@@ -180,7 +199,7 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            printMessages(this, admin().get(path(queue) + "/peek?count=" + count), json);
+            printMessages(this, admin().get(account.path(queue) + "/peek?count=" + count), json);
             return 0;
         }
     }

@@ -1,5 +1,6 @@
 package io.lazuli.cli.command;
 
+import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -33,6 +34,9 @@ public final class SetCommand extends UpdateCommand {
         Query query = new Query();
         assignments.forEach(assignment -> OverrideOptions.addAssignment(query, assignment));
         unset.forEach(key -> OverrideOptions.addUnset(query, key));
+        AdminClient admin = admin();
+        SettingWarnings.print(admin, console(), () -> admin.get(deploymentPath(name)).path("packageDigest").asText(),
+                OverrideOptions.settingKeys(assignments));
         return update(name, "/set" + policy.addTo(query));
     }
 }

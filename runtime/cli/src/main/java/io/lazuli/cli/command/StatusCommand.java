@@ -23,6 +23,9 @@ public final class StatusCommand extends CloudCommand {
     @Option(names = "--partitions", description = "Show the ranges of tables instead, with size, load and node.")
     private boolean partitions;
 
+    @Option(names = "--account", paramLabel = "ACCOUNT", description = "With --partitions: only those of this storage account.")
+    private String account;
+
     @Option(names = "--chunks", description = "Show the data of blobs on each node instead: held, missing, damaged and mended.")
     private boolean chunks;
 
@@ -31,6 +34,9 @@ public final class StatusCommand extends CloudCommand {
 
     @Override
     public Integer call() {
+        if (account != null && !partitions) {
+            throw new CliException("--account needs --partitions: the rest of the status is the same for all accounts");
+        }
         if (partitions) {
             return showPartitions();
         }
@@ -51,7 +57,12 @@ public final class StatusCommand extends CloudCommand {
     }
 
     private int showPartitions() {
-        ArrayNode ranges = PartitionTable.ranges(admin());
+        ArrayNode ranges = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode range : PartitionTable.ranges(admin())) {
+            if (account == null || range.path("account").asText().equals(account)) {
+                ranges.add(range);
+            }
+        }
         if (json) {
             printJson(Map.of("ranges", ranges));
         } else {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.CloudStarter;
 import io.lazuli.cli.local.CloudStopper;
+import io.lazuli.cli.local.Interruption;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.local.NodeLauncher;
 import io.lazuli.cli.local.Processes;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -45,12 +47,13 @@ public final class UpCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        CloudDirectory cloud = directory();
+        CloudDirectory cloud = directoryOnly();
         StartArchive.recordIfMissing(console()::note);
         CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(Map.of()), console()::progress);
-        CloudStarter.Result result = found
+        Supplier<CloudStarter.Result> start = () -> found
                 ? starter.found(optional(nodes), optional(portOffset), timeoutSeconds * 1000L)
                 : starter.start(optional(nodes), optional(portOffset), timeoutSeconds * 1000L);
+        CloudStarter.Result result = foreground ? Interruption.guard(start, () -> stop(cloud)) : start.get();
         console().clearProgress();
         result.warnings().forEach(warning -> console().note("lazuli: warning: " + warning));
         if (json) {
@@ -82,8 +85,13 @@ public final class UpCommand extends CloudCommand {
         if (gatewayPort != 0) {
             console().print("Web roles: http://NAME.localhost:" + gatewayPort + "/");
         }
-        console().print("Azure Storage clients: UseDevelopmentStorage=true, or\n  "
-                + ConnectionString.development(result.nodes().getFirst()));
+        console().print(ConnectionString.advice(result.nodes().getFirst()));
+    }
+
+    private void stop(CloudDirectory cloud) {
+        console().note("stopping the cloud");
+        new CloudStopper(cloud, console()::progress).stop(DownCommand.DEFAULT_TIMEOUT_SECONDS * 1000L);
+        console().clearProgress();
     }
 
     /** Ends when the user interrupts (then the cloud is stopped) or when no node runs any more. */
@@ -91,9 +99,7 @@ public final class UpCommand extends CloudCommand {
         AtomicBoolean stopping = new AtomicBoolean();
         Thread stop = new Thread(() -> {
             stopping.set(true);
-            console().note("stopping the cloud");
-            new CloudStopper(cloud, console()::progress).stop(DownCommand.DEFAULT_TIMEOUT_SECONDS * 1000L);
-            console().clearProgress();
+            stop(cloud);
         }, "stop-cloud");
         Runtime.getRuntime().addShutdownHook(stop);
         console().note("Ctrl-C stops the cloud.");

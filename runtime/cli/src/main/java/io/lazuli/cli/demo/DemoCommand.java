@@ -4,11 +4,13 @@ import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.CloudStarter;
 import io.lazuli.cli.local.CloudStopper;
+import io.lazuli.cli.local.Interruption;
 import io.lazuli.cli.local.NodeLauncher;
 import io.lazuli.cli.local.PortPlan;
 import io.lazuli.cli.local.StartArchive;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.kernel.config.TextEncoding;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +63,11 @@ public final class DemoCommand extends CloudCommand {
             CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(Map.of()), story::progress);
             int offset = PortPlan.freeOffset("127.0.0.1", NODES, 0)
                     .orElseThrow(() -> new CliException("there are not enough free ports for three nodes"));
-            CloudStarter.Result started = starter.start(OptionalInt.of(NODES), OptionalInt.of(offset), START_TIMEOUT_MILLIS);
+            // The hook could not stop the cloud while the start holds its lock.
+            Runtime.getRuntime().removeShutdownHook(cleanUp);
+            CloudStarter.Result started = Interruption.guard(
+                    () -> starter.start(OptionalInt.of(NODES), OptionalInt.of(offset), START_TIMEOUT_MILLIS), () -> putAway(cloud));
+            Runtime.getRuntime().addShutdownHook(cleanUp);
             proof = file == null ? new GuestbookDemonstration(story, home, started).run()
                     : new Demonstration(story, home, started, file, lines).run();
             if (keep) {
@@ -120,6 +126,9 @@ public final class DemoCommand extends CloudCommand {
 
     private static long linesWithText(Path file) {
         try (BufferedReader reader = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
+            TextEncoding.wide(file).ifPresent(encoding -> {
+                throw new CliException(file + " is in " + encoding + "; save it as UTF-8");
+            });
             long lines = reader.lines().filter(line -> !line.isBlank()).count();
             if (lines == 0) {
                 throw new CliException(file + " has no text to count");

@@ -40,6 +40,8 @@ public final class CloudStarter {
     private static final int NODES_PER_CORE = 4;
     private static final long BEGIN_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+    /** How a node begins what it says about its configuration. */
+    private static final String NODE_WARNING = "lazuli node: warning: ";
     private static final int SHOWN_LOG_LINES = 12;
     private static final long NO_ROOM_BYTES = 64 << 10;
 
@@ -128,6 +130,8 @@ public final class CloudStarter {
             throw e;
         }
         List<LocalNode> begun = all.stream().filter(started::containsKey).toList();
+        begun.forEach(node -> node.lastLines(started.get(node).logOffset(), Integer.MAX_VALUE).stream()
+                .filter(line -> line.startsWith(NODE_WARNING)).forEach(line -> warnings.add(line.substring(NODE_WARNING.length()))));
         return new Result(all, begun, (System.nanoTime() - begin) / 1_000_000, warnings);
     }
 
@@ -355,6 +359,7 @@ public final class CloudStarter {
 
     /** Stops what was started and moves the new directories aside; returns what to add to the message. */
     private String undo(Map<LocalNode, Started> started) {
+        Thread.interrupted(); // an interrupted start is undone to its end, too
         List<ProcessHandle> processes = started.values().stream().map(Started::process).toList();
         processes.forEach(ProcessHandle::destroyForcibly);
         Processes.awaitEnd(processes, CloudStopper.KILL_WAIT_MILLIS);

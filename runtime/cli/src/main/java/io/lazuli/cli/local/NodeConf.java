@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
@@ -24,10 +25,11 @@ import java.util.Optional;
  * @param ports by name: blob, queue, table, admin, gateway, cluster, raft, chunk
  * @param sharedGatewayPort that the nodes of this machine have together; 0 if this node has none
  * @param adminToken what requests to the management API must carry
+ * @param development whether the node has the emulator's account
  */
 public record NodeConf(
         String id, String dataDirectory, String host, List<String> roles, List<String> join, Map<String, Integer> ports,
-        int sharedGatewayPort, Optional<String> adminToken) {
+        int sharedGatewayPort, Optional<String> adminToken, boolean development) {
 
     static final String FILE = "node.conf";
     private static final String SHARED_GATEWAY = "lazuli.ports.shared-gateway";
@@ -72,6 +74,7 @@ public record NodeConf(
             defaults.put("lazuli.node.id", directory.getFileName().toString());
             defaults.put("lazuli.node.host", "127.0.0.1");
             defaults.put("lazuli.admin.token", "");
+            defaults.put("lazuli.mode", "development");
             defaults.put("lazuli.node.roles", List.of("storage", "compute", "edge"));
             defaults.put("lazuli.node.data-dir", directory.toString());
             defaults.put("lazuli.join", List.of());
@@ -79,14 +82,15 @@ public record NodeConf(
             if (isBlank(file)) {
                 throw new CliException(file + " is empty, probably after a power cut; 'lazuli up' restores it if it can");
             }
-            Config config = ConfigFactory.parseFile(file.toFile()).withFallback(ConfigFactory.parseMap(defaults)).resolve();
+            Config config = ConfigFile.parse(file).withFallback(ConfigFactory.parseMap(defaults)).resolve();
             Map<String, Integer> ports = new LinkedHashMap<>();
             PortPlan.ports(1, 0).keySet().forEach(name -> ports.put(name, config.getInt("lazuli.ports." + name)));
             int shared = config.hasPath(SHARED_GATEWAY) ? config.getInt(SHARED_GATEWAY) : usualSharedPort(directory, ports);
             return new NodeConf(
                     config.getString("lazuli.node.id"), config.getString("lazuli.node.data-dir"), config.getString("lazuli.node.host"),
                     config.getStringList("lazuli.node.roles"), config.getStringList("lazuli.join"), ports, shared,
-                    Optional.of(config.getString("lazuli.admin.token")).filter(token -> !token.isBlank()));
+                    Optional.of(config.getString("lazuli.admin.token")).filter(token -> !token.isBlank()),
+                    config.getString("lazuli.mode").equals("development"));
         } catch (ConfigException e) {
             throw new CliException("cannot use " + file + ": " + e.getMessage());
         }

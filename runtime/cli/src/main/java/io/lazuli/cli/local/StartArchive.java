@@ -11,7 +11,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -60,10 +59,10 @@ public final class StartArchive {
             note.accept("lazuli: preparing fast starts for this JDK (once)");
             deleteUnfinished(Path.of(directory));
             if (ofNodes && !isCurrent(archive, libraries)) {
-                record(archive);
+                Rehearsal.run(scratch -> record(archive, scratch));
             }
             if (!isCurrent(roleHostArchive, libraries)) {
-                recordRoleHost(roleHostArchive, libraries);
+                Rehearsal.run(scratch -> recordRoleHost(roleHostArchive, libraries, scratch));
             }
         } catch (IOException | UncheckedIOException | CliException e) {
             note.accept("lazuli: nodes or roles will start more slowly, because fast starts could not be prepared: "
@@ -81,32 +80,26 @@ public final class StartArchive {
         }
     }
 
-    private static void record(Path archive) throws IOException {
-        Path directory = Files.createTempDirectory("lazuli-rehearsal");
+    private static void record(Path archive, Path directory) throws IOException {
         Path fresh = archive.resolveSibling(NAME + "." + ProcessHandle.current().pid());
         try {
             CloudDirectory cloud = new CloudDirectory(directory);
             int offset = PortPlan.freeOffset("127.0.0.1", 1, REHEARSAL_PORT_OFFSET).orElseThrow(() -> new CliException("there are no free ports"));
-            NodeLauncher launcher = NodeLauncher.shipped(Map.of("LAZULI_RECORD_ARCHIVE", fresh.toString()));
-            CloudStopper.Result stopped;
-            try {
-                LocalNode node = new CloudStarter(cloud, launcher, progress -> {})
-                        .start(OptionalInt.of(1), OptionalInt.of(offset), READY_TIMEOUT_MILLIS).nodes().getFirst();
-                use(CloudDirectory.admin(List.of(node), directory.toString()));
-            } finally {
-                stopped = new CloudStopper(cloud, progress -> {}).stop(STOP_TIMEOUT_MILLIS);
-            }
+            NodeLauncher launcher = NodeLauncher.shipped(Map.of(
+                    "LAZULI_RECORD_ARCHIVE", fresh.toString(), "LAZULI_REHEARSAL_OF", Long.toString(ProcessHandle.current().pid())));
+            LocalNode node = new CloudStarter(cloud, launcher, progress -> {})
+                    .start(OptionalInt.of(1), OptionalInt.of(offset), READY_TIMEOUT_MILLIS).nodes().getFirst();
+            use(CloudDirectory.admin(List.of(node), directory.toString()));
+            CloudStopper.Result stopped = new CloudStopper(cloud, progress -> {}).stop(STOP_TIMEOUT_MILLIS);
             if (stopped.killed().isEmpty() && Files.exists(fresh)) {
                 publish(fresh, archive);
             }
         } finally {
             Files.deleteIfExists(fresh);
-            delete(directory);
         }
     }
 
-    private static void recordRoleHost(Path archive, Path libraries) throws IOException {
-        Path scratch = Files.createTempDirectory("lazuli-rehearsal");
+    private static void recordRoleHost(Path archive, Path libraries, Path scratch) throws IOException {
         Path fresh = archive.resolveSibling(ROLE_HOST_NAME + "." + ProcessHandle.current().pid());
         Path log = archive.resolveSibling("role-host.log");
         try {
@@ -114,13 +107,14 @@ public final class StartArchive {
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1", "-cp", libraries + "/*", ROLE_HOST_RECORDER, fresh.toString(), scratch.toString())
                     .redirectErrorStream(true).redirectOutput(log.toFile()).start();
-            if (recorder.onExit().join().exitValue() != 0 || Files.notExists(fresh)) {
+            if (recorder.waitFor() != 0 || Files.notExists(fresh)) {
                 throw new CliException("a role host that was started for it failed; see " + log);
             }
             publish(fresh, archive);
+        } catch (InterruptedException e) {
+            throw new CliException("interrupted");
         } finally {
             Files.deleteIfExists(fresh);
-            delete(scratch);
         }
     }
 
@@ -148,14 +142,6 @@ public final class StartArchive {
             admin.get("/instances");
         } catch (AdminException e) {
             throw new CliException("a node that was started for it failed: " + e.getMessage());
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 }

@@ -4,9 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.Locale;
@@ -47,7 +46,7 @@ public final class ProjectName {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             ZipEntry entry = zip.getEntry("META-INF/lazuli/service.conf");
             Config service = entry == null ? ConfigFactory.empty()
-                    : ConfigFactory.parseReader(new InputStreamReader(zip.getInputStream(entry), StandardCharsets.UTF_8));
+                    : ConfigFactory.parseString(TextEncoding.decode(zip.getInputStream(entry).readAllBytes()));
             return service.root().containsKey("name") ? service.resolve().getString("name") : of(project);
         } catch (IOException | ConfigException e) {
             throw new CliException("cannot read the service.conf of " + jar + ": " + e.getMessage());

@@ -1,11 +1,10 @@
 package io.lazuli.host.packages;
 
 import io.lazuli.host.packages.InvalidPackageException.Code;
+import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,14 +82,7 @@ final class PackageArchive implements AutoCloseable {
         if (bytes.isPresent() && bytes.get().length > PackageLimits.MAX_SERVICE_CONF_BYTES) {
             throw new InvalidPackageException(Code.TOO_LARGE, name + " has more than " + PackageLimits.MAX_SERVICE_CONF_BYTES + " bytes");
         }
-        return bytes.map(PackageArchive::decode);
-    }
-
-    /** UTF-8, or what a byte order mark says. */
-    private static String decode(byte[] bytes) {
-        int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-        String text = new String(bytes, mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+        return bytes.map(TextEncoding::decode);
     }
 
     /** The first bytes of a file, empty if there is none. */

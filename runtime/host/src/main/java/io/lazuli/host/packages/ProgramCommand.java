@@ -2,7 +2,9 @@ package io.lazuli.host.packages;
 
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -68,6 +70,10 @@ public final class ProgramCommand {
         boolean byShell = SHELLS.contains(program) && command.size() > 1;
         String script = byShell ? command.get(1) : program;
         String line = firstLine(script, archive).orElse("");
+        Optional<Charset> wide = head(script, archive).flatMap(TextEncoding::wide);
+        if (wide.isPresent()) {
+            throw refused(role, script, "which is in " + wide.get() + "; save it as UTF-8");
+        }
         if (line.startsWith("\uFEFF")) {
             throw refused(role, script, "which begins with a byte order mark; save it as UTF-8 without one");
         }
@@ -77,8 +83,11 @@ public final class ProgramCommand {
     }
 
     private static Optional<String> firstLine(String path, PackageArchive archive) throws IOException {
-        return archive.head(path.startsWith("./") ? path.substring(2) : path, MAX_FIRST_LINE_BYTES)
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8).split("\n", 2)[0]);
+        return head(path, archive).map(bytes -> new String(bytes, StandardCharsets.UTF_8).split("\n", 2)[0]);
+    }
+
+    private static Optional<byte[]> head(String path, PackageArchive archive) throws IOException {
+        return archive.head(path.startsWith("./") ? path.substring(2) : path, MAX_FIRST_LINE_BYTES);
     }
 
     private static InvalidPackageException refused(RoleManifest role, String file, String why) {

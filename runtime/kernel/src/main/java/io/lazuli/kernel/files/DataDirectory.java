@@ -1,5 +1,6 @@
 package io.lazuli.kernel.files;
 
+import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ public final class DataDirectory {
         if (!named.getFileName().equals(home.getFileName()) || !Files.exists(confFile)) {
             return false;
         }
-        String text = Files.readString(confFile);
+        String text = TextEncoding.decode(Files.readAllBytes(confFile));
         String quoted = named.toString().replace("\\", "\\\\").replace("\"", "\\\"");
         return text.startsWith(WRITTEN_WITH_A_PATH) && text.contains("    data-dir = \"" + quoted + "\"\n");
     }

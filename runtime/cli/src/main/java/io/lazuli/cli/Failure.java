@@ -1,0 +1,98 @@
+package io.lazuli.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.command.RunCommand;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
+import io.lazuli.kernel.config.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Tells why a command failed. It writes to standard error, with {@code --json} too: standard output has only results. */
+final class Failure {
+
+    private static final String JSON = "--json";
+
+    private final Console console;
+    private final boolean json;
+
+    Failure(Console console, String... arguments) {
+        this.console = console;
+        this.json = List.of(arguments).stream().takeWhile(word -> !word.equals("--")).anyMatch(JSON::equals);
+    }
+
+    /** Lets the commands that print no JSON result take {@code --json} for their errors. */
+    static void addJsonOption(CommandLine line) {
+        CommandSpec command = line.getCommandSpec();
+        if (command.subcommands().isEmpty() && command.findOption(JSON) == null) {
+            command.addOption(OptionSpec.builder(JSON).description("Print errors as JSON.").build());
+        }
+        command.subcommands().values().forEach(Failure::addJsonOption);
+    }
+
+    int misunderstood(ParameterException e) {
+        misunderstood(cause(e));
+        if (!json) {
+            if (e instanceof UnmatchedArgumentException && e.getCommandLine().getCommand() instanceof RunCommand) {
+                console.note("Write -- before the arguments of the job.");
+            }
+            console.note("'" + e.getCommandLine().getCommandSpec().qualifiedName() + " --help' shows what is possible.");
+        }
+        return CommandLine.ExitCode.USAGE;
+    }
+
+    int misunderstood(String cause) {
+        tell("InvalidCommandLine", cause, cause);
+        return CommandLine.ExitCode.USAGE;
+    }
+
+    /** A failure that nobody expected is thrown again, so that its stack trace is printed. */
+    int failed(Exception e) throws Exception {
+        if (e instanceof CliException) {
+            tell("CommandFailed", e.getMessage(), e.getMessage());
+        } else if (e instanceof AdminException refused) {
+            tell(refused.code(), refused.getMessage(), refused.getMessage() + " (" + refused.code() + ")");
+        } else if (json) {
+            tell("InternalError", e.toString(), e.toString());
+        } else {
+            throw e;
+        }
+        return CommandLine.ExitCode.SOFTWARE;
+    }
+
+    private void tell(String code, String message, String forPeople) {
+        ObjectNode printed = JsonNodeFactory.instance.objectNode();
+        printed.putObject("error").put("code", code).put("message", message);
+        console.note(json ? printed.toString() : "lazuli: " + forPeople);
+    }
+
+    private static String cause(ParameterException e) {
+        String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("the command line was not understood");
+        if (!(e instanceof UnmatchedArgumentException unmatched) || unmatched.getUnmatched().isEmpty()) {
+            return message;
+        }
+        String word = unmatched.getUnmatched().getFirst();
+        CommandSpec command = e.getCommandLine().getCommandSpec();
+        return unmatched.isUnknownOption() ? message + Spelling.hint(nearestOption(word.split("=", 2)[0], command))
+                : "unknown command or argument '" + word + "'" + Spelling.hint(nearestCommand(word, command));
+    }
+
+    private static Optional<String> nearestOption(String word, CommandSpec command) {
+        return Spelling.nearest(word, command.options().stream().filter(option -> !option.hidden())
+                .map(OptionSpec::longestName).toList());
+    }
+
+    private static Optional<String> nearestCommand(String word, CommandSpec command) {
+        List<String> names = new ArrayList<>(command.subcommands().keySet());
+        names.removeIf(name -> command.subcommands().get(name).getCommandSpec().usageMessage().hidden());
+        return Spelling.nearest(word, names).or(() -> nearestOption(word, command));
+    }
+}

@@ -1,0 +1,95 @@
+package io.lazuli.cli.context;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.cli.admin.Endpoint;
+import io.lazuli.cli.context.Contexts.Context;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.config.TextEncoding;
+import io.lazuli.kernel.files.DurableFiles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** The file of a user's contexts. It holds tokens, so only its owner can read it, from its first byte on. */
+public record ContextFile(Path path) {
+
+    /** {@code lazuli/contexts.json} in the user's directory for configuration. */
+    public static ContextFile of(Map<String, String> environment) {
+        String configured = environment.getOrDefault("XDG_CONFIG_HOME", "");
+        Path directory = configured.isBlank()
+                ? Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), ".config") : Path.of(configured);
+        return new ContextFile(directory.resolve("lazuli").resolve("contexts.json").toAbsolutePath());
+    }
+
+    public Contexts read() {
+        if (!Files.exists(path)) {
+            return Contexts.NONE;
+        }
+        try {
+            JsonNode json = new ObjectMapper().readTree(TextEncoding.decode(Files.readAllBytes(path)));
+            Map<String, Context> byName = new TreeMap<>();
+            json.path("contexts").properties().forEach(entry -> byName.put(entry.getKey(), context(entry)));
+            return new Contexts(json.path("current").asText(Contexts.LOCAL), byName);
+        } catch (JsonProcessingException e) {
+            // The parser's message quotes the text, which may be a token.
+            String line = e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr();
+            throw new CliException(path + " is not valid JSON" + line + "; correct or delete it");
+        } catch (IOException e) {
+            throw new CliException("cannot read " + path + ": " + e);
+        }
+    }
+
+    private Context context(Map.Entry<String, JsonNode> entry) {
+        List<String> endpoints = new ArrayList<>();
+        entry.getValue().path("endpoints").forEach(endpoint -> endpoints.add(Endpoint.parse(endpoint.asText())));
+        if (endpoints.isEmpty()) {
+            throw new CliException("the context '" + entry.getKey() + "' in " + path + " has no list of 'endpoints'");
+        }
+        return new Context(endpoints, Optional.ofNullable(entry.getValue().path("token").textValue()));
+    }
+
+    /** Replaces the file as a whole. Changes of several processes wait for each other. */
+    public void change(UnaryOperator<Contexts> change) {
+        try {
+            DurableFiles.createDirectories(path.getParent());
+            try (FileChannel lock = FileChannel.open(sibling(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                lock.lock();
+                String text = json(change.apply(read())).toPrettyString() + "\n";
+                Path fresh = sibling(".new");
+                Files.deleteIfExists(fresh);
+                Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                DurableFiles.moveInto(Files.writeString(fresh, text), path);
+            }
+        } catch (IOException e) {
+            throw new CliException("cannot write " + path + ": " + e);
+        }
+    }
+
+    private Path sibling(String suffix) {
+        return path.resolveSibling(path.getFileName() + suffix);
+    }
+
+    private static ObjectNode json(Contexts contexts) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("current", contexts.current());
+        ObjectNode all = json.putObject("contexts");
+        new TreeMap<>(contexts.byName()).forEach((name, context) -> {
+            ObjectNode one = all.putObject(name);
+            context.endpoints().forEach(one.putArray("endpoints")::add);
+            context.token().ifPresent(token -> one.put("token", token));
+        });
+        return json;
+    }
+}

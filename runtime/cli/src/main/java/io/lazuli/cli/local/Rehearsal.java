@@ -1,0 +1,57 @@
+package io.lazuli.cli.local;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Work with throw-away processes and a scratch directory. None of them is left, however the work ends: also after Ctrl-C. */
+final class Rehearsal {
+
+    interface Work {
+
+        void run(Path scratch) throws IOException;
+    }
+
+    private Rehearsal() {}
+
+    static void run(Work work) throws IOException {
+        List<ProcessHandle> others = ProcessHandle.current().children().toList();
+        Path scratch = Files.createTempDirectory("lazuli-rehearsal");
+        Runnable cleanUp = () -> {
+            kill(ProcessHandle.current().children().filter(child -> !others.contains(child)).toList());
+            delete(scratch);
+        };
+        try {
+            Interruption.guard(() -> {
+                try {
+                    work.run(scratch);
+                    return null;
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }, cleanUp);
+        } finally {
+            cleanUp.run();
+        }
+    }
+
+    private static void kill(List<ProcessHandle> children) {
+        List<ProcessHandle> all = children.stream().flatMap(child -> Stream.concat(Stream.of(child), child.descendants())).toList();
+        all.forEach(ProcessHandle::destroyForcibly);
+        Processes.awaitEnd(all, CloudStopper.KILL_WAIT_MILLIS);
+    }
+
+    private static void delete(Path directory) {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.lazuli.kernel.config;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Parses a configuration file in any {@link TextEncoding}. The library by itself reads only UTF-8. */
+public final class ConfigFile {
+
+    private ConfigFile() {}
+
+    /** The unresolved content. Throws a {@link ConfigException} if the file cannot be read or parsed. */
+    public static Config parse(Path file) {
+        try {
+            if (TextEncoding.wide(file).isEmpty()) {
+                return ConfigFactory.parseFile(file.toFile());
+            }
+            return ConfigFactory.parseString(TextEncoding.decode(Files.readAllBytes(file)), ConfigParseOptions.defaults()
+                    .setOriginDescription(file.toString()).setIncluder(new Siblings(file)));
+        } catch (IOException e) {
+            throw new ConfigException.Generic(e.toString(), e);
+        } catch (ConfigException.Parse e) {
+            throw withEncoding(e);
+        }
+    }
+
+    private static ConfigException withEncoding(ConfigException.Parse failure) {
+        String included = failure.origin() == null ? null : failure.origin().filename();
+        try {
+            Optional<Charset> wide = included == null ? Optional.empty() : TextEncoding.wide(Path.of(included));
+            return wide.isEmpty() ? failure
+                    : new ConfigException.Generic("the included file " + included + " is in " + wide.get() + "; save it as UTF-8");
+        } catch (IOException e) {
+            return failure;
+        }
+    }
+
+    /** A parsed string has no directory in which the library could look for included files. */
+    private record Siblings(Path file) implements ConfigIncluder {
+
+        @Override
+        public ConfigIncluder withFallback(ConfigIncluder fallback) {
+            return this;
+        }
+
+        @Override
+        public ConfigObject include(ConfigIncludeContext context, String name) {
+            ConfigParseOptions options = ConfigParseOptions.defaults().setAllowMissing(context.parseOptions().getAllowMissing());
+            return ConfigFactory.parseFileAnySyntax(file.resolveSibling(name).toFile(), options).root();
+        }
+    }
+}
