@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ class LauncherTest {
             Files.createDirectories(distribution.resolve(directory));
         }
         for (String file : List.of(
+                "lib/lazuli-kernel-0.1.jar", "lib/lazuli-backup-0.1.jar",
                 "lib/lazuli-cli-0.1.jar", "lib/picocli-4.jar", "lib/jackson-databind-2.jar", "lib/jackson-annotations-2.jar",
                 "lib/jackson-core-2.jar", "lib/config-1.jar", "lib/lazuli-node-0.1.jar", "built")) {
             Files.createFile(distribution.resolve(file));
@@ -90,6 +92,27 @@ class LauncherTest {
     void givingUpANodeIsACommandAndNoNode() throws Exception {
         Run run = run(launcher, Map.of("LAZULI_JAVA_HOME", jdk("asked", "25").toString()), "node", "remove", "node-3");
         assertTrue(run.output().endsWith("[io.lazuli.cli.Main][node][remove][node-3]\n"), run.output());
+    }
+
+    @Test
+    void askingForHelpBuildsNothing() throws Exception {
+        Run help = run(launcher, Map.of(), "build", "--help");
+        assertEquals(new Run(0, "Usage: lazuli build\nBuilds Lazuli again from its sources.\n"), help);
+        assertEquals(2, run(launcher, Map.of(), "build", "--hlep").status());
+    }
+
+    @Test
+    void theJvmGetsTheOwnersOptionsInUtf8() throws Exception {
+        Path jdk = jdk("asked", "25");
+        Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\nfor word; do case $word in @*) cat \"${word#@}\" ;; esac; done\n");
+        String options = "-Dsome=\"$a `b` ü\"\n";
+        for (String encoding : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+            for (String mark : List.of("", "\uFEFF")) {
+                Files.writeString(root.resolve("jvm.options"), mark + options, Charset.forName(encoding));
+                assertEquals(new Run(0, options), run(launcher, Map.of("LAZULI_JAVA_HOME", jdk.toString()),
+                        "node", "--config", root.resolve("node.conf").toString()), encoding);
+            }
+        }
     }
 
     @Test

@@ -20,6 +20,7 @@ public final class StubAdmin implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
+    private volatile String lastAuthorization;
 
     public StubAdmin() {
         try {
@@ -46,7 +47,12 @@ public final class StubAdmin implements AutoCloseable {
         return requests;
     }
 
+    public String lastAuthorization() {
+        return lastAuthorization;
+    }
+
     private void handle(HttpExchange exchange) throws IOException {
+        lastAuthorization = exchange.getRequestHeaders().getFirst("Authorization");
         String request = exchange.getRequestMethod() + " " + exchange.getRequestURI().toString().replaceFirst("^/api/v1", "")
                 .replaceFirst("[?&]sv=.*", "");
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);

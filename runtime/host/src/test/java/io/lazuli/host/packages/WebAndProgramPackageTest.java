@@ -11,6 +11,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -112,10 +113,12 @@ class WebAndProgramPackageTest {
             command = [./windows.sh]                       | Windows line ends
             command = [sh, windows.sh]                     | Windows line ends
             command = [marked.sh]                          | byte order mark
+            command = [sh, wide.sh]                        | which is in UTF-16BE
             command = [java, "-jar", "$(LAZULI_PACKAGE)"]  | names no Main-Class
             """)
     void whatCannotRunIsRefusedWithOneClearLine(String keys, String said) {
         assertRefused(said, new RoleJarBuilder().conf("roles.web { kind = web, " + keys + " }")
+                .entry("wide.sh", "echo\n".getBytes(StandardCharsets.UTF_16))
                 .entry("windows.sh", "#!/bin/sh\r\n".getBytes(UTF_8)).entry("marked.sh", "\uFEFF#!/bin/sh\n".getBytes(UTF_8)));
     }
 

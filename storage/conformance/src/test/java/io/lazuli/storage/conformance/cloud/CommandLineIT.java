@@ -1,11 +1,15 @@
 package io.lazuli.storage.conformance.cloud;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.local.CloudDirectory;
+import io.lazuli.cli.local.LocalNode;
+import io.lazuli.cli.local.Processes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -37,6 +41,8 @@ class CommandLineIT {
             cloud.keepLogs();
             statusNamesEveryNodeAndGroup(cloud);
             queuesTakeAndGiveMessages(cloud);
+            anotherAccountHasItsOwnQueues(cloud);
+            everyNodeSaysThatItIsReadyAndShowsInTop(cloud);
             blobsArePutListedComparedAndRemoved(cloud, files);
             rulesForAgesAreSetShownAndCleared(cloud, files);
             rolesAreDeployedScaledRestartedAndRemoved(cloud, files);
@@ -88,6 +94,28 @@ class CommandLineIT {
         assertTrue(cloud.command("queue", "list").text().contains("letters"));
     }
 
+    private static void anotherAccountHasItsOwnQueues(LazuliCloud cloud) {
+        cloud.command("account", "create", "other");
+        cloud.command("queue", "create", "parcels", "--account", "other");
+        cloud.command("queue", "put", "parcels", "first", "--account", "other");
+        assertEquals("first\n", cloud.command("queue", "peek", "parcels", "--account", "other").text());
+        assertRefusedInOneLine(cloud, "queue", "peek", "parcels");
+    }
+
+    private static void everyNodeSaysThatItIsReadyAndShowsInTop(LazuliCloud cloud) {
+        for (LocalNode node : new CloudDirectory(cloud.data()).nodes()) {
+            await(node.id() + " says that it is ready", () -> {
+                Processes.pause();
+                return assertDoesNotThrow(() -> Files.readString(node.consoleLog())).contains(node.id() + " is ready: admin http://");
+            });
+        }
+        await("top shows the queue and the figures of all nodes", () -> {
+            JsonNode frame = cloud.command("top", "--json", "--interval", "0.1").json();
+            return frame.path("queues").findValuesAsText("name").contains("other/parcels")
+                    && frame.path("nodes").findValues("heapBytes").stream().filter(JsonNode::isNumber).count() == 3;
+        });
+    }
+
     private static void blobsArePutListedComparedAndRemoved(LazuliCloud cloud, Path files) throws IOException, InterruptedException {
         byte[] large = new byte[(9 << 20) + 7];
         new Random(7).nextBytes(large);
@@ -136,7 +164,7 @@ class CommandLineIT {
         Path policy = files.resolve("policy.json");
         Files.writeString(policy, """
                 {"rules": [{"name": "old", "type": "Lifecycle", "definition": {"filters": {"blobTypes": ["blockBlob"], "prefixMatch": ["photos/"]},
-                 "actions": {"baseBlob": {"delete": {"daysAfterModificationGreaterThan": 9}}}}}]}""");
+                 "actions": {"baseBlob": {"delete": {"daysAfterModificationGreaterThan": 9}}}}}]}""", StandardCharsets.UTF_16);
         cloud.command("account", "lifecycle", account, "--set", policy.toString());
         JsonNode rule = cloud.command("account", "lifecycle", account).json().path("rules").path(0);
         assertEquals(9, rule.path("definition").path("actions").path("baseBlob").path("delete").path("daysAfterModificationGreaterThan").asInt());
@@ -147,7 +175,9 @@ class CommandLineIT {
     }
 
     private static void rolesAreDeployedScaledRestartedAndRemoved(LazuliCloud cloud, Path files) throws IOException {
-        cloud.command("deploy", "word-count", "--name", "wc", "--count", "counter=3");
+        String warned = cloud.command("deploy", "word-count", "--name", "wc", "--count", "counter=3", "--set", "counter.line-queue=a")
+                .error();
+        assertTrue(warned.contains("did you mean 'lines-queue'?"), warned);
         JsonNode instances = instances(cloud);
         assertEquals(3, instances.size());
         Set<String> nodes = new HashSet<>();

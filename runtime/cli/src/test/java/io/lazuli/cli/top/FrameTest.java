@@ -1,0 +1,72 @@
+package io.lazuli.cli.top;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class FrameTest {
+
+    private static final String STATUS = """
+            {"cloud":"c","ready":true,"nodes":[{"id":"node-1","state":"up"},{"id":"node-2","state":"up"}]}""";
+    private static final String DEPLOYMENTS = """
+            [{"name":"shop","roles":[{"name":"idle","kind":"worker","instances":1,"ready":1},
+              {"name":"web","kind":"web","instances":2,"ready":1}]}]""";
+    private static final String METRICS = """
+            # HELP lazuli_queue_messages Messages, visible or not
+            lazuli_storage_request_duration_seconds_count{operation="put",service="queue",status="201"} %1$d
+            lazuli_storage_request_duration_seconds_sum{operation="put",service="queue",status="201"} %1$d.0E-2
+            lazuli_gateway_request_duration_seconds_count{deployment="shop",role="web",status="5xx"} %1$d
+            lazuli_queue_messages{account="a",queue="short"} 1.0
+            lazuli_queue_messages{account="a",queue="long"} %1$d
+            system_cpu_usage NaN
+            """;
+
+    @Test
+    void ratesAreGainsPerSecondWithTheBusiestFirst() throws IOException {
+        Frame frame = Frame.between(reading(100, 0), reading(140, 2));
+        assertEquals(20.0, frame.nodes().getFirst().storagePerSecond());
+        assertEquals(10, frame.services().getFirst().requests().meanMillis(), 1e-6);
+        assertEquals(new Frame.Queue("a/long", 140, 20, 0), frame.queues().getFirst());
+        assertEquals(new Frame.Role("shop/web", "web", 1, 2, new Frame.Requests(20, 20, 0)), frame.roles().getFirst());
+        String text = FrameText.of(frame, 1);
+        assertTrue(text.matches("(?s).*a/long +140 +20.0 +0\nand 1 more.*"), text);
+    }
+
+    @Test
+    void aNodeThatStartedAgainHasNoNegativeRate() throws IOException {
+        assertEquals(3.0, Frame.between(reading(100, 0), reading(6, 2)).nodes().getFirst().storagePerSecond());
+    }
+
+    @Test
+    void aSilentNodeIsNotShownAsIdle() throws IOException {
+        Frame frame = Frame.between(reading(1, 0), reading(1, 1));
+        assertNull(frame.nodes().getLast().storagePerSecond());
+        assertTrue(frame.warnings().getFirst().startsWith("node-2 gives no metrics"), frame.warnings().toString());
+    }
+
+    @Test
+    void aDamagedLineSpoilsNoOther() {
+        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
+        System.out.println("-Dlazuli.fuzz.seed=" + seed);
+        Random random = new Random(seed);
+        for (int round = 0; round < 500; round++) {
+            StringBuilder text = new StringBuilder(METRICS.formatted(round));
+            random.ints(10, 0, text.length()).forEach(at -> text.setCharAt(at, "{}\"\\= ,e-.".charAt(random.nextInt(10))));
+            assertEquals(List.of(new Scrape.Sample(Map.of("a", "} \\\" 1"), round)),
+                    Scrape.parse(text + "\nwhole{a=\"} \\\" 1\"} " + round, 0).samples("whole"));
+        }
+    }
+
+    private static Reading reading(int count, long second) throws IOException {
+        ObjectMapper json = new ObjectMapper();
+        return new Reading(json.readTree(STATUS), json.readTree(DEPLOYMENTS),
+                Map.of("node-1", Scrape.parse(METRICS.formatted(count), second * 1_000_000_000)));
+    }
+}
