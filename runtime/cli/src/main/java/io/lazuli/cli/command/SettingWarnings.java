@@ -11,12 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Warns of settings that a package does not declare. They are set all the same, because a role may read any setting. */
 final class SettingWarnings {
 
     /** What is no setting, with the option of {@code deploy} that changes it. */
     private static final Map<String, String> PROPERTIES = Map.of("instances", "--count", "memory", "--memory", "routes", "--route");
+
+    /** An executable jar has no place to declare the variables of its environment. */
+    private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*");
 
     private SettingWarnings() {}
 
@@ -50,10 +54,12 @@ final class SettingWarnings {
         if (meant.isPresent()) {
             return Optional.of(text + Spelling.hint(meant));
         }
-        // Where a role declares nothing, its settings are usually a program's variables.
-        return Spelling.nearest(key.name(), PROPERTIES.keySet())
+        if (declared.isEmpty() && VARIABLE.matcher(key.name()).matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(Spelling.nearest(key.name(), PROPERTIES.keySet())
                 .map(property -> text + "; to change the role's " + property + ", use 'deploy " + PROPERTIES.get(property)
                         + "' or 'set NAME " + key.role() + "." + property + "=VALUE'")
-                .or(() -> declared.isEmpty() ? Optional.empty() : Optional.of(text + "; it declares " + String.join(", ", declared)));
+                .orElse(text + "; the role declares " + (declared.isEmpty() ? "none" : String.join(", ", declared))));
     }
 }
