@@ -33,7 +33,8 @@ public final class ContextCommand extends CloudCommand {
         Table table = new Table("", "CONTEXT", "CLOUD", "TOKEN");
         table.row(contexts.current().equals(Contexts.LOCAL) ? "*" : "", Contexts.LOCAL, options.data(), "-");
         new TreeMap<>(contexts.byName()).forEach((name, context) ->
-                table.row(contexts.current().equals(name) ? "*" : "", name, context, context.token().isPresent() ? "stored" : "-"));
+                table.row(contexts.current().equals(name) ? "*" : "", name, context,
+                        context.token().isPresent() ? "stored" : "-"));
         return table.toString();
     }
 

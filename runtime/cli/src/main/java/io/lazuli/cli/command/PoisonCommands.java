@@ -33,7 +33,8 @@ final class PoisonCommands {
             String queue = name.endsWith(SUFFIX) && !counts.containsKey(name + SUFFIX)
                     ? name.substring(0, name.length() - SUFFIX.length()) : name;
             if (!counts.containsKey(queue) && !counts.containsKey(queue + SUFFIX)) {
-                throw new CliException("there is no queue '" + name + "'; 'lazuli queue list" + account.option() + "' shows the queues");
+                throw new CliException(
+                        "there is no queue '" + name + "'; 'lazuli queue list" + account.option() + "' shows the queues");
             }
             return new Found(queue, counts.getOrDefault(queue + SUFFIX, 0L));
         }

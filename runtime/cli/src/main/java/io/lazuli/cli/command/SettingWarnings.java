@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 final class SettingWarnings {
 
     /** What is no setting, with the option of {@code deploy} that changes it. */
-    private static final Map<String, String> PROPERTIES = Map.of("instances", "--count", "memory", "--memory", "routes", "--route");
+    private static final Map<String, String> PROPERTIES =
+            Map.of("instances", "--count", "memory", "--memory", "routes", "--route");
 
     /** An executable jar has no place to declare the variables of its environment. */
     private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*");
@@ -49,7 +50,8 @@ final class SettingWarnings {
         if (declared.contains(key.name())) {
             return Optional.empty();
         }
-        String text = "the package declares no setting '" + key.name() + "' for role '" + key.role() + "'; it is set all the same";
+        String text =
+                "the package declares no setting '" + key.name() + "' for role '" + key.role() + "'; it is set all the same";
         Optional<String> meant = Spelling.nearest(key.name(), declared);
         if (meant.isPresent()) {
             return Optional.of(text + Spelling.hint(meant));

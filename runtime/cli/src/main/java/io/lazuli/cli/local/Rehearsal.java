@@ -40,7 +40,8 @@ final class Rehearsal {
     }
 
     private static void kill(List<ProcessHandle> children) {
-        List<ProcessHandle> all = children.stream().flatMap(child -> Stream.concat(Stream.of(child), child.descendants())).toList();
+        List<ProcessHandle> all =
+                children.stream().flatMap(child -> Stream.concat(Stream.of(child), child.descendants())).toList();
         all.forEach(ProcessHandle::destroyForcibly);
         Processes.awaitEnd(all, CloudStopper.KILL_WAIT_MILLIS);
     }

@@ -132,7 +132,8 @@ record Frame(
 
         Map<String, Requests> requests(String histogram, Function<Sample, String> key) {
             List<Sample> counts = rates(histogram + "_count");
-            Map<String, Double> errors = sums(counts.stream().filter(count -> count.label("status").startsWith("5")).toList(), key);
+            Map<String, Double> errors =
+                    sums(counts.stream().filter(count -> count.label("status").startsWith("5")).toList(), key);
             Map<String, Double> seconds = sums(rates(histogram + "_sum"), key);
             Map<String, Requests> requests = new HashMap<>();
             sums(counts, key).forEach((name, count) -> requests.put(name, new Requests(
