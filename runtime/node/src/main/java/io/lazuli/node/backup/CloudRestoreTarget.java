@@ -1,0 +1,94 @@
+package io.lazuli.node.backup;
+
+import io.lazuli.backup.api.BackupException;
+import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.backup.api.Content;
+import io.lazuli.backup.api.Entry;
+import io.lazuli.backup.api.Item;
+import io.lazuli.backup.api.ItemKind;
+import io.lazuli.backup.api.RestoreOptions;
+import io.lazuli.backup.api.RestoreTarget;
+import io.lazuli.node.backup.RestoreProgress.Mark;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+
+/** This cloud as the target of restores. A handle is the item's kind, a colon, and the handle of that kind's transfer. */
+final class CloudRestoreTarget implements RestoreTarget {
+
+    private final Map<ItemKind, ItemTransfer> transfers;
+    private final RestoreProgress progress;
+
+    CloudRestoreTarget(Map<ItemKind, ItemTransfer> transfers, RestoreProgress progress) {
+        this.transfers = transfers;
+        this.progress = progress;
+    }
+
+    @Override
+    public State state(Item item, RestoreOptions options) {
+        return CloudCalls.get(() -> {
+            boolean restored = progress.read(item, options).filter(mark -> hasAppeared(item, options, mark)).isPresent();
+            if (!transfers.get(item.kind()).exists(item)) {
+                return State.ABSENT;
+            }
+            return restored ? State.RESTORED : State.PRESENT;
+        });
+    }
+
+    /** Only a repeated {@code finish} can tell whether one that was interrupted has made the item appear. */
+    private boolean hasAppeared(Item item, RestoreOptions options, Mark mark) {
+        try {
+            if (!mark.equals(Mark.FINISHED)) {
+                finish(mark.handle(), item, options);
+            }
+            return true;
+        } catch (BackupException e) {
+            if (e.reason() == Reason.BUSY) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    @Override
+    public String begin(Item item, RestoreOptions options) {
+        return CloudCalls.get(() -> item.kind() + ":" + transfers.get(item.kind()).begin(item, options));
+    }
+
+    @Override
+    public Content upload(String handle, long lengthBytes, InputStream bytes) {
+        return CloudCalls.get(() -> transferOf(handle).upload(inner(handle), lengthBytes, bytes));
+    }
+
+    @Override
+    public void write(String handle, List<Entry> entries) {
+        CloudCalls.run(() -> transferOf(handle).write(inner(handle), entries));
+    }
+
+    @Override
+    public void finish(String handle, Item item, RestoreOptions options) {
+        CloudCalls.run(() -> {
+            progress.write(item, options, new Mark(handle));
+            transferOf(handle).finish(inner(handle), item, options);
+            progress.write(item, options, Mark.FINISHED);
+        });
+    }
+
+    @Override
+    public void abort(String handle) {
+        CloudCalls.run(() -> transferOf(handle).abort(inner(handle)));
+    }
+
+    @Override
+    public void end(RestoreOptions options) {
+        CloudCalls.run(() -> progress.forget(options));
+    }
+
+    private ItemTransfer transferOf(String handle) {
+        return transfers.get(ItemKind.valueOf(handle.substring(0, Math.max(0, handle.indexOf(':')))));
+    }
+
+    private static String inner(String handle) {
+        return handle.substring(handle.indexOf(':') + 1);
+    }
+}

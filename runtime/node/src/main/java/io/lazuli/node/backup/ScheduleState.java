@@ -1,0 +1,59 @@
+package io.lazuli.node.backup;
+
+import io.lazuli.host.CronSchedule;
+import java.util.Optional;
+
+/**
+ * How far the schedule of backups has come. It is stored as JSON, and all nodes that have the schedule share it. All times are
+ * dates of the cloud.
+ *
+ * @param coveredMillis no time up to this one needs a backup any more
+ * @param runner the run that is under way; empty if none is
+ * @param notBeforeMillis when the runner's lease ends, or when a failed backup is tried again
+ * @param attempts of the backup that is due
+ * @param error why the last backup has failed; empty if it has not
+ */
+record ScheduleState(long coveredMillis, String runner, long notBeforeMillis, int attempts, String error) {
+
+    static final long LEASE_MILLIS = 60_000;
+    static final long RETRY_AFTER_MILLIS = 5 * 60_000;
+    static final int MAX_ATTEMPTS = 3;
+    /** A stored date that lies further ahead was set by a wrong clock, and is not waited for. */
+    private static final long MAX_AHEAD_MILLIS = 86_400_000;
+    private static final int MAX_ERROR_CHARS = 1_000;
+
+    static ScheduleState first(long nowMillis) {
+        return new ScheduleState(nowMillis, "", 0, 0, "");
+    }
+
+    /** The state in which {@code run} makes a backup, if one is due and nobody makes it. Missed times are caught up once. */
+    Optional<ScheduleState> begin(CronSchedule schedule, String run, long nowMillis) {
+        boolean due = schedule.nextMillis(coveredMillis) <= nowMillis || coveredMillis - nowMillis > MAX_AHEAD_MILLIS;
+        boolean waits = nowMillis < notBeforeMillis && notBeforeMillis - nowMillis <= MAX_AHEAD_MILLIS;
+        if (!due || waits) {
+            return Optional.empty();
+        }
+        String lastError = runner.isEmpty() ? error : "its node has ended";
+        return Optional.of(runner.isEmpty() || attempts < MAX_ATTEMPTS
+                ? new ScheduleState(coveredMillis, run, nowMillis + LEASE_MILLIS, attempts + 1, lastError)
+                : new ScheduleState(nowMillis, "", 0, 0, lastError));
+    }
+
+    ScheduleState renewed(String run, long nowMillis) {
+        return runner.equals(run) ? new ScheduleState(coveredMillis, run, nowMillis + LEASE_MILLIS, attempts, error) : this;
+    }
+
+    ScheduleState succeeded(String run, long nowMillis) {
+        return runner.equals(run) ? first(nowMillis) : this;
+    }
+
+    ScheduleState failed(String run, String reason, long nowMillis) {
+        if (!runner.equals(run)) {
+            return this;
+        }
+        String shortened = reason.substring(0, Math.min(reason.length(), MAX_ERROR_CHARS));
+        return attempts < MAX_ATTEMPTS
+                ? new ScheduleState(coveredMillis, "", nowMillis + RETRY_AFTER_MILLIS, attempts, shortened)
+                : new ScheduleState(nowMillis, "", 0, 0, shortened);
+    }
+}
