@@ -1,0 +1,37 @@
+package io.lazuli.backup;
+
+import io.lazuli.backup.api.ItemKind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Without {@code generation} the newest one is taken that holds the accounts; without accounts, the newest of a whole cloud if
+ * there is one. Without {@code accounts} and {@code items} all of it is restored.
+ *
+ * @param generation an id
+ * @param cloud needed if generations of several clouds fit
+ * @param at only generations whose interval ended at or before this time
+ * @param accounts only these, without deployments and billing
+ * @param as a new name for the only account. It gets new keys
+ * @param items only these. A queue, table or container is looked for in {@code accounts}; its name must be of one account
+ * @param withoutSecrets leaves encrypted keys and secrets out, so that no passphrase is needed
+ * @param rateBytesPerSecond bounds what is sent to the cloud; 0 for no bound
+ */
+public record RestoreRequest(Optional<String> generation, Optional<String> cloud, Optional<Instant> at, List<String> accounts,
+        Optional<String> as, List<ItemName> items, boolean replace, Optional<String> passphrase, boolean withoutSecrets,
+        long rateBytesPerSecond) {
+
+    /** @param kind {@code QUEUE}, {@code TABLE}, {@code CONTAINER} or {@code DEPLOYMENT} */
+    public record ItemName(ItemKind kind, String name) {}
+
+    public RestoreRequest {
+        accounts = accounts.stream().distinct().sorted().toList();
+        items = List.copyOf(items);
+    }
+
+    @Override
+    public String toString() {
+        return "RestoreRequest" + accounts + items;
+    }
+}

@@ -1,0 +1,15 @@
+package io.lazuli.backup;
+
+import io.lazuli.backup.api.ItemKind;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * @param restored by this run
+ * @param skippedItems finished by an earlier, interrupted run
+ * @param keptAccounts existed and were left as they are, with their keys and settings
+ * @param withoutSecrets accounts and deployments that were restored without their keys or secrets, such as {@code account shop}
+ * @param deployments the names of those that were restored, by this run or the interrupted one
+ */
+public record RestoreResult(Generation generation, Map<ItemKind, Totals> restored, long skippedItems, List<String> keptAccounts,
+        List<String> withoutSecrets, List<String> deployments) {}
