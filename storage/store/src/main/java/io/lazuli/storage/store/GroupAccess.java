@@ -23,6 +23,9 @@ interface GroupAccess {
 
     CompletionStage<RowPage> scan(PartitionId partition, RowRange range, ReadPoint at);
 
+    /** Freezes all that the group has acknowledged. A replica that has a checkpoint of this number answers with that one. */
+    CompletionStage<? extends GroupCheckpoint> checkpoint(long number);
+
     /** Another node leads the group now: what waits for an answer fails at once, to be tried there. */
     default void superseded() {}
 

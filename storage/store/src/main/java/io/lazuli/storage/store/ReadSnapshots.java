@@ -31,11 +31,17 @@ final class ReadSnapshots<S> {
     }
 
     private final Consumer<S> release;
+    private final long maxIdleNanos;
     /** The least recently used first. */
     private final SequencedMap<Long, Kept> byId = new LinkedHashMap<>();
 
     ReadSnapshots(Consumer<S> release) {
+        this(release, MAX_IDLE_NANOS);
+    }
+
+    ReadSnapshots(Consumer<S> release, long maxIdleNanos) {
         this.release = release;
+        this.maxIdleNanos = maxIdleNanos;
     }
 
     /** Takes the snapshot over. Equal ids must mean equal content: only one such snapshot is kept. */
@@ -50,10 +56,30 @@ final class ReadSnapshots<S> {
 
     /** Returns whether any are left. */
     synchronized boolean dropIdle(long nowNanos) {
-        while (!byId.isEmpty() && nowNanos - byId.firstEntry().getValue().usedNanos >= MAX_IDLE_NANOS) {
+        while (!byId.isEmpty() && nowNanos - byId.firstEntry().getValue().usedNanos >= maxIdleNanos) {
             leave(byId.pollFirstEntry().getValue());
         }
         return !byId.isEmpty();
+    }
+
+    /**
+     * Takes the snapshot over, and drops no other one for it.
+     *
+     * @return the one that has this id now, which may be an earlier one; empty if {@code max} others are kept
+     */
+    synchronized Optional<S> keepIfRoom(long id, S snapshot, int max, long nowNanos) {
+        if (byId.size() >= max && !byId.containsKey(id)) {
+            release.accept(snapshot);
+            return Optional.empty();
+        }
+        return Optional.of(keepAndRead(id, snapshot, nowNanos, Function.identity()));
+    }
+
+    synchronized void drop(long id) {
+        Kept kept = byId.remove(id);
+        if (kept != null) {
+            leave(kept);
+        }
     }
 
     synchronized void dropAll() {

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.UniqueAddress;
 
 /** A group whose leader is another node: asks that node's {@link StoreGate}, and waits a bounded time for each answer. */
 final class RemoteGroup implements GroupAccess {
@@ -23,6 +24,7 @@ final class RemoteGroup implements GroupAccess {
     private static final byte[] TO_END = {};
 
     private final int group;
+    private final UniqueAddress node;
     private final ActorRef<StoreGate.Command> gate;
     private final ActorSystem<?> system;
     private final Duration timeout;
@@ -30,8 +32,9 @@ final class RemoteGroup implements GroupAccess {
     private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
     private volatile boolean superseded;
 
-    RemoteGroup(int group, ActorRef<StoreGate.Command> gate, ActorSystem<?> system, Duration timeout) {
+    RemoteGroup(int group, UniqueAddress node, ActorRef<StoreGate.Command> gate, ActorSystem<?> system, Duration timeout) {
         this.group = group;
+        this.node = node;
         this.gate = gate;
         this.system = system;
         this.timeout = timeout;
@@ -97,6 +100,14 @@ final class RemoteGroup implements GroupAccess {
     public CompletionStage<List<String>> partitions(PartitionKind kind, String afterName, int max) {
         return ask(replyTo -> new StoreGate.ListPartitions(group, kind.code(), afterName, max, replyTo), answer -> switch (answer) {
             case StoreGate.Partitions found -> found.names();
+            default -> throw unexpected(answer);
+        });
+    }
+
+    @Override
+    public CompletionStage<RemoteCheckpoint> checkpoint(long number) {
+        return ask(replyTo -> new StoreGate.TakeCheckpoint(group, number, replyTo), answer -> switch (answer) {
+            case StoreGate.Checkpointed taken -> new RemoteCheckpoint(group, node, gate, system, timeout, number, taken.snapshot());
             default -> throw unexpected(answer);
         });
     }

@@ -108,6 +108,18 @@ final class Replica implements GroupAccess, AutoCloseable {
         return reached(ReadPoint.latest()).thenCompose(reached -> readPool.read(() -> machine.partitions(kind, afterName, max)));
     }
 
+    @Override
+    public CompletionStage<LocalCheckpoint> checkpoint(long number) {
+        return reached(ReadPoint.latest())
+                .thenCompose(reached -> readPool.read(() -> machine.database().checkpoint(number)))
+                .thenApply(snapshot -> keptCheckpoint(number, snapshot));
+    }
+
+    /** One that was taken before. Its calls tell whether it is still there. */
+    LocalCheckpoint keptCheckpoint(long number, long snapshot) {
+        return new LocalCheckpoint(raft.group(), machine.database(), readPool, number, snapshot);
+    }
+
     /**
      * Gives back what deletions have freed: rows first, then the files that the last snapshot keeps, then the log up to the new one. Does nothing
      * if nothing was applied since the last time. Blocks; for one thread.

@@ -121,11 +121,15 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
 
     @Override
     public CompletionStage<List<PartitionId>> partitions(int group, PartitionKind kind, String afterName, int max) {
+        checkListing(kind, max);
+        return tryUntilServed(group, leader -> leader.partitions(kind, afterName, max))
+                .thenApply(names -> names.stream().map(name -> new PartitionId(group, kind, name)).toList());
+    }
+
+    static void checkListing(PartitionKind kind, int max) {
         if (kind.isRange() || max < 1 || max > StoreLimits.MAX_PAGE_PARTITIONS) {
             throw new IllegalArgumentException(max + " partitions of kind " + kind + " cannot be listed");
         }
-        return tryUntilServed(group, leader -> leader.partitions(kind, afterName, max))
-                .thenApply(names -> names.stream().map(name -> new PartitionId(group, kind, name)).toList());
     }
 
     /** Fails what is under way. */
@@ -144,21 +148,26 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
         return fresh.or(() -> routes.leader(partition.group()));
     }
 
-    private <T> CompletionStage<T> tryUntilServed(int group, Function<GroupAccess, CompletionStage<T>> call) {
+    <T> CompletionStage<T> tryUntilServed(int group, Function<GroupAccess, CompletionStage<T>> call) {
         return tryUntilServed(() -> routes.leader(group), group, call);
     }
 
+    /** @param access whom to ask, found anew for each try */
     private <T> CompletionStage<T> tryUntilServed(
             Supplier<Optional<GroupAccess>> access, int group, Function<GroupAccess, CompletionStage<T>> call) {
+        return repeat(group, () -> once(access.get(), group, call));
+    }
+
+    /** Tries until it succeeds, fails for good, or the time for a request is over. */
+    <T> CompletionStage<T> repeat(int group, Supplier<CompletionStage<T>> call) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        tryOnce(access, group, call, result, System.nanoTime() + requestTimeoutMillis * 1_000_000, FIRST_BACKOFF_MILLIS);
+        tryOnce(group, call, result, System.nanoTime() + requestTimeoutMillis * 1_000_000, FIRST_BACKOFF_MILLIS);
         return result;
     }
 
-    /** @param access whom to ask, found anew for each try */
-    private <T> void tryOnce(Supplier<Optional<GroupAccess>> access, int group, Function<GroupAccess, CompletionStage<T>> call,
-            CompletableFuture<T> result, long deadlineNanos, long backoffMillis) {
-        once(access.get(), group, call).whenComplete((value, failure) -> {
+    private <T> void tryOnce(
+            int group, Supplier<CompletionStage<T>> call, CompletableFuture<T> result, long deadlineNanos, long backoffMillis) {
+        call.get().whenComplete((value, failure) -> {
             if (failure == null) {
                 result.complete(value);
                 return;
@@ -170,7 +179,7 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
                 result.completeExceptionally(new StoreUnavailableException("group " + group + " did not answer in time: " + cause.getMessage(), false));
             } else {
                 long next = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
-                later(backoffMillis, () -> tryOnce(access, group, call, result, deadlineNanos, next), result);
+                later(backoffMillis, () -> tryOnce(group, call, result, deadlineNanos, next), result);
             }
         });
     }
@@ -197,7 +206,8 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
 
     /** Whether another try may succeed: everything but a decision and a bug. */
     private static boolean mayPass(Throwable cause) {
-        return !(cause instanceof FencedException || cause instanceof IllegalArgumentException || cause instanceof Error);
+        return !(cause instanceof FencedException || cause instanceof CheckpointGoneException
+                || cause instanceof IllegalArgumentException || cause instanceof Error);
     }
 
     private static long size(RowBatch batch) {

@@ -45,6 +45,9 @@ import org.rocksdb.WriteOptions;
  */
 final class RowDatabase implements AutoCloseable {
 
+    /** Each keeps on the disk what has been deleted or replaced since. */
+    static final int MAX_CHECKPOINTS = 8;
+
     private static final String CURRENT = "current";
     private static final String GENERATION = "rows-";
     private static final String CHECKPOINT = "checkpoint";
@@ -64,6 +67,9 @@ final class RowDatabase implements AutoCloseable {
     private int generation;
     /** Used under the lock. */
     private final ReadSnapshots<Snapshot> snapshots = new ReadSnapshots<>(snapshot -> rocks.releaseSnapshot(snapshot));
+    /** By their numbers. Used under the lock. */
+    private final ReadSnapshots<Frozen> checkpoints =
+            new ReadSnapshots<>(frozen -> rocks.releaseSnapshot(frozen.moment), RowCheckpoint.LEASE.toNanos());
     private final AtomicBoolean sweepPlanned = new AtomicBoolean();
     private long firstSnapshotId = newFirstSnapshotId();
 
@@ -93,6 +99,8 @@ final class RowDatabase implements AutoCloseable {
         }
         return new RowDatabase(directory, resources, rocks, generation);
     }
+
+    private record Frozen(long snapshot, Snapshot moment) {}
 
     /** What a reader sees. */
     interface View {
@@ -164,6 +172,49 @@ final class RowDatabase implements AutoCloseable {
         }
     }
 
+    /**
+     * Keeps the present moment for {@link #atCheckpoint}, unless a checkpoint of this number is kept.
+     *
+     * @return the id of its snapshot. It tells the checkpoint from one that a late copy of this call makes after it has ended
+     */
+    long checkpoint(long number) {
+        use.lock();
+        try {
+            Snapshot now = opened().getSnapshot();
+            Frozen frozen = new Frozen(firstSnapshotId + now.getSequenceNumber(), now);
+            return checkpoints.keepIfRoom(number, frozen, MAX_CHECKPOINTS, System.nanoTime())
+                    .orElseThrow(() -> new StoreUnavailableException(MAX_CHECKPOINTS + " checkpoints are in use already", true))
+                    .snapshot;
+        } finally {
+            use.unlock();
+            planSweep();
+        }
+    }
+
+    /** Renews its lease. Empty if it has ended. */
+    <T> Optional<T> atCheckpoint(long number, long snapshot, Function<View, T> reading) {
+        use.lock();
+        try {
+            return checkpoints.read(number, System.nanoTime(), kept -> kept.snapshot == snapshot ? read(kept.moment, reading) : null);
+        } finally {
+            use.unlock();
+        }
+    }
+
+    void releaseCheckpoint(long number) {
+        use.lock();
+        try {
+            checkpoints.drop(number);
+        } finally {
+            use.unlock();
+        }
+    }
+
+    private void dropSnapshots() {
+        snapshots.dropAll();
+        checkpoints.dropAll();
+    }
+
     private <T> T read(Snapshot moment, Function<View, T> reading) {
         try (ReadOptions options = new ReadOptions().setSnapshot(moment)) {
             return reading.apply(new MomentView(options));
@@ -183,9 +234,14 @@ final class RowDatabase implements AutoCloseable {
 
     private void sweep() {
         sweepPlanned.set(false);
+        dropIdle(System.nanoTime());
+    }
+
+    void dropIdle(long nowNanos) {
         use.lock();
         try {
-            if (snapshots.dropIdle(System.nanoTime())) {
+            boolean snapshotsLeft = snapshots.dropIdle(nowNanos);
+            if (checkpoints.dropIdle(nowNanos) || snapshotsLeft) {
                 planSweep();
             }
         } finally {
@@ -265,7 +321,7 @@ final class RowDatabase implements AutoCloseable {
         try (FlushOptions flush = new FlushOptions().setWaitForFlush(true);
                 CompactRangeOptions options = new CompactRangeOptions().setExclusiveManualCompaction(false)) {
             // They would keep deleted rows on the disk.
-            snapshots.dropAll();
+            dropSnapshots();
             opened().flush(flush);
             if (opened().getLongProperty(FILE_BYTES_PROPERTY) <= Math.min(SMALL_BYTES, roomBytes)) {
                 opened().compactRange(null, null, null, options);
@@ -297,7 +353,7 @@ final class RowDatabase implements AutoCloseable {
                 throw new IOException("the replica in " + directory + " is closed");
             }
             DurableFiles.replace(directory.resolve(CURRENT), GENERATION + next);
-            snapshots.dropAll();
+            dropSnapshots();
             firstSnapshotId = newFirstSnapshotId();
             rocks.close();
             rocks = replacement;
@@ -313,7 +369,7 @@ final class RowDatabase implements AutoCloseable {
         exchange.lock();
         try {
             if (rocks != null) {
-                snapshots.dropAll();
+                dropSnapshots();
                 rocks.close();
                 rocks = null;
                 writeOptions.close();

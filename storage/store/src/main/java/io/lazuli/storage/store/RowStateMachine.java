@@ -179,7 +179,7 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
         });
     }
 
-    private static RowsRead read(RowDatabase.View rows, PartitionPrefix partition, RowsWanted wanted) {
+    static RowsRead read(RowDatabase.View rows, PartitionPrefix partition, RowsWanted wanted) {
         RowPage page = wanted.range().map(range -> scan(rows::scan, partition, range)).orElse(NO_ROWS);
         List<Optional<byte[]>> values = new ArrayList<>(wanted.keys().size());
         int bytes = 0;
@@ -211,20 +211,27 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
 
     /** Names, as of {@link RowStore#partitions}: leaps from one partition's first row to the next one's. */
     List<String> partitions(PartitionKind kind, String afterName, int max) {
+        return database.atOneMoment(rows -> partitions(rows, kind, afterName, max));
+    }
+
+    static List<String> partitions(RowDatabase.View rows, PartitionKind kind, String afterName, int max) {
         byte[] end = PartitionPrefix.endOf(kind);
-        return database.atOneMoment(rows -> {
-            List<String> names = new ArrayList<>();
-            String last = afterName;
-            while (names.size() < max) {
-                List<Row> first = rows.scan(PartitionPrefix.behind(kind, last), end, 1, 1, false).rows();
-                if (first.isEmpty()) {
-                    break;
-                }
-                last = PartitionPrefix.nameIn(first.getFirst().key());
-                names.add(last);
+        List<String> names = new ArrayList<>();
+        String last = afterName;
+        while (names.size() < max) {
+            List<Row> first = rows.scan(PartitionPrefix.behind(kind, last), end, 1, 1, false).rows();
+            if (first.isEmpty()) {
+                break;
             }
-            return names;
-        });
+            last = PartitionPrefix.nameIn(first.getFirst().key());
+            names.add(last);
+        }
+        return names;
+    }
+
+    /** For checkpoints. */
+    RowDatabase database() {
+        return database;
     }
 
     /** Gives back the room of what was deleted since the last call; blocks, while others read and write. */

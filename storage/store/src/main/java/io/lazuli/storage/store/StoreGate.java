@@ -70,6 +70,24 @@ final class StoreGate {
     /** @param kind its code */
     record ListPartitions(int group, char kind, String afterName, int max, ActorRef<Answer> replyTo) implements Command {}
 
+    /** Answers Checkpointed. This and the four below are sent from {@link io.lazuli.kernel.FormatLevel#BACKUPS} on. */
+    record TakeCheckpoint(int group, long number, ActorRef<Answer> replyTo) implements Command {}
+
+    /** Answers ReadRows. */
+    record ReadCheckpoint(
+            String partition, long number, long snapshot, Optional<ReadRange> range, List<byte[]> keys, ActorRef<Answer> replyTo)
+            implements Command {}
+
+    /** Answers Partitions. */
+    record ListCheckpoint(int group, long number, long snapshot, char kind, String afterName, int max, ActorRef<Answer> replyTo)
+            implements Command {}
+
+    /** Answers Checkpointed. */
+    record RenewCheckpoint(int group, long number, long snapshot, ActorRef<Answer> replyTo) implements Command {}
+
+    /** Answers Checkpointed. */
+    record ReleaseCheckpoint(int group, long number, long snapshot, ActorRef<Answer> replyTo) implements Command {}
+
     sealed interface Answer extends WireMessage {}
 
     record Submitted(ItemResult.Kind kind, long number, long index) implements Answer {}
@@ -100,6 +118,10 @@ final class StoreGate {
     record Scanned(List<Row> rows, boolean more) implements Answer {}
 
     record Partitions(List<String> names) implements Answer {}
+
+    record Checkpointed(long snapshot) implements Answer {}
+
+    record CheckpointGone(String reason) implements Answer {}
 
     record Fenced(long newestEpoch) implements Answer {}
 
@@ -146,9 +168,32 @@ final class StoreGate {
                     serve(node, list.group(), list.replyTo(), replica ->
                             replica.partitions(kind, list.afterName(), list.max()).thenApply(Partitions::new));
                 }
+                case TakeCheckpoint take -> serve(node, take.group(), take.replyTo(), replica ->
+                        replica.checkpoint(take.number()).thenApply(taken -> new Checkpointed(taken.snapshot())));
+                case ReadCheckpoint read -> {
+                    PartitionId partition = PartitionId.parse(read.partition());
+                    RowsWanted wanted = new RowsWanted(read.range().map(ReadRange::range), read.keys());
+                    serveCheckpoint(node, partition.group(), read.number(), read.snapshot(), read.replyTo(), kept ->
+                            kept.read(partition, wanted).thenApply(ReadRows::of));
+                }
+                case ListCheckpoint list -> serveCheckpoint(node, list.group(), list.number(), list.snapshot(), list.replyTo(), kept ->
+                        kept.partitions(PartitionKind.ofCode(list.kind()), list.afterName(), list.max()).thenApply(Partitions::new));
+                case RenewCheckpoint(int group, long number, long snapshot, ActorRef<Answer> replyTo) -> serveCheckpoint(
+                        node, group, number, snapshot, replyTo, kept -> kept.renew().thenApply(done -> new Checkpointed(snapshot)));
+                case ReleaseCheckpoint(int group, long number, long snapshot, ActorRef<Answer> replyTo) -> serveCheckpoint(
+                        node, group, number, snapshot, replyTo, kept -> kept.release().thenApply(done -> new Checkpointed(snapshot)));
             }
             return Behaviors.same();
         });
+    }
+
+    private static void serveCheckpoint(StoreNode node, int group, long number, long snapshot, ActorRef<Answer> replyTo,
+            Function<GroupCheckpoint, CompletionStage<? extends Answer>> call) {
+        if (node.replica(group).isEmpty()) {
+            replyTo.tell(failed(LocalCheckpoint.gone(group)));
+        } else {
+            serve(node, group, replyTo, replica -> call.apply(replica.keptCheckpoint(number, snapshot)));
+        }
     }
 
     private static void serve(
@@ -172,6 +217,7 @@ final class StoreGate {
     private static Answer failed(Throwable failure) {
         return switch (Failures.cause(failure)) {
             case FencedException fenced -> new Fenced(fenced.newestEpoch());
+            case CheckpointGoneException gone -> new CheckpointGone(gone.getMessage());
             case StoreUnavailableException unavailable -> new Unavailable(unavailable.getMessage(), unavailable.definitelyNotApplied());
             case Throwable other -> new Unavailable(other.toString(), false);
         };

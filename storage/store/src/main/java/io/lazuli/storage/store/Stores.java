@@ -5,6 +5,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,6 +83,18 @@ public final class Stores implements AutoCloseable {
 
     public LeaderBoard leaderBoard() {
         return board;
+    }
+
+    /**
+     * Freezes all that was acknowledged before this call. Fails with {@link StoreUnavailableException} if a group does not answer
+     * or has too many checkpoints, and below {@link FormatLevel#BACKUPS}.
+     */
+    public CompletionStage<RowCheckpoint> checkpoint() {
+        if (FormatLevel.current() < FormatLevel.BACKUPS) {
+            return CompletableFuture.failedFuture(
+                    new StoreUnavailableException("not all nodes run this version of Lazuli yet, or the cloud has just started", true));
+        }
+        return CloudCheckpoint.take(rowStore, new SecureRandom().nextLong(), board::groups);
     }
 
     /** Asks the leaders; never fails, completes within about two seconds. */

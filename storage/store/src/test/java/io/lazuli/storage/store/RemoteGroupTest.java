@@ -37,13 +37,13 @@ class RemoteGroupTest {
 
     @Test
     void whatWaitsForALeaderFailsWhenAnotherOneIsHeardOfSoThatItIsTriedThere() {
-        RemoteGroup first = new RemoteGroup(1, gate.ref(), kit.system(), Duration.ofMinutes(5));
+        RemoteGroup first = new RemoteGroup(1, null, gate.ref(), kit.system(), Duration.ofMinutes(5));
         heard("node-1", 1, first);
         CompletableFuture<Optional<byte[]>> read = first.get(PARTITION, new byte[1], ReadPoint.latest()).toCompletableFuture();
         gate.expectMessageClass(StoreGate.Get.class);
         heard("node-1", 2, first);
         assertFalse(read.isDone(), "the same node leads on");
-        heard("node-2", 3, new RemoteGroup(1, gate.ref(), kit.system(), Duration.ofMinutes(5)));
+        heard("node-2", 3, new RemoteGroup(1, null, gate.ref(), kit.system(), Duration.ofMinutes(5)));
         assertUnavailable(read);
         assertUnavailable(first.get(PARTITION, new byte[1], ReadPoint.latest()).toCompletableFuture());
     }
