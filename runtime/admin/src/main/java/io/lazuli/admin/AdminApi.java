@@ -3,6 +3,7 @@ package io.lazuli.admin;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
@@ -35,13 +36,15 @@ public final class AdminApi {
     private final AdminSettings settings;
     private final AdminAccess access;
     private final CloudView cloud;
+    private final TransferRoutes transfers;
     private HttpServer server;
     private int requests;
 
-    private AdminApi(AdminSettings settings, CloudView cloud) {
+    private AdminApi(AdminSettings settings, ManagedCloud cloud) {
         this.settings = settings;
         this.access = new AdminAccess(settings.token());
-        this.cloud = cloud;
+        this.cloud = cloud.view();
+        this.transfers = new TransferRoutes(cloud.transfers());
     }
 
     /**
@@ -53,7 +56,7 @@ public final class AdminApi {
     public static CompletionStage<AdminApi> start(
             Vertx vertx, AdminSettings settings, String host, int port, ManagedCloud cloud, MetricsEndpoint metrics) {
         AdminAccess.checkBinding(settings, host);
-        AdminApi api = new AdminApi(settings, cloud.view());
+        AdminApi api = new AdminApi(settings, cloud);
         Router router = api.router(vertx, cloud);
         // Before all others: it has a token and a limit of its own.
         router.route(MetricsEndpoint.PATH).order(-1).handler(context -> metrics.handle(context.request()));
@@ -76,7 +79,8 @@ public final class AdminApi {
 
     /** Accepts nothing more, lets the requests that are under way end for at most {@code stop-timeout}, then closes. */
     public CompletionStage<Void> stop() {
-        return server.shutdown(settings.stopTimeoutMillis(), TimeUnit.MILLISECONDS).toCompletionStage();
+        return server.shutdown(settings.stopTimeoutMillis(), TimeUnit.MILLISECONDS)
+                .onComplete(closed -> transfers.stop()).toCompletionStage();
     }
 
     private Router router(Vertx vertx, ManagedCloud managed) {
@@ -153,6 +157,8 @@ public final class AdminApi {
         routes(router, "/nodes/:node/resume", Map.of(HttpMethod.POST, nodes::resume));
         routes(router, "/stopping", Map.of(HttpMethod.POST, nodes::stopping));
         billingRoutes(router, new BillingRoutes(managed.billing(), managed.fabric(), managed.accounts()));
+        router.put(BASE + "/transfer/:operation").handler(context -> transfers.serve(context)
+                .onSuccess(bytes -> send(context, bytes)).onFailure(failure -> fail(context, failure)));
         routes(router, "/chunks", Map.of(HttpMethod.GET, chunks::list));
         routes(router, "/partitions", Map.of(HttpMethod.GET, partitions::list));
         router.errorHandler(400, context -> fail(context, AdminErrors.invalid("the request is malformed; check how its path and query are encoded")));
@@ -221,6 +227,13 @@ public final class AdminApi {
 
     private static void fail(RoutingContext context, Throwable failure) {
         send(context, AdminErrors.answer(failure));
+    }
+
+    private static void send(RoutingContext context, Buffer bytes) {
+        if (!context.response().closed()) {
+            context.response().putHeader(HttpHeaders.CONTENT_TYPE, "application/octet-stream")
+                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-store").end(bytes);
+        }
     }
 
     private static void send(RoutingContext context, Answer answer) {

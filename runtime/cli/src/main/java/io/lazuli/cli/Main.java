@@ -1,6 +1,8 @@
 package io.lazuli.cli;
 
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.backup.BackupCommand;
+import io.lazuli.cli.backup.RestoreCommand;
 import io.lazuli.cli.blob.BlobCommand;
 import io.lazuli.cli.command.AccountCommand;
 import io.lazuli.cli.command.AskCommand;
@@ -71,6 +73,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             RunCommand.class, JobsCommand.class, AskCommand.class, EntitiesCommand.class, NewCommand.class, DevCommand.class,
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
             UsageCommand.class, BillCommand.class, PricesCommand.class, TagCommand.class, BudgetCommand.class,
+            BackupCommand.class, RestoreCommand.class,
             DemoCommand.class, NodeCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
             RehearseCommand.class
         })

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.lazuli.backup.remote.RemoteCloud;
 import io.lazuli.cli.terminal.CliException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
 
 /**
@@ -112,6 +114,17 @@ public final class AdminClient {
         return call("POST", path, BodyPublishers.ofString(body), "application/json", quickTimeout);
     }
 
+    /** The cloud as backups and restores see it. Fails at once if no node answers or the token is wrong. */
+    public RemoteCloud transfers() {
+        get("/accounts");
+        return new RemoteCloud(endpoints.stream().map(endpoint -> new NodeConnection(this, endpoint)).toList());
+    }
+
+    /** To one node only. The caller watches the time. */
+    Future<HttpResponse<byte[]>> putAt(String endpoint, String path, BodyPublisher body) {
+        return http.sendAsync(request(endpoint, path, UPLOAD_TIMEOUT).PUT(body).build(), BodyHandlers.ofByteArray());
+    }
+
     public JsonNode put(String path) {
         return call("PUT", path, BodyPublishers.noBody(), "", quickTimeout);
     }
@@ -195,10 +208,14 @@ public final class AdminClient {
     }
 
     private JsonNode result(HttpResponse<String> response) {
-        JsonNode body = parse(response.body());
         if (response.statusCode() >= 200 && response.statusCode() < 300) {
-            return body;
+            return parse(response.body());
         }
+        throw refusal(response.statusCode(), response.body());
+    }
+
+    AdminException refusal(int status, String text) {
+        JsonNode body = parse(text);
         JsonNode error = body.path("error");
         String message = error.path("message").asText("");
         if (message.isEmpty() && body.path("reasons").isArray()) {
@@ -206,9 +223,8 @@ public final class AdminClient {
             body.path("reasons").forEach(reason -> reasons.add(reason.asText()));
             message = "not ready: " + String.join("; ", reasons);
         }
-        throw new AdminException(
-                response.statusCode(), error.path("code").asText("HTTP" + response.statusCode()),
-                message.isEmpty() ? "the cloud answered with HTTP status " + response.statusCode() : message);
+        return new AdminException(status, error.path("code").asText("HTTP" + status),
+                message.isEmpty() ? "the cloud answered with HTTP status " + status : message);
     }
 
     private JsonNode parse(String text) {

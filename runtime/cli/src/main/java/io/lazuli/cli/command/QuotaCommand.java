@@ -4,13 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,8 +14,6 @@ import picocli.CommandLine.Option;
 final class QuotaCommand extends AccountCommand.OneAccount {
 
     private static final String NONE = "none";
-    private static final String PREFIXES = "kmgtp";
-    private static final Pattern SIZE = Pattern.compile("(\\d+(?:\\.\\d+)?) *(?:b?|([" + PREFIXES + "])(i?)b?)");
 
     @Option(names = "--bytes", paramLabel = "SIZE|none", description = "The most that it may store, such as 500GB or 1.5TiB.")
     private String bytes;
@@ -56,16 +49,8 @@ final class QuotaCommand extends AccountCommand.OneAccount {
     }
 
     static long parseBytes(String text) {
-        Matcher size = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
-        if (size.matches()) {
-            BigDecimal unit = size.group(2) == null ? BigDecimal.ONE
-                    : BigDecimal.valueOf(size.group(3).isEmpty() ? 1_000 : 1_024).pow(PREFIXES.indexOf(size.group(2)) + 1);
-            BigInteger count = new BigDecimal(size.group(1)).multiply(unit).toBigInteger();
-            if (count.signum() > 0 && count.bitLength() < Long.SIZE) {
-                return count.longValue();
-            }
-        }
-        throw new CliException("--bytes must be a size from 1B to 8000PiB, such as 500GB, or 'none'; not '" + text + "'");
+        return ByteCount.parse(text).orElseThrow(() ->
+                new CliException("--bytes must be a size from 1B to 8000PiB, such as 500GB, or 'none'; not '" + text + "'"));
     }
 
     private static long parseRate(String text) {

@@ -1,0 +1,99 @@
+package io.lazuli.cli.admin;
+
+import io.lazuli.backup.api.BackupException;
+import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.backup.remote.Connection;
+import io.lazuli.backup.remote.Operation;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The calls of a backup or restore to one node's management API. A call may take long, but not stand still for long. */
+record NodeConnection(AdminClient admin, String endpoint) implements Connection {
+
+    /** Longer than a node waits for the rest of its cloud. */
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(70);
+    /** These look at whole accounts, or wait until a deployment is removed. */
+    private static final Duration MAX_LONG_SILENCE = Duration.ofMinutes(5);
+
+    @Override
+    public byte[] call(Operation operation, InputStream body, long lengthBytes) throws IOException {
+        WatchedBody watched = new WatchedBody(body);
+        Future<HttpResponse<byte[]>> answer = admin.putAt(endpoint, "/transfer/" + operation.pathName(),
+                BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> watched), lengthBytes));
+        try {
+            boolean slow = operation == Operation.CHECKPOINT || operation == Operation.FINISH;
+            return result(await(answer, watched, slow ? MAX_LONG_SILENCE : MAX_SILENCE));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BackupException(Reason.FAILED, "interrupted", e);
+        } catch (ExecutionException e) {
+            if (watched.failure != null) {
+                throw watched.failure;
+            }
+            throw new IOException(endpoint + " does not answer", e.getCause());
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
+    private <T> T await(Future<T> answer, WatchedBody body, Duration silence)
+            throws InterruptedException, ExecutionException, IOException {
+        while (true) {
+            long sinceNanos = body.movedNanos;
+            try {
+                return answer.get(sinceNanos + silence.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+                if (body.movedNanos == sinceNanos) {
+                    throw new IOException(endpoint + " was silent for " + silence.toSeconds() + " s", e);
+                }
+            }
+        }
+    }
+
+    private byte[] result(HttpResponse<byte[]> response) {
+        int status = response.statusCode();
+        if (status == 200) {
+            return response.body();
+        }
+        String message = admin.refusal(status, new String(response.body(), StandardCharsets.UTF_8)).getMessage();
+        throw switch (status) {
+            case 400, 502, 503, 504 -> new BackupException(Reason.BUSY, message);
+            case 404 -> new BackupException(Reason.FAILED, endpoint + " runs a version of Lazuli without backups; upgrade it first");
+            case 409 -> new BackupException(Reason.EXISTS, message);
+            case 410 -> new BackupException(Reason.GONE, message);
+            default -> new BackupException(Reason.FAILED, message);
+        };
+    }
+
+    /** Knows when it was last read, and keeps its own failure apart from those of the connection. */
+    private static final class WatchedBody extends FilterInputStream {
+
+        private volatile long movedNanos = System.nanoTime();
+        private volatile RuntimeException failure;
+
+        WatchedBody(InputStream body) {
+            super(body);
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            try {
+                return super.read(target, offset, length);
+            } catch (RuntimeException e) {
+                failure = e;
+                throw new IOException(e);
+            } finally {
+                movedNanos = System.nanoTime();
+            }
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.lazuli.cli.backup;
+
+import io.lazuli.backup.BackupRequest;
+import io.lazuli.backup.BackupResult;
+import io.lazuli.backup.GenerationList;
+import io.lazuli.backup.PruneResult;
+import io.lazuli.backup.Repository;
+import io.lazuli.backup.VerifyResult;
+import io.lazuli.cli.terminal.ByteCount;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Table;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(name = "backup", description = "Backs up the running cloud. Only what the destination lacks is sent.",
+        subcommands = {BackupCommand.ListBackups.class, BackupCommand.Verify.class, BackupCommand.Prune.class})
+public final class BackupCommand extends RepositoryCommand {
+
+    @Spec
+    private CommandSpec command;
+
+    @Parameters(paramLabel = "DEST", arity = "0..1", description = PLACE)
+    private String place;
+
+    @Option(names = "--account", paramLabel = "NAME", split = ",",
+            description = "Only this account, without deployments and billing; may be repeated.")
+    private List<String> accounts = List.of();
+
+    @Option(names = "--keep", paramLabel = "N", description = "Afterwards removes all but the newest N generations.")
+    private Integer keep;
+
+    @Mixin
+    private PassphraseOption passphrase;
+
+    @Mixin
+    private RateOption rate;
+
+    @Override
+    public Integer call() {
+        if (place == null) {
+            throw new ParameterException(command.commandLine(), "the destination is missing");
+        }
+        if (keep != null) {
+            requireSome(keep);
+        }
+        BackupRequest request = new BackupRequest(accounts, passphrase.read(), rate.bytesPerSecond());
+        BackupResult result = inRepository(place, repository -> repository.backup(admin().transfers(), request, this::show));
+        Map<String, Object> json = new LinkedHashMap<>(Map.of("backup", result));
+        String text = "Backup " + result.generation().id() + " holds " + BackupTexts.interval(result.generation()) + ".\n"
+                + BackupTexts.totals(result.generation().totals()) + "\n" + ByteCount.of(result.writtenBytes()) + " written, "
+                + ByteCount.of(result.reusedBytes()) + " were there already.";
+        if (request.passphrase().isEmpty()) {
+            console().note("Keys and secrets were left out. With --passphrase-file they are kept, encrypted.");
+        }
+        try {
+            if (keep != null) {
+                PruneResult removal = inRepository(place, repository -> repository.prune(keep, this::show));
+                json.put("prune", removal);
+                text += "\n" + BackupTexts.removal(removal);
+            }
+        } finally {
+            print(json, text);
+        }
+        return 0;
+    }
+
+    private static void requireSome(int keep) {
+        if (keep < 1) {
+            throw new CliException("--keep must be 1 or more");
+        }
+    }
+
+    @Command(name = "list", description = "Shows the generations in a destination.")
+    static final class ListBackups extends RepositoryCommand {
+
+        @Parameters(paramLabel = "DEST", description = PLACE)
+        private String place;
+
+        @Override
+        public Integer call() {
+            GenerationList list = inRepository(place, Repository::list);
+            print(list, BackupTexts.generations(list.generations()));
+            list.unreadable().forEach(line -> console().note("lazuli: " + line));
+            return list.unreadable().isEmpty() ? 0 : 1;
+        }
+    }
+
+    @Command(name = "verify", description = "Reads everything in a destination and compares checksums. Ends with 1 on damage.")
+    static final class Verify extends RepositoryCommand {
+
+        @Parameters(paramLabel = "DEST", description = PLACE)
+        private String place;
+
+        @Mixin
+        private RateOption rate;
+
+        @Override
+        public Integer call() {
+            VerifyResult result = inRepository(place, repository -> repository.verify(rate.bytesPerSecond(), this::show));
+            Table damages = new Table("FILE", "PROBLEM", "GENERATIONS");
+            result.damages().forEach(damage -> damages.row(damage.file(), damage.problem(), String.join(" ", damage.generations())));
+            print(result, "Generations checked: " + result.generations().size() + ". " + ByteCount.of(result.readBytes()) + " read."
+                    + (result.damages().isEmpty() ? " Nothing is damaged." : "\n" + damages + "\n" + result.advice()));
+            if (result.generations().isEmpty() && result.damages().isEmpty()) {
+                throw new CliException("there is no finished backup to verify");
+            }
+            return result.damages().isEmpty() ? 0 : 1;
+        }
+    }
+
+    @Command(name = "prune", description = "Removes old generations, and the data that only they need.")
+    static final class Prune extends RepositoryCommand {
+
+        @Parameters(paramLabel = "DEST", description = PLACE)
+        private String place;
+
+        @Option(names = "--keep", paramLabel = "N", required = true, description = "The newest N of each cloud and selection stay.")
+        private int keep;
+
+        @Override
+        public Integer call() {
+            requireSome(keep);
+            PruneResult result = inRepository(place, repository -> repository.prune(keep, this::show));
+            print(result, BackupTexts.removal(result));
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.lazuli.cli.backup;
+
+import io.lazuli.backup.Generation;
+import io.lazuli.backup.PruneResult;
+import io.lazuli.backup.Totals;
+import io.lazuli.backup.api.ItemKind;
+import io.lazuli.cli.terminal.ByteCount;
+import io.lazuli.cli.terminal.Console;
+import io.lazuli.cli.terminal.Table;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Results of backups and restores, for people. */
+final class BackupTexts {
+
+    private BackupTexts() {}
+
+    static String interval(Generation generation) {
+        return Console.plain("the cloud " + generation.cloud() + " between " + generation.from() + " and " + generation.to());
+    }
+
+    static String totals(Map<ItemKind, Totals> totals) {
+        Table table = new Table("KIND", "ITEMS", "ENTRIES", "SIZE");
+        new TreeMap<>(totals).forEach((kind, sum) ->
+                table.row(kind.name().toLowerCase(Locale.ROOT), sum.items(), sum.entries(), ByteCount.of(sum.bytes())));
+        return table.toString();
+    }
+
+    static String generations(List<Generation> generations) {
+        Table table = new Table("GENERATION", "CLOUD", "TIME", "OF", "ITEMS", "SIZE", "SECRETS");
+        for (Generation generation : generations) {
+            Totals sum = generation.totals().values().stream().reduce(Totals.NONE, Totals::plus);
+            table.row(generation.id(), generation.cloud(), generation.to(),
+                    generation.selection().isEmpty() ? "everything" : String.join(" ", generation.selection()), sum.items(),
+                    ByteCount.of(sum.bytes()), generation.secrets() == Generation.Secrets.ENCRYPTED ? "encrypted" : "left out");
+        }
+        return generations.isEmpty() ? "No backups." : table.toString();
+    }
+
+    static String removal(PruneResult result) {
+        return "Generations: " + result.keptGenerations() + " kept, " + result.removed().size() + " removed. "
+                + ByteCount.of(result.freedBytes()) + " freed."
+                + (result.deferred().isEmpty() ? "" : "\nUnused data stay for now: " + result.deferred());
+    }
+}

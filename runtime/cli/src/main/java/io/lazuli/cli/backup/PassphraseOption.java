@@ -1,0 +1,17 @@
+package io.lazuli.cli.backup;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** What encrypts the keys and secrets in a backup. */
+final class PassphraseOption {
+
+    @Option(names = "--passphrase-file", paramLabel = "FILE",
+            description = "Its first line encrypts the keys and secrets in the backup (default: $LAZULI_BACKUP_PASSPHRASE).")
+    private Path file;
+
+    Optional<String> read() {
+        return SecretText.of(file, "LAZULI_BACKUP_PASSPHRASE");
+    }
+}

@@ -1,0 +1,52 @@
+package io.lazuli.cli.backup;
+
+import io.lazuli.backup.Progress;
+import io.lazuli.backup.Repository;
+import io.lazuli.backup.api.BackupException;
+import io.lazuli.backup.destination.Destination;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.local.Interruption;
+import io.lazuli.cli.terminal.ByteCount;
+import io.lazuli.cli.terminal.CliException;
+import java.nio.file.Path;
+import java.util.function.Function;
+import picocli.CommandLine.Option;
+
+/** What the commands that work on backups share. */
+abstract class RepositoryCommand extends CloudCommand {
+
+    static final String PLACE = "A folder on this machine, or the URL of a container of any Azure-compatible account.";
+
+    @Option(names = "--key-file", paramLabel = "FILE",
+            description = "Holds the account key for a URL without a shared access signature (default: $LAZULI_BACKUP_KEY).")
+    private Path keyFile;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    /** Ctrl-C lets the work give back its lock and its checkpoint. */
+    final <T> T inRepository(String place, Function<Repository, T> work) {
+        return Interruption.guard(() -> {
+            try (Destination destination = Destination.of(place, SecretText.of(keyFile, "LAZULI_BACKUP_KEY"))) {
+                return work.apply(new Repository(destination));
+            } catch (BackupException e) {
+                throw new CliException(e.getMessage());
+            } finally {
+                console().clearProgress();
+            }
+        }, () -> console().note("lazuli: interrupted; the same command goes on from here"));
+    }
+
+    final void show(Progress progress) {
+        console().progress(ByteCount.of(progress.doneBytes())
+                + (progress.totalBytes() > 0 ? " of " + ByteCount.of(progress.totalBytes()) : "") + "  " + progress.activity());
+    }
+
+    final void print(Object result, String text) {
+        if (json) {
+            printJson(result);
+        } else {
+            console().print(text);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.lazuli.cli.backup;
+
+import io.lazuli.backup.RestoreRequest;
+import io.lazuli.backup.RestoreRequest.ItemName;
+import io.lazuli.backup.RestoreResult;
+import io.lazuli.backup.api.ItemKind;
+import io.lazuli.cli.terminal.Console;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "restore", description = "Restores a backup, or a part of it, into the running cloud.")
+public final class RestoreCommand extends RepositoryCommand {
+
+    @Parameters(paramLabel = "SOURCE", description = PLACE)
+    private String place;
+
+    @Option(names = "--at", paramLabel = "TIME",
+            description = "The newest backup up to this time, such as 2030-01-31, '2030-01-31 14:00' or 2030-01-31T13:00Z.")
+    private String at;
+
+    @Option(names = "--generation", paramLabel = "ID", description = "This backup, as 'lazuli backup list' shows it.")
+    private String generation;
+
+    @Option(names = "--cloud", paramLabel = "NAME", description = "A backup of this cloud, if SOURCE has those of several.")
+    private String cloud;
+
+    @Option(names = "--account", paramLabel = "NAME", split = ",", description = "Only this account; may be repeated.")
+    private List<String> accounts = List.of();
+
+    @Option(names = "--as", paramLabel = "NAME", description = "Restores the one account under this name, with new keys.")
+    private String as;
+
+    @Option(names = "--queue", paramLabel = "NAME", description = "Only this queue; may be repeated.")
+    private List<String> queues = List.of();
+
+    @Option(names = "--table", paramLabel = "NAME", description = "Only this table; may be repeated.")
+    private List<String> tables = List.of();
+
+    @Option(names = "--container", paramLabel = "NAME", description = "Only this container; may be repeated.")
+    private List<String> containers = List.of();
+
+    @Option(names = "--deployment", paramLabel = "NAME", description = "Only this deployment; may be repeated.")
+    private List<String> deployments = List.of();
+
+    @Option(names = "--replace", description = "Replaces what exists under the same names. Its present data are lost.")
+    private boolean replace;
+
+    @Option(names = "--without-secrets", description = "Needs no passphrase. Accounts get new keys, secret settings are left out.")
+    private boolean withoutSecrets;
+
+    @Mixin
+    private PassphraseOption passphrase;
+
+    @Mixin
+    private RateOption rate;
+
+    @Override
+    public Integer call() {
+        List<ItemName> items = new ArrayList<>();
+        queues.forEach(name -> items.add(new ItemName(ItemKind.QUEUE, name)));
+        tables.forEach(name -> items.add(new ItemName(ItemKind.TABLE, name)));
+        containers.forEach(name -> items.add(new ItemName(ItemKind.CONTAINER, name)));
+        deployments.forEach(name -> items.add(new ItemName(ItemKind.DEPLOYMENT, name)));
+        RestoreRequest request = new RestoreRequest(Optional.ofNullable(generation), Optional.ofNullable(cloud),
+                Optional.ofNullable(at).map(text -> TimeText.latestOf(text, ZoneId.systemDefault())), accounts,
+                Optional.ofNullable(as), items, replace, passphrase.read(), withoutSecrets, rate.bytesPerSecond());
+        RestoreResult result = inRepository(place, repository -> repository.restore(admin().transfers(), request, this::show));
+        print(result, Console.plain(text(result)));
+        return 0;
+    }
+
+    private static String text(RestoreResult result) {
+        StringJoiner text = new StringJoiner("\n")
+                .add("Restored from backup " + result.generation().id() + ", " + BackupTexts.interval(result.generation()) + ".")
+                .add(BackupTexts.totals(result.restored()));
+        if (result.skippedItems() > 0) {
+            text.add("Items that the interrupted restore had finished: " + result.skippedItems() + ".");
+        }
+        if (!result.keptAccounts().isEmpty()) {
+            text.add("These accounts existed, and keep their keys and settings: " + String.join(", ", result.keptAccounts()) + ".");
+        }
+        if (!result.withoutSecrets().isEmpty()) {
+            text.add("Without their secrets: " + String.join(", ", result.withoutSecrets()) + ". 'lazuli account keys' shows new "
+                    + "keys, 'lazuli ps' the settings that are missing.");
+        }
+        if (!result.deployments().isEmpty()) {
+            text.add("Deployments and their schedules are stopped. This starts them: lazuli start "
+                    + String.join(" ", result.deployments()));
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,108 @@
+package io.lazuli.node.backup;
+
+import io.lazuli.backup.api.BackupException;
+import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.backup.api.BackupSource;
+import io.lazuli.backup.api.Checkpoint;
+import io.lazuli.backup.api.Content;
+import io.lazuli.backup.api.Entry;
+import io.lazuli.backup.api.Item;
+import io.lazuli.backup.api.ItemKind;
+import io.lazuli.backup.api.Page;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.Clock;
+import io.lazuli.storage.store.RowCheckpoint;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** This cloud as the source of backups. */
+final class CloudBackupSource implements BackupSource {
+
+    private final String cloud;
+    private final Supplier<CompletionStage<RowCheckpoint>> checkpoints;
+    private final Function<FrozenRows, List<String>> accounts;
+    private final Map<ItemKind, ItemTransfer> transfers;
+    private final Clock clock;
+
+    CloudBackupSource(String cloud, Supplier<CompletionStage<RowCheckpoint>> checkpoints,
+            Function<FrozenRows, List<String>> accounts, Map<ItemKind, ItemTransfer> transfers, Clock clock) {
+        this.cloud = cloud;
+        this.checkpoints = checkpoints;
+        this.accounts = accounts;
+        this.transfers = transfers;
+        this.clock = clock;
+    }
+
+    @Override
+    public Checkpoint checkpoint() {
+        return CloudCalls.get(() -> {
+            long fromMillis = clock.epochMillis();
+            RowCheckpoint taken = Blocking.await(checkpoints.get());
+            try {
+                Instant to = Instant.ofEpochMilli(Math.max(fromMillis, clock.epochMillis()));
+                FrozenRows rows = new FrozenRows(taken.rows(), taken.groups(), fromMillis);
+                List<String> names = accounts.apply(rows);
+                names.forEach(account -> requireWhole(rows, account));
+                return new Frozen(taken, rows, new Checkpoint.Info(cloud, Instant.ofEpochMilli(fromMillis), to, names));
+            } catch (RuntimeException e) {
+                taken.close();
+                throw e;
+            }
+        });
+    }
+
+    private void requireWhole(FrozenRows rows, String account) {
+        transfers.forEach((kind, transfer) -> {
+            if (kind.hasAccount() && !transfer.isWhole(rows, account)) {
+                throw new BackupException(Reason.BUSY, "data of the account " + account + " move between nodes");
+            }
+        });
+    }
+
+    private final class Frozen implements Checkpoint {
+
+        private final RowCheckpoint taken;
+        private final FrozenRows rows;
+        private final Info info;
+
+        Frozen(RowCheckpoint taken, FrozenRows rows, Info info) {
+            this.taken = taken;
+            this.rows = rows;
+            this.info = info;
+        }
+
+        @Override
+        public Info info() {
+            return info;
+        }
+
+        @Override
+        public Page<Item> items(ItemKind kind, String account, String cursor) {
+            return CloudCalls.get(() -> transfers.get(kind).items(rows, account, cursor));
+        }
+
+        @Override
+        public Page<Entry> entries(Item item, String cursor) {
+            return CloudCalls.get(() -> transfers.get(item.kind()).entries(rows, item, cursor));
+        }
+
+        @Override
+        public byte[] read(ItemKind kind, Content content, long offset) {
+            return CloudCalls.get(() -> transfers.get(kind).read(rows, content, offset));
+        }
+
+        @Override
+        public void renew() {
+            CloudCalls.run(() -> Blocking.await(taken.renew()));
+        }
+
+        @Override
+        public void close() {
+            taken.close();
+        }
+    }
+}
