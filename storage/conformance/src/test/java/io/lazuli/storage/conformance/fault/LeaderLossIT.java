@@ -109,7 +109,7 @@ class LeaderLossIT {
                 Call.post(url, HEADERS, "<QueueMessage><MessageText>" + number + "</MessageText></QueueMessage>"));
     }
 
-    private static Operation insertsAt(JsonNode node) {
+    static Operation insertsAt(JsonNode node) {
         String url = node.at("/endpoints/table").asText() + PATH + SIGNATURE;
         return new Operation("table", "insert", number ->
                 Call.post(url, HEADERS, "{\"PartitionKey\":\"p\",\"RowKey\":\"" + number + "\"}"));
