@@ -70,7 +70,7 @@ final class BulkData {
         String container = cloud.blobEndpoint("node-1") + path();
         send("PUT", container + LeaderLossIT.SIGNATURE + "&restype=container", BodyPublishers.noBody());
         inParallel(3, blobs, number -> send("PUT", container + "/" + number + LeaderLossIT.SIGNATURE,
-                BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> new NumberedBytes(number, blobBytes)), blobBytes)));
+                BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> new NumberedBytes(number + 1, blobBytes)), blobBytes)));
         tableDigest = digest(table);
         etags = etags(cloud);
     }
@@ -84,7 +84,7 @@ final class BulkData {
             HttpRequest get = request("GET", container + "/" + number + LeaderLossIT.SIGNATURE, BodyPublishers.noBody());
             try (InputStream bytes = http.send(get, BodyHandlers.ofInputStream()).body()) {
                 byte[] head = bytes.readNBytes(NumberedBytes.NUMBER_BYTES);
-                assertEquals(-1, NumberedBytes.firstDifference(number, blobBytes, head, bytes), "blob " + number);
+                assertEquals(-1, NumberedBytes.firstDifference(number + 1, blobBytes, head, bytes), "blob " + number);
             }
         });
         List<String> received = receiveAll(cloud, NAME);
