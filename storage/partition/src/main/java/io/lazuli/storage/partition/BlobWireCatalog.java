@@ -19,6 +19,7 @@ import io.lazuli.storage.partition.blob.CopyAttempt;
 import io.lazuli.storage.partition.blob.CopyOrigin;
 import io.lazuli.storage.partition.blob.ImmutabilityPolicy;
 import io.lazuli.storage.partition.blob.LeaseState;
+import io.lazuli.storage.partition.blob.LifecyclePause;
 import io.lazuli.storage.partition.blob.NewContent;
 import io.lazuli.storage.partition.blob.service.BlobUpkeep;
 import io.lazuli.storage.partition.blob.service.UpkeepReport;
@@ -108,6 +109,7 @@ public final class BlobWireCatalog implements WireCatalog {
                 .message(1690, BlobUpkeep.GetStatus.class)
                 .message(1691, BlobUpkeep.Status.class)
                 .message(1692, UpkeepReport.class)
+                .message(1699, LifecyclePause.class)
                 .message(1670, ContainerCommand.Create.class)
                 .message(1671, ContainerCommand.Delete.class)
                 .message(1672, ContainerCommand.SetMetadata.class)

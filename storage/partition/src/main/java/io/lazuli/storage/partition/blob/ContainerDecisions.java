@@ -27,7 +27,7 @@ public final class ContainerDecisions {
     public static ContainerState created(String name, long number, ContainerCommand.Create create, long nowMillis) {
         long ticks = Ticks.ofEpochMillis(nowMillis);
         return new ContainerState(name, number, ticks, etag(ticks), create.publicAccess(), create.metadata(), List.of(), LeaseState.NONE, false,
-                0, 0, null);
+                0, 0, null, List.of());
     }
 
     public static Outcome decide(ContainerState current, ContainerCommand command, long nowMillis) {
@@ -58,19 +58,20 @@ public final class ContainerDecisions {
     public static ContainerState restored(ContainerState deleted, String newName, long nowMillis) {
         long ticks = nextTicks(deleted, nowMillis);
         return new ContainerState(newName, deleted.number(), ticks, etag(ticks), deleted.publicAccess(), deleted.metadata(), deleted.policies(),
-                LeaseState.NONE, deleted.immutabilityMark(), 0, 0, null);
+                LeaseState.NONE, deleted.immutabilityMark(), 0, 0, null, deleted.pauses());
     }
 
     /** A container whose deletion had begun and is given up: as it was before. */
     public static ContainerState undeleted(ContainerState ending) {
         return new ContainerState(ending.name(), ending.number(), ending.modifiedTicks(), ending.etag(), ending.publicAccess(), ending.metadata(),
-                ending.policies(), ending.lease(), ending.immutabilityMark(), 0, 0, null);
+                ending.policies(), ending.lease(), ending.immutabilityMark(), 0, 0, null, ending.pauses());
     }
 
     private static ContainerState kept(ContainerState state, int retentionDays, long nowMillis) {
         boolean softly = retentionDays > 0;
         return new ContainerState(state.name(), state.number(), state.modifiedTicks(), state.etag(), state.publicAccess(), state.metadata(),
-                state.policies(), LeaseState.NONE, state.immutabilityMark(), softly ? nowMillis : 0, retentionDays, softly ? version(state, nowMillis) : null);
+                state.policies(), LeaseState.NONE, state.immutabilityMark(), softly ? nowMillis : 0, retentionDays, softly ? version(state, nowMillis) : null,
+                state.pauses());
     }
 
     /** Another one for each deletion of a container of the same name: its number is never given again. */
@@ -89,7 +90,7 @@ public final class ContainerDecisions {
         long ticks = nextTicks(state, nowMillis);
         return new Outcome.Changed(new ContainerState(
                 state.name(), state.number(), ticks, etag(ticks), access, metadata, policies, state.lease(), state.immutabilityMark(),
-                0, 0, null));
+                0, 0, null, state.pauses()));
     }
 
     /** A lease changes neither entity tag nor Last-Modified. */
@@ -103,7 +104,7 @@ public final class ContainerDecisions {
             case LeaseDecisions.Outcome.Refused refused -> new Outcome.Refused(refused.error());
             case LeaseDecisions.Outcome.Changed changed -> new Outcome.Changed(new ContainerState(state.name(), state.number(),
                     state.modifiedTicks(), state.etag(), state.publicAccess(), state.metadata(), state.policies(), changed.lease(),
-                    state.immutabilityMark(), 0, 0, null));
+                    state.immutabilityMark(), 0, 0, null, state.pauses()));
         };
     }
 

@@ -27,7 +27,8 @@ public final class LifecycleRules {
     private LifecycleRules() {}
 
     /** Empty if there is nothing to do, or if it would be refused anyway. */
-    public static Optional<Action> due(List<LifecycleRule> rules, String container, BlobState state, long nowMillis) {
+    public static Optional<Action> due(
+            List<LifecycleRule> rules, String container, List<LifecyclePause> pauses, BlobState state, long nowMillis) {
         if (!state.exists() || state.copy() != null && state.copy().status() == BlobState.CopyStatus.PENDING) {
             return Optional.empty();
         }
@@ -38,7 +39,7 @@ public final class LifecycleRules {
                 .filter(rule -> rule.enabled() && rule.kinds().contains(state.kind()))
                 .filter(rule -> matches(rule, container + "/" + state.name()))
                 .filter(rule -> state.tags().entrySet().containsAll(rule.tags().entrySet()))
-                .flatMap(rule -> dueBy(rule, state, nowMillis))
+                .flatMap(rule -> dueBy(rule, pauses, state, nowMillis))
                 .min(Action::compareTo);
     }
 
@@ -55,24 +56,24 @@ public final class LifecycleRules {
         return rule.prefixes().isEmpty() || rule.prefixes().stream().anyMatch(path::startsWith);
     }
 
-    private static Stream<Action> dueBy(LifecycleRule rule, BlobState state, long nowMillis) {
+    private static Stream<Action> dueBy(LifecycleRule rule, List<LifecyclePause> pauses, BlobState state, long nowMillis) {
         if (state.snapshotTicks() != 0) {
-            return due(rule.snapshot(), state.snapshotTicks(), state, nowMillis).stream();
+            return due(rule.snapshot(), state.snapshotTicks(), pauses, state, nowMillis).stream();
         }
         if (isFormerVersion(state)) {
-            return due(rule.version(), state.versionTicks(), state, nowMillis).stream();
+            return due(rule.version(), state.versionTicks(), pauses, state, nowMillis).stream();
         }
         return Stream.concat(
-                due(rule.baseBlob(), state.modifiedTicks(), state, nowMillis).stream(),
-                due(rule.baseBlobByCreation(), state.createdTicks(), state, nowMillis).stream());
+                due(rule.baseBlob(), state.modifiedTicks(), pauses, state, nowMillis).stream(),
+                due(rule.baseBlobByCreation(), state.createdTicks(), pauses, state, nowMillis).stream());
     }
 
     private static boolean isFormerVersion(BlobState state) {
         return state.versionTicks() != 0 && !state.isCurrentVersion();
     }
 
-    private static Optional<Action> due(Ages ages, long sinceTicks, BlobState state, long nowMillis) {
-        long age = nowMillis - Ticks.toEpochMillis(sinceTicks);
+    private static Optional<Action> due(Ages ages, long sinceTicks, List<LifecyclePause> pauses, BlobState state, long nowMillis) {
+        long age = LifecyclePause.ageMillis(pauses, Ticks.toEpochMillis(sinceTicks), nowMillis);
         if (isOver(ages.deleteDays(), age) && mayBeDeleted(state, nowMillis)) {
             return Optional.of(Action.DELETE);
         }

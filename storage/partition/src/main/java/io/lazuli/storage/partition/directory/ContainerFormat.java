@@ -3,9 +3,11 @@ package io.lazuli.storage.partition.directory;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.ContainerState.PublicAccess;
 import io.lazuli.storage.partition.blob.LeaseState;
+import io.lazuli.storage.partition.blob.LifecyclePause;
 import io.lazuli.storage.partition.format.RowScanner;
 import io.lazuli.storage.partition.format.RowWriter;
 import io.lazuli.storage.partition.properties.ServiceValues;
+import java.util.List;
 
 /** The stored form of what is known of a container besides its name and number. Durable format: golden-file tests hold it. */
 final class ContainerFormat {
@@ -19,12 +21,18 @@ final class ContainerFormat {
         ServiceValues.write(out, state.policies());
         out.textOrNull(lease.id()).number(lease.durationSeconds()).longs(lease.endsMillis()).flag(lease.breaking()).flag(state.immutabilityMark());
         out.longs(state.deletedMillis()).number(state.retentionDays()).textOrNull(state.version());
+        // Only a restore makes pauses, so they are written from FormatLevel.BACKUPS on.
+        if (!state.pauses().isEmpty()) {
+            out.number(state.pauses().size());
+            state.pauses().forEach(pause -> out.longs(pause.fromMillis()).longs(pause.toMillis()));
+        }
     }
 
     static ContainerState read(RowScanner in, String name, long number) {
         return new ContainerState(name, number, in.longs(), in.text(), access(in.number()), in.map(RowScanner::text, RowScanner::text),
                 ServiceValues.policies(in), new LeaseState(in.textOrNull(), in.number(), in.longs(), in.flag()), in.flag(),
-                in.longs(), in.number(), in.textOrNull());
+                in.longs(), in.number(), in.textOrNull(),
+                in.hasMore() ? in.list(pause -> new LifecyclePause(pause.longs(), pause.longs())) : List.of());
     }
 
     private static int code(PublicAccess access) {

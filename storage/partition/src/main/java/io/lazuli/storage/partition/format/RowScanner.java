@@ -21,6 +21,10 @@ public final class RowScanner {
         }
     }
 
+    public boolean hasMore() {
+        return in.hasRemaining();
+    }
+
     public int number() {
         return in.getInt();
     }

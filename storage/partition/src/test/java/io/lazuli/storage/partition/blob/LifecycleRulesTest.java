@@ -47,7 +47,7 @@ class LifecycleRulesTest {
     void containersOfTheSystemAreExempt() {
         for (String container : List.of("$web", "$root", "$logs")) {
             List<LifecycleRule> rules = List.of(rule(List.of(), ALL, ALL, ALL), rule(List.of(container), ALL, ALL, ALL));
-            assertEquals(Optional.empty(), LifecycleRules.due(rules, container, state(9, 0, null, false), NOW), container);
+            assertEquals(Optional.empty(), LifecycleRules.due(rules, container, List.of(), state(9, 0, null, false), NOW), container);
         }
     }
 
@@ -100,7 +100,7 @@ class LifecycleRulesTest {
     }
 
     private static Optional<Action> due(List<LifecycleRule> rules, BlobState state) {
-        return LifecycleRules.due(rules, "c", state, NOW);
+        return LifecycleRules.due(rules, "c", List.of(), state, NOW);
     }
 
     private static BlobState state(double days, long snapshotTicks, AccessTier tier, boolean legalHold) {

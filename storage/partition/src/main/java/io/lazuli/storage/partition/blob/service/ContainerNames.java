@@ -2,6 +2,7 @@ package io.lazuli.storage.partition.blob.service;
 
 import io.lazuli.storage.partition.blob.BlobService.ContainerListing;
 import io.lazuli.storage.partition.blob.ContainerState;
+import io.lazuli.storage.partition.blob.LifecyclePause;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,8 +15,10 @@ final class ContainerNames {
 
     private static final int PAGE = 5_000;
 
+    record Named(String name, List<LifecyclePause> pauses) {}
+
     private final ContainerDirectory directory;
-    private final Map<Long, String> names = new HashMap<>();
+    private final Map<Long, Named> names = new HashMap<>();
     private String namesOf;
 
     ContainerNames(ContainerDirectory directory) {
@@ -24,12 +27,17 @@ final class ContainerNames {
 
     /** Null if it has none any more. */
     CompletionStage<String> of(String account, long number) {
+        return named(account, number).thenApply(named -> named == null ? null : named.name());
+    }
+
+    /** Null if it has no name any more. */
+    CompletionStage<Named> named(String account, long number) {
         if (account.equals(namesOf)) {
             return CompletableFuture.completedStage(names.get(number));
         }
         return names(account, null, new ArrayList<>()).thenApply(found -> {
             names.clear();
-            found.forEach(state -> names.put(state.number(), state.name()));
+            found.forEach(state -> names.put(state.number(), new Named(state.name(), state.pauses())));
             namesOf = account;
             return names.get(number);
         });

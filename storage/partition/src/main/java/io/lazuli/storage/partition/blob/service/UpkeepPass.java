@@ -146,11 +146,13 @@ final class UpkeepPass {
 
     private CompletionStage<Void> container(Container container) {
         ContainerRanges ranges = needs.numbers.ranges(container.account, container.number);
-        CompletionStage<String> named = lifecycle.isEmpty() ? CompletableFuture.completedStage(null) : names.of(container.account, container.number);
-        return named.thenCompose(name -> {
-            List<LifecycleRule> rules = name == null ? List.of() : lifecycle;
+        CompletionStage<ContainerNames.Named> named =
+                lifecycle.isEmpty() ? CompletableFuture.completedStage(null) : names.named(container.account, container.number);
+        return named.thenCompose(found -> {
+            List<LifecycleRule> rules = found == null ? List.of() : lifecycle;
             BlobWalk walk = new BlobWalk(filters::add, settledMillis, startedMillis,
-                    state -> rules.isEmpty() ? Optional.empty() : LifecycleRules.due(rules, name, state, settledMillis));
+                    state -> rules.isEmpty() ? Optional.empty()
+                            : LifecycleRules.due(rules, found.name(), found.pauses(), state, settledMillis));
             return pages(container, ranges, walk, BlobRows.from(""));
         }).thenAccept(done -> containers++);
     }
