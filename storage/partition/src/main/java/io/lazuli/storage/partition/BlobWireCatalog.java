@@ -119,6 +119,11 @@ public final class BlobWireCatalog implements WireCatalog {
                 .message(1680, TableDirectoryRequest.ChangeContainer.class)
                 .message(1681, TableDirectoryRequest.RestoreContainer.class)
                 .message(1682, TableDirectoryRequest.PurgeDeleted.class)
-                .message(1683, TableDirectoryReply.Container.class);
+                .message(1683, TableDirectoryReply.Container.class)
+                .message(1684, TableDirectoryRequest.BeginImport.class)
+                .message(1685, TableDirectoryRequest.AbortImport.class)
+                .message(1686, TableDirectoryRequest.FinishImport.class)
+                .message(1687, RangeRequest.Import.class)
+                .message(1688, RangeRequest.ImportedRow.class);
     }
 }

@@ -12,6 +12,7 @@ import io.lazuli.storage.partition.blob.service.BlobUpkeep;
 import io.lazuli.storage.partition.blob.service.ContainerWays;
 import io.lazuli.storage.partition.blob.service.ImmutableBlobs;
 import io.lazuli.storage.partition.blob.service.PartitionedBlobService;
+import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.directory.RangeSharding;
 import io.lazuli.storage.partition.directory.TableDirectory;
 import io.lazuli.storage.partition.directory.TableDirectoryCommand;
@@ -35,12 +36,15 @@ import io.lazuli.storage.partition.routing.StorageNodes;
 import io.lazuli.storage.partition.table.EntityLogic;
 import io.lazuli.storage.partition.table.TableService;
 import io.lazuli.storage.partition.table.service.PartitionedTableService;
+import io.lazuli.storage.partition.transfer.AbandonedImports;
+import io.lazuli.storage.partition.transfer.RangeImport;
 import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.RowStore;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -86,7 +90,8 @@ public final class Partitions {
             EntityTypeKey.create(TableDirectoryCommand.class, "container-directory");
 
     /** What the front ends of a node use. */
-    public record Services(QueueService queues, TableService tables, BlobService blobs, BlobUpkeepStart blobUpkeep) {}
+    public record Services(QueueService queues, TableService tables, BlobService blobs, BlobUpkeepStart blobUpkeep,
+            RangeImport tableImport, RangeImport containerImport) {}
 
     /** Starts the cloud's job that looks after blobs, or finds the way to it: on every node. */
     public interface BlobUpkeepStart {
@@ -152,12 +157,15 @@ public final class Partitions {
         RowStore reads = new FrontEndReads(store);
         Blobs blobServices = blobs(system, reads, blobs, caller, chunks, outside, immutableBlobs, settings, clock);
         Duration requestTimeout = Duration.ofMillis(settings.requestTimeoutMillis());
+        RangeImport tableImport = new RangeImport(DirectoryKind.TABLES, system, reads, tables, caller, requestTimeout, clock);
+        RangeImport containerImport = new RangeImport(DirectoryKind.CONTAINERS, system, reads, blobs, caller, requestTimeout, clock);
+        AbandonedImports.schedule(system, List.of(tableImport, containerImport), () -> leadsDirectories(leaders, self), clock);
         return new Services(
                 new PartitionedQueueService(reads, queues, accounts, caller, requestTimeout, settings.maxRoutes()),
                 new PartitionedTableService(
                         system, reads, tables.ranges(), tables.directories(), caller, requestTimeout, settings.maxTableRoutes(),
                         Duration.ofMillis(settings.tableDirectory().readsIntervalMillis())),
-                blobServices.service, blobServices.upkeep);
+                blobServices.service, blobServices.upkeep, tableImport, containerImport);
     }
 
     private static Blobs blobs(ActorSystem<?> system, RowStore store, RangeSharding.Started blobs, PartitionCaller caller, ChunkStore chunks,
@@ -188,9 +196,13 @@ public final class Partitions {
 
     /** On one node, and only while everything is well. */
     private static boolean mayMoveQueues(ActorSystem<?> system, LeaderBoard leaders, Address self) {
-        return leaders.leaderOf(0).filter(leader -> leader.member().address().equals(self)).isPresent()
+        return leadsDirectories(leaders, self)
                 && leaders.groups().stream().allMatch(group -> leaders.leaderOf(group).isPresent())
                 && isSettled(system);
+    }
+
+    private static boolean leadsDirectories(LeaderBoard leaders, Address self) {
+        return leaders.leaderOf(0).filter(leader -> leader.member().address().equals(self)).isPresent();
     }
 
     private static Map<Integer, UniqueAddress> leadersOf(LeaderBoard board) {

@@ -57,7 +57,7 @@ final class ContainerPlan {
         }
         return switch (current.get().state()) {
             case CREATING -> TablePlan.finishCreation(List.of(), current.get());
-            case LIVE, REOPENING -> TablePlan.refuse(StorageErrorCode.CONTAINER_ALREADY_EXISTS);
+            case LIVE, REOPENING, STAGED, REPLACING -> TablePlan.refuse(StorageErrorCode.CONTAINER_ALREADY_EXISTS);
             case DELETING, CLOSING, DELETED -> TablePlan.refuse(StorageErrorCode.CONTAINER_BEING_DELETED);
         };
     }

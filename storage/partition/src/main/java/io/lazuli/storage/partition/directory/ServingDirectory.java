@@ -110,10 +110,13 @@ final class ServingDirectory {
             case TableDirectoryMessage.Reads reads -> watch.read(reads);
             case TableDirectoryRequest.DescribeRanges describe -> watch.describe(describe);
             case TableDirectoryRequest.Resume resume -> resume.replyTo().tell(new TableDirectoryReply.Done());
-            case TableDirectoryRequest.OfTable misplaced when TableOperation.isOfContainer(misplaced) != (incarnation.kind() == DirectoryKind.CONTAINERS) ->
+            case TableDirectoryRequest.OfTable misplaced
+                    when TableOperation.isOfContainer(misplaced, incarnation.kind()) != (incarnation.kind() == DirectoryKind.CONTAINERS) ->
                     refuse(misplaced, StorageErrorCode.INVALID_INPUT);
-            case TableDirectoryRequest.RestoreContainer restore when others.contains(TableOperation.deletedKey(restore)) ->
+            case TableDirectoryRequest.RestoreContainer restore when isInUse(TableOperation.deletedKey(restore)) ->
                     refuseBusy(restore);
+            case TableDirectoryRequest.OfImport step when collides(step) ->
+                    step.replyTo().tell(new TableDirectoryReply.Refused(StorageErrorCode.SERVER_BUSY, true));
             case TableDirectoryRequest.OfTable ofTable when !lines.isFull() -> {
                 TableOperation operation = TableOperation.of(ofTable, incarnation.kind());
                 operation.other.ifPresent(others::add);
@@ -131,6 +134,15 @@ final class ServingDirectory {
             case TableDirectoryRequest excess -> refuseBusy(excess);
         }
         return Behaviors.same();
+    }
+
+    private boolean isInUse(String key) {
+        return others.contains(key) || lines.running(key).isPresent();
+    }
+
+    /** Whether an operation in another line is about one of its entries. */
+    private boolean collides(TableDirectoryRequest.OfImport step) {
+        return others.contains(step.table()) || step instanceof TableDirectoryRequest.FinishImport && isInUse(step.staged());
     }
 
     private void begin(TableOperation operation, TableDirectoryRequest request) {
@@ -259,6 +271,14 @@ final class ServingDirectory {
             }
             case TableDirectoryRequest.RestoreContainer restore ->
                     ContainerPlan.restore(other, entry, restore.newName(), incarnation.needs.clock().epochMillis());
+            case TableDirectoryRequest.BeginImport begin -> {
+                long number = incarnation.nextNumber();
+                incarnation.used(entry.isEmpty() ? TablePlan.NUMBERS_OF_A_CREATION : 0);
+                yield ImportPlan.begin(entry, incarnation.kind(), begin.staged(),
+                        new ContainerPlan.Place(incarnation.partition.name(), number, groupOf(number)));
+            }
+            case TableDirectoryRequest.AbortImport abort -> ImportPlan.abort(entry);
+            case TableDirectoryRequest.FinishImport finish -> ImportPlan.finish(entry, other, incarnation.kind(), finish);
             case TableDirectoryRequest.DeleteTable delete -> TablePlan.delete(entry);
             case TableDirectoryRequest.SetAccessPolicies set -> TablePlan.setPolicies(entry, set.policies());
         };
@@ -383,7 +403,8 @@ final class ServingDirectory {
 
     /** Runs it, or lets it wait for those of the same table before it; a table that is being deleted is not there any more, and its name not yet to be had. */
     private void enqueue(TableOperation operation) {
-        boolean beingDeleted = lines.running(operation.name().orElseThrow()).filter(TableOperation::deletes).isPresent();
+        boolean beingDeleted = !operation.imports
+                && lines.running(operation.name().orElseThrow()).filter(ahead -> ahead.deletes() && !ahead.imports).isPresent();
         if (operation.request().isPresent() && operation.firstAnswer.isEmpty() && beingDeleted) {
             TableOperation refusal = new TableOperation(operation.request(), Optional.empty());
             refusal.other = operation.other;

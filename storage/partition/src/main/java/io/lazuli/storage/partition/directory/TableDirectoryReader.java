@@ -115,6 +115,44 @@ public final class TableDirectoryReader {
         });
     }
 
+    /** @param next the key at which the next page begins, null after the last */
+    public record Entries(List<TableEntry> entries, String next) {}
+
+    /** A page of entries in whatever state, from that key on. */
+    public CompletionStage<Entries> entries(PartitionId directory, String from, int maxEntries) {
+        return entries(directory, from, TableDirectoryRows.tablesEnd(), maxEntries);
+    }
+
+    private CompletionStage<Entries> entries(PartitionId directory, String from, byte[] end, int maxEntries) {
+        RowRange wanted = RowRange.ascending(TableDirectoryRows.tableKey(from), end, maxEntries);
+        return store.scan(directory, wanted, ReadPoint.latest()).thenApply(page -> new Entries(
+                page.rows().stream().map(row -> TableDirectoryRows.tableOf(row.value())).toList(),
+                page.more() ? DirectoryRows.nameOf(page.next()) : null));
+    }
+
+    /** The entries of imports that are not finished, in whatever state. @param prefix of their {@link StagedName}s */
+    public CompletionStage<List<TableEntry>> staged(PartitionId directory, String prefix) {
+        return staged(directory, prefix, TableDirectoryRows.tableKey(prefix + BEHIND_NAMES), new ArrayList<>());
+    }
+
+    private CompletionStage<List<TableEntry>> staged(PartitionId directory, String from, byte[] end, List<TableEntry> found) {
+        return entries(directory, from, end, StoreLimits.MAX_PAGE_ROWS).thenCompose(page -> {
+            if (page.entries().stream().anyMatch(TableEntry::isUnfinished)) {
+                unfinished.accept(directory);
+            }
+            page.entries().stream().filter(entry -> StagedName.matches(entry.name())).forEach(found::add);
+            return page.next() == null ? CompletableFuture.completedStage(found) : staged(directory, page.next(), end, found);
+        });
+    }
+
+    /** The range that the map of the table with that number names for a key; empty if there is no such table. */
+    public CompletionStage<Optional<RangeRow>> rangeOf(PartitionId directory, long number, byte[] key) {
+        RowRange last = new RowRange(TableDirectoryRows.rangeKey(number, new byte[0]),
+                TableDirectoryRows.rangeKey(number, Arrays.copyOf(key, key.length + 1)), 1, StoreLimits.MAX_PAGE_BYTES, true);
+        return store.scan(directory, last, ReadPoint.latest())
+                .thenApply(page -> page.rows().stream().findFirst().map(TableDirectoryRows::rangeOf));
+    }
+
     /** Keys of the first entries of containers that are to be purged. */
     static CompletionStage<List<String>> overdue(RowStore store, PartitionId directory, long nowMillis, int max, ReadPoint at) {
         return overdue(store, directory, nowMillis, max, at, TableDirectoryRows.tableKey(""), new ArrayList<>());
@@ -183,7 +221,7 @@ public final class TableDirectoryReader {
             boolean toldOfUnfinished = false;
             for (Row row : page.rows()) {
                 TableEntry entry = TableDirectoryRows.tableOf(row.value());
-                if (entry.state() == TableEntry.State.LIVE) {
+                if (entry.isThere()) {
                     if (found.size() == maxResults) {
                         return CompletableFuture.completedStage(new TableListing(found, DirectoryRows.nameOf(row.key())));
                     }

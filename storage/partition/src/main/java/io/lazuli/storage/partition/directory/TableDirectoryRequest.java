@@ -3,6 +3,7 @@ package io.lazuli.storage.partition.directory;
 import io.lazuli.kernel.Bounceable;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.blob.ContainerCommand;
+import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.partition.writer.DataGrowth;
@@ -108,6 +109,41 @@ public sealed interface TableDirectoryRequest extends TableDirectoryMessage, Bou
     }
 
     /**
+     * A step of an import, of a table or of a container. It changes nothing the second time, and is answered with Done. From
+     * format level 7 on.
+     */
+    sealed interface OfImport extends OfTable {
+
+        /** A {@link StagedName}. */
+        String staged();
+
+        @Override
+        default String table() {
+            return staged();
+        }
+    }
+
+    record BeginImport(String entityId, String staged, ActorRef<TableDirectoryReply> replyTo) implements OfImport {}
+
+    record AbortImport(String entityId, String staged, ActorRef<TableDirectoryReply> replyTo) implements OfImport {}
+
+    /**
+     * Refused as not found if it is not staged any more, as existing, or with ContainerHoldsImmutableBlobs.
+     *
+     * @param number of the staged entry
+     * @param policies of a table
+     * @param container null of a table
+     */
+    record FinishImport(String entityId, String staged, long number, String name, List<AccessPolicy> policies,
+            ContainerState container, boolean replace, ActorRef<TableDirectoryReply> replyTo) implements OfImport {
+
+        @Override
+        public String table() {
+            return TableEntry.keyOf(name, container == null ? null : container.version());
+        }
+    }
+
+    /**
      * Begins to end the containers deleted softly whose retention is over by {@code nowMillis}, some hundreds at most.
      * Answered with Done, before that.
      */
@@ -137,7 +173,8 @@ public sealed interface TableDirectoryRequest extends TableDirectoryMessage, Bou
 
     @Override
     default boolean repeatable() {
-        return call() != 0 || this instanceof Resume || this instanceof PurgeDeleted || this instanceof DescribeRanges;
+        return call() != 0 || this instanceof Resume || this instanceof PurgeDeleted || this instanceof DescribeRanges
+                || this instanceof OfImport;
     }
 
     /** Only where something would be written. */
@@ -145,6 +182,7 @@ public sealed interface TableDirectoryRequest extends TableDirectoryMessage, Bou
     default boolean grows() {
         return switch (this) {
             case CreateTable create -> true;
+            case OfImport step -> step instanceof BeginImport;
             case ChangeContainer change -> change.command().grows();
             case DeleteTable delete -> false;
             case SetAccessPolicies set -> false;
@@ -163,6 +201,7 @@ public sealed interface TableDirectoryRequest extends TableDirectoryMessage, Bou
             case ChangeContainer change -> change.command().transaction(change.container());
             case PurgeDeleted purge -> Transaction.NONE;
             case Resume resume -> Transaction.NONE;
+            case OfImport step -> Transaction.NONE;
             case DescribeRanges describe -> Transaction.NONE;
             default -> Transaction.WRITE;
         };

@@ -20,8 +20,8 @@ public record TableEntry(State state, String name, long number, List<AccessPolic
     static final char BEFORE_VERSION = '\0';
 
     /**
-     * Where a table or container stands. A name can be used again once its entry is gone; the number behind it is then another. The last
-     * three are of containers alone.
+     * Where a table or container stands. A name can be used again once its entry is gone; the number behind it is then another. CLOSING, DELETED
+     * and REOPENING are of containers alone.
      *
      * <pre>
      * (none) --create--> CREATING --first range initialized--> LIVE --delete--> DELETING --all ranges destroyed--> (none)
@@ -36,6 +36,9 @@ public record TableEntry(State state, String name, long number, List<AccessPolic
      * then it is there for those who look: {@link #isThere}.
      *
      * <p>DELETED is beside the entries that have a name: {@link #key}.
+     *
+     * <p>An import has a {@link StagedName} and becomes STAGED in the place of LIVE. What it replaces is REPLACING while its ranges
+     * close ({@link ImportPlan}).
      */
     public enum State {
         CREATING(1),
@@ -45,7 +48,11 @@ public record TableEntry(State state, String name, long number, List<AccessPolic
         CLOSING(4),
         /** Can be had back. */
         DELETED(5),
-        REOPENING(6);
+        REOPENING(6),
+        /** Being filled by an import. From format level 7 on. */
+        STAGED(7),
+        /** Still there, but its ranges may be closed. After a crash it becomes LIVE again. From format level 7 on. */
+        REPLACING(8);
 
         private final int code;
 
@@ -66,6 +73,8 @@ public record TableEntry(State state, String name, long number, List<AccessPolic
                 case 4 -> CLOSING;
                 case 5 -> DELETED;
                 case 6 -> REOPENING;
+                case 7 -> STAGED;
+                case 8 -> REPLACING;
                 default -> throw new IllegalStateException("no state of a table has the code " + code);
             };
         }
@@ -93,18 +102,37 @@ public record TableEntry(State state, String name, long number, List<AccessPolic
         return container.version() == null || state == State.CLOSING ? name : keyOfDeleted(name, container.version());
     }
 
+    /** What an entry is looked up by. @param version of a container that is deleted softly, otherwise null */
+    public static String keyOf(String name, String version) {
+        return version == null ? name : keyOfDeleted(name, version);
+    }
+
     static String keyOfDeleted(String name, String version) {
         return name + BEFORE_VERSION + version;
     }
 
     boolean isUnfinished() {
-        return state != State.LIVE && state != State.DELETED;
+        return state != State.LIVE && state != State.DELETED && state != State.STAGED;
+    }
+
+    public boolean isStaged() {
+        return state == State.STAGED;
+    }
+
+    /** What a backup has of it. A soft deletion that has not been answered yet does not count. */
+    public Optional<TableEntry> exported() {
+        return switch (state) {
+            case LIVE, DELETED -> Optional.of(this);
+            case REOPENING, REPLACING -> Optional.of(in(State.LIVE));
+            case CLOSING -> Optional.of(new TableEntry(State.LIVE, ContainerDecisions.undeleted(container)));
+            case CREATING, DELETING, STAGED -> Optional.empty();
+        };
     }
 
     /** Whether whoever looks for it finds it. Undecided ones, whose ranges may be closed for a while, count as being there. */
     public boolean isThere() {
         boolean isUndecided = container != null && container.immutabilityMark() && (state == State.CLOSING || state == State.REOPENING);
-        return state == State.LIVE || isUndecided;
+        return state == State.LIVE || state == State.REPLACING || isUndecided;
     }
 
     /** What is known of it to those who look for it; empty if it is not there for them, or is a table. */

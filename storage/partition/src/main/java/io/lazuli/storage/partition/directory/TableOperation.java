@@ -20,6 +20,8 @@ final class TableOperation extends OperationLines.Operation<TableDirectoryReques
     /** Not 0 if nobody asked for it but time: when that was. */
     long purgedAtMillis;
     TablePlan plan;
+    /** A step of an import. What it destroys does not have the name in whose line it stands, or no client knows that name. */
+    boolean imports;
     /** Of a call that was repeated. */
     Optional<TableDirectoryReply> firstAnswer = Optional.empty();
     /** Null until the answer is in a commit. */
@@ -39,17 +41,23 @@ final class TableOperation extends OperationLines.Operation<TableDirectoryReques
         TableOperation operation = new TableOperation(Optional.of(request), Optional.of(kind.keyOf(request.table())));
         if (request instanceof TableDirectoryRequest.RestoreContainer restore) {
             operation.other = Optional.of(deletedKey(restore));
+        } else if (request instanceof TableDirectoryRequest.FinishImport finish) {
+            operation.other = Optional.of(finish.staged());
         }
+        operation.imports = request instanceof TableDirectoryRequest.OfImport;
         return operation;
     }
 
-    static boolean isOfContainer(TableDirectoryRequest.OfTable request) {
+    /** @param kind of the directory that was asked */
+    static boolean isOfContainer(TableDirectoryRequest.OfTable request, DirectoryKind kind) {
         return switch (request) {
             case TableDirectoryRequest.ChangeContainer change -> true;
             case TableDirectoryRequest.RestoreContainer restore -> true;
             case TableDirectoryRequest.CreateTable create -> false;
             case TableDirectoryRequest.DeleteTable delete -> false;
             case TableDirectoryRequest.SetAccessPolicies set -> false;
+            case TableDirectoryRequest.FinishImport finish -> finish.container() != null;
+            case TableDirectoryRequest.OfImport ofEither -> kind == DirectoryKind.CONTAINERS;
         };
     }
 

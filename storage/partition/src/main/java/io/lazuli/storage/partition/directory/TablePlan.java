@@ -66,12 +66,15 @@ record TablePlan(List<RowOp> ops, Optional<Task> task, List<RowOp> lastOps, Tabl
         }
         return switch (current.get().state()) {
             case CREATING -> finishCreation(List.of(), current.get());
-            case LIVE -> refuse(StorageErrorCode.TABLE_ALREADY_EXISTS);
+            case LIVE, STAGED, REPLACING -> refuse(StorageErrorCode.TABLE_ALREADY_EXISTS);
             case DELETING, CLOSING, DELETED, REOPENING -> refuse(StorageErrorCode.TABLE_BEING_DELETED);
         };
     }
 
     static TablePlan delete(Optional<TableEntry> current) {
+        if (isReplacing(current)) {
+            return busy();
+        }
         if (current.isEmpty() || current.get().state() != TableEntry.State.LIVE) {
             return refuse(StorageErrorCode.TABLE_NOT_FOUND);
         }
@@ -79,7 +82,15 @@ record TablePlan(List<RowOp> ops, Optional<Task> task, List<RowOp> lastOps, Tabl
         return finishDeletion(List.of(put(entry), putWork(entry)), entry);
     }
 
+    /** A former owner was about to replace it. */
+    private static boolean isReplacing(Optional<TableEntry> current) {
+        return current.isPresent() && current.get().state() == TableEntry.State.REPLACING;
+    }
+
     static TablePlan setPolicies(Optional<TableEntry> current, List<AccessPolicy> policies) {
+        if (isReplacing(current)) {
+            return busy();
+        }
         return current.filter(entry -> entry.state() == TableEntry.State.LIVE)
                 .map(entry -> new TablePlan(
                         List.of(put(entry.withPolicies(policies))), Optional.empty(), List.of(), new TableDirectoryReply.Done()))
@@ -102,7 +113,8 @@ record TablePlan(List<RowOp> ops, Optional<Task> task, List<RowOp> lastOps, Tabl
             case DELETING -> finishDeletion(List.of(put(entry)), entry);
             case CLOSING -> ContainerPlan.close(List.of(put(entry)), entry);
             case REOPENING -> ContainerPlan.finishReopening(List.of(put(entry)), entry);
-            case LIVE, DELETED -> reply(new TableDirectoryReply.Done());
+            case REPLACING -> ImportPlan.giveUp(entry);
+            case LIVE, DELETED, STAGED -> reply(new TableDirectoryReply.Done());
         }).orElseGet(() -> reply(new TableDirectoryReply.Done()));
     }
 
@@ -120,8 +132,9 @@ record TablePlan(List<RowOp> ops, Optional<Task> task, List<RowOp> lastOps, Tabl
     }
 
     static TablePlan finishCreation(List<RowOp> ops, TableEntry entry) {
+        TableEntry.State created = StagedName.matches(entry.name()) ? TableEntry.State.STAGED : TableEntry.State.LIVE;
         return new TablePlan(ops, Optional.of(new Task(Task.Kind.INITIALIZE, entry.number())),
-                List.of(put(entry.in(TableEntry.State.LIVE)), new RowOp.Delete(DirectoryRows.workKey(entry.key()))),
+                List.of(put(entry.in(created)), new RowOp.Delete(DirectoryRows.workKey(entry.key()))),
                 done(entry));
     }
 
@@ -146,6 +159,11 @@ record TablePlan(List<RowOp> ops, Optional<Task> task, List<RowOp> lastOps, Tabl
 
     static RowOp putWork(TableEntry entry) {
         return new RowOp.Put(DirectoryRows.workKey(entry.key()), DirectoryRows.workValue());
+    }
+
+    /** Until what a former owner left unfinished is finished. */
+    static TablePlan busy() {
+        return reply(new TableDirectoryReply.Refused(StorageErrorCode.SERVER_BUSY, true));
     }
 
     static TablePlan refuse(StorageErrorCode error) {

@@ -66,7 +66,7 @@ public record RangeHeader(State state, byte[] low, byte[] high, String target) {
         return (state == State.LIVE || state == State.CLOSED) && covers(key);
     }
 
-    boolean covers(byte[] key) {
+    public boolean covers(byte[] key) {
         return Arrays.compareUnsigned(key, low) >= 0 && (high.length == 0 || Arrays.compareUnsigned(key, high) < 0);
     }
 

@@ -48,6 +48,18 @@ public sealed interface RangeRequest extends RangeCommand, WireMessage, Bounceab
         }
     }
 
+    /**
+     * Puts rows as they are, all or none, which may be repeated. Answers Done, Refused, Moved. From format level 7 on.
+     *
+     * @param rows at least one
+     * @param latestTicks the range gives only larger numbers afterwards
+     */
+    record Import(String entityId, List<ImportedRow> rows, long latestTicks, ActorRef<RangeReply> replyTo)
+            implements RangeRequest {}
+
+    /** @param key with its tag */
+    record ImportedRow(byte[] key, byte[] value) {}
+
     /** Begins to serve {@code [low, high)}, of which it has no rows yet. Answers Done. */
     record Initialize(String entityId, byte[] low, byte[] high, ActorRef<RangeReply> replyTo) implements RangeRequest {}
 
@@ -97,6 +109,7 @@ public sealed interface RangeRequest extends RangeCommand, WireMessage, Bounceab
         return switch (this) {
             case Write write -> write.writes().stream().anyMatch(RangeChange::grows);
             case Change change -> change.command().grows();
+            case Import rows -> true;
             // The target's group is asked when it begins.
             case Move move -> false;
             case Initialize initialize -> false;

@@ -52,7 +52,7 @@ public final class RangeRows {
     }
 
     /** The first row behind all with that tag before {@code high}, or behind all with that tag if it is empty. */
-    static byte[] rowEnd(byte tag, byte[] high) {
+    public static byte[] rowEnd(byte tag, byte[] high) {
         return high.length == 0 ? new byte[] {(byte) (tag + 1)} : rowKey(tag, high);
     }
 
@@ -79,6 +79,14 @@ public final class RangeRows {
     /** @param partitionName a range's, {@code table/range} */
     public static byte[] headerKey(String partitionName) {
         return ofRange(HEADER, partitionName);
+    }
+
+    public static byte[] headersBegin() {
+        return new byte[] {HEADER};
+    }
+
+    public static byte[] headersEnd() {
+        return new byte[] {HEADER + 1};
     }
 
     public static byte[] sizeKey(String partitionName) {

@@ -75,6 +75,9 @@ final class RangeState<C> {
 
     /** About how much memory a request takes. */
     long bytesOf(RangeRequest request) {
+        if (request instanceof RangeRequest.Import imported) {
+            return ImportedRows.bytesOf(imported);
+        }
         C change = logic.changeOf(request);
         return change == null ? 0 : logic.bytesOf(change);
     }
@@ -93,6 +96,12 @@ final class RangeState<C> {
         } else if (change != null && serves(lookUp)) {
             lookUp.demand(logic.rows(change));
             want(lookUp, lookUp.demanded());
+        } else if (request instanceof RangeRequest.Import imported) {
+            lookUp.about(ImportedRows.outerKeys(imported));
+            if (serves(lookUp)) {
+                lookUp.demand(ImportedRows.wanted(imported));
+                want(lookUp, lookUp.demanded());
+            }
         } else if (request instanceof RangeRequest.Split split) {
             want(lookUp, headerOf(split.upper()));
         } else if (request instanceof RangeRequest.Extend extend) {
@@ -132,6 +141,7 @@ final class RangeState<C> {
         return switch (request) {
             case RangeRequest.Write write -> change(write, seen, nowTicks);
             case RangeRequest.Change change -> change(change, seen, nowTicks);
+            case RangeRequest.Import imported -> put(imported, seen, nowTicks);
             case RangeRequest.Initialize initialize -> done();
             case RangeRequest.FindSplitKey find -> new Decision.SearchSplitKey();
             case RangeRequest.Split split -> split(split, seen);
@@ -189,6 +199,16 @@ final class RangeState<C> {
             case RangeLogic.Outcome.LookUp more -> lookOn(more.rows(), seen);
             case RangeLogic.Outcome.Made made -> make(made, seen.keys().size(), seen);
         };
+    }
+
+    private Decision put(RangeRequest.Import imported, LookUp seen, long nowTicks) {
+        if (!ImportedRows.areOfSpans(imported, logic.tags())) {
+            return refused(StorageErrorCode.INVALID_INPUT);
+        }
+        if (!serves(seen)) {
+            return moved();
+        }
+        return seen.demanded() == null ? new Decision.LookAgain() : make(ImportedRows.made(imported, nowTicks), 1, seen);
     }
 
     private RangeLogic.Stamp stamp(long nowTicks) {

@@ -5,6 +5,7 @@ import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.directory.RangeRow;
 import io.lazuli.storage.partition.directory.TableDirectoryReader;
+import io.lazuli.storage.partition.directory.TableEntry;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Which ranges a table or container had when it was last looked up. May be out of date: a range that does not serve a key says so. Bounded in
@@ -71,11 +73,18 @@ public final class RangeRoutes {
 
     private final TableDirectoryReader reader;
     private final int maxRanges;
+    private final Predicate<TableEntry> reachable;
     private final ConcurrentMap<RangedName, Route> routes = new ConcurrentHashMap<>();
     private final ConcurrentMap<RangedName, CompletableFuture<Optional<Route>>> lookUps = new ConcurrentHashMap<>();
     private final AtomicLong rangesHeld = new AtomicLong();
 
     public RangeRoutes(TableDirectoryReader reader, int maxRanges) {
+        this(reader, maxRanges, TableEntry::isThere);
+    }
+
+    /** @param reachable other entries count as not found */
+    public RangeRoutes(TableDirectoryReader reader, int maxRanges, Predicate<TableEntry> reachable) {
+        this.reachable = reachable;
         this.reader = reader;
         this.maxRanges = maxRanges;
     }
@@ -126,7 +135,7 @@ public final class RangeRoutes {
 
     private CompletionStage<Optional<Route>> read(RangedName name) {
         PartitionId directory = directoryOf(name);
-        return reader.find(directory, name.name()).thenCompose(entry -> entry.isEmpty() || !entry.get().isThere()
+        return reader.find(directory, name.name()).thenCompose(entry -> entry.isEmpty() || !reachable.test(entry.get())
                 ? CompletableFuture.completedStage(Optional.empty())
                 : reader.ranges(directory, entry.get().number())
                         .thenApply(ranges -> ranges.isEmpty() ? Optional.empty() : Optional.of(remembered(name, new Route(entry.get().number(), ranges)))));

@@ -260,7 +260,7 @@ public final class PartitionedTableService implements TableService {
     /** The table's entry, if it is live; else TableNotFound. Linearizable. */
     private CompletionStage<TableEntry> entry(String account, String table) {
         return ServiceFailures.inProtocol(reader.find(DirectoryKind.TABLES.directoryOf(account), table)).thenApply(found -> found
-                .filter(entry -> entry.state() == TableEntry.State.LIVE)
+                .filter(TableEntry::isThere)
                 .orElseThrow(() -> new StorageException(StorageErrorCode.TABLE_NOT_FOUND)));
     }
 
