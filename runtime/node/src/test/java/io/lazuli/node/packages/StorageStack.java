@@ -41,7 +41,7 @@ public final class StorageStack implements AutoCloseable {
 
     static final String HOST = "127.0.0.1";
     /** Nothing is given up because the machine is slow. */
-    static final Config CONFIG = ConfigFactory.parseString("""
+    public static final Config CONFIG = ConfigFactory.parseString("""
             pekko.actor.provider = cluster
             pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
             pekko.remote.artery.advanced.maximum-frame-size = 4 MiB
@@ -59,7 +59,7 @@ public final class StorageStack implements AutoCloseable {
     public final QueueService queues;
     public Optional<StoreNode> replicas = Optional.empty();
     public Optional<ChunkNode> chunkNode = Optional.empty();
-    final Chunks chunks;
+    public final Chunks chunks;
     final BlobService blobs;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 

@@ -37,7 +37,7 @@ public record ContainerState(
                 retentionDays, version, pauses);
     }
 
-    ContainerState withImmutabilityMark() {
+    public ContainerState withImmutabilityMark() {
         return new ContainerState(
                 name, number, modifiedTicks, etag, publicAccess, metadata, policies, lease, true, deletedMillis, retentionDays, version,
                 pauses);

@@ -234,6 +234,10 @@ public final class RangeImport {
         await(ask(kind.directoryOf(account), (id, replyTo) -> new TableDirectoryRequest.AbortImport(id, staged, replyTo)));
     }
 
+    boolean isStaged(Staged staged) {
+        return await(reader.find(kind.directoryOf(staged.account()), staged.name())).filter(TableEntry::isStaged).isPresent();
+    }
+
     private TableEntry entry(String account, String staged) {
         return await(reader.find(kind.directoryOf(account), staged)).filter(TableEntry::isStaged)
                 .orElseThrow(() -> new StorageException(kind.notFound()));

@@ -43,7 +43,7 @@ public record BlobServiceSettings(
     }
 
     /** Bytes that were taken in longer ago are not named any more: they may be collected before anybody sees who names them. */
-    long maxUnnamedMillis() {
+    public long maxUnnamedMillis() {
         return garbageGraceMillis / 2;
     }
 }

@@ -23,7 +23,7 @@ import java.util.concurrent.Executor;
  * <p>Bounded: {@link RunWriter#MAX_UNDER_WAY} chunks sent or being digested and the one that fills; besides a part that waits for room, of
  * whatever size the sender made it.
  */
-final class ContentUpload implements Upload {
+public final class ContentUpload implements Upload {
 
     /** The buffer that is taken first of all; the next are of a whole chunk. */
     static final int FIRST_BUFFER_BYTES = 64 << 10;
@@ -50,7 +50,8 @@ final class ContentUpload implements Upload {
     private Throwable failure;
 
     /** @param announcedBytes -1 if unknown */
-    ContentUpload(ChunkStore store, int group, long announcedBytes, boolean inlineAllowed, boolean md5Wanted, Executor digesting) {
+    public ContentUpload(
+            ChunkStore store, int group, long announcedBytes, boolean inlineAllowed, boolean md5Wanted, Executor digesting) {
         this.store = store;
         this.group = group;
         this.announcedBytes = announcedBytes;

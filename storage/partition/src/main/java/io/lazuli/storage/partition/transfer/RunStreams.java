@@ -1,9 +1,10 @@
-package io.lazuli.storage.partition.blob.service;
+package io.lazuli.storage.partition.transfer;
 
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.chunk.ChunkStore;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.partition.blob.NewContent;
+import io.lazuli.storage.partition.blob.service.ContentUpload;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Reads and writes runs that belong to no request of a client, within the chunk store's memory and time limits. All methods
- * block, and fail with a {@code CompletionException} around what {@link ChunkStore} fails with.
+ * block, and fail as {@link ChunkStore} does.
  */
 public final class RunStreams {
 
@@ -26,7 +27,7 @@ public final class RunStreams {
             throw new IllegalArgumentException("offset " + offset + " in a run of " + run.lengthBytes() + " bytes");
         }
         int wanted = (int) Math.min(run.lengthBytes() - offset, ChunkRun.CHUNK_BYTES - offset % ChunkRun.CHUNK_BYTES);
-        ChunkBuffer buffer = chunks.read(run, offset, wanted).toCompletableFuture().join();
+        ChunkBuffer buffer = Blocking.await(chunks.read(run, offset, wanted));
         try {
             if (buffer.bytes().remaining() != wanted) {
                 throw new IllegalStateException(wanted + " bytes at " + offset + " of " + run + " were "
@@ -45,7 +46,7 @@ public final class RunStreams {
      *
      * @throws EOFException if the stream ends before
      */
-    public static ChunkRun write(ChunkStore chunks, int group, long lengthBytes, InputStream bytes) throws IOException {
+    static ChunkRun write(ChunkStore chunks, int group, long lengthBytes, InputStream bytes) throws IOException {
         if (lengthBytes < 1) {
             throw new IllegalArgumentException("a run of " + lengthBytes + " bytes");
         }
@@ -61,11 +62,11 @@ public final class RunStreams {
                 }
                 CompletionStage<Void> room = upload.write(ByteBuffer.wrap(part, 0, read));
                 if (room != null) {
-                    room.toCompletableFuture().join();
+                    Blocking.await(room);
                 }
                 left -= read;
             }
-            ChunkRun run = ((NewContent.Stored) upload.end().toCompletableFuture().join().content()).run();
+            ChunkRun run = ((NewContent.Stored) Blocking.await(upload.end()).content()).run();
             ended = true;
             return run;
         } finally {

@@ -1,0 +1,145 @@
+package io.lazuli.node.backup;
+
+import io.lazuli.backup.api.BackupException;
+import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.backup.api.Content;
+import io.lazuli.backup.api.Entry;
+import io.lazuli.backup.api.Item;
+import io.lazuli.backup.api.Page;
+import io.lazuli.backup.api.RestoreOptions;
+import io.lazuli.kernel.Clock;
+import io.lazuli.storage.chunk.ChunkStore;
+import io.lazuli.storage.model.StorageException;
+import io.lazuli.storage.partition.PartitionSettings;
+import io.lazuli.storage.partition.blob.BlobPart;
+import io.lazuli.storage.partition.blob.ContainerState;
+import io.lazuli.storage.partition.transfer.ContainerExport;
+import io.lazuli.storage.partition.transfer.ContainerImport;
+import io.lazuli.storage.partition.transfer.RangeImport;
+import io.lazuli.storage.partition.transfer.RangeImport.Staged;
+import io.lazuli.storage.partition.transfer.RunStreams;
+import io.lazuli.storage.store.Stores;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/** Containers as items, the parts of their blobs as entries, and runs as contents. */
+final class ContainerTransfer implements ItemTransfer {
+
+    /** A staged container, and when its backup was made. */
+    private record Handle(long backupMillis, Staged staged) {
+
+        static Handle parse(String text) {
+            String[] parts = text.split(" ", 2);
+            if (parts.length != 2) {
+                throw new IllegalArgumentException("not the handle of a container: " + text);
+            }
+            return new Handle(Long.parseLong(parts[0]), Staged.parse(parts[1]));
+        }
+
+        String text() {
+            return backupMillis + " " + staged.text();
+        }
+    }
+
+    private final ContainerImport containers;
+    private final ChunkStore chunks;
+
+    /**
+     * @param ranges the import of containers
+     * @param working where pages of rows are looked at; nothing blocks there
+     */
+    ContainerTransfer(
+            RangeImport ranges, Stores stores, ChunkStore chunks, PartitionSettings settings, Executor working, Clock clock) {
+        this.containers = new ContainerImport(
+                new ContainerImport.Needs(ranges, stores.rowStore(), chunks, stores.leaderBoard(), working, clock),
+                Duration.ofMillis(settings.requestTimeoutMillis()), settings.blobService().maxUnnamedMillis());
+        this.chunks = chunks;
+    }
+
+    @Override
+    public boolean isWhole(FrozenRows rows, String account) {
+        return exportOf(rows).isWhole(account);
+    }
+
+    @Override
+    public Page<Item> items(FrozenRows rows, String account, String cursor) {
+        ContainerExport.Containers page = exportOf(rows).containers(account, cursor);
+        return new Page<>(page.states().stream().map(state -> ContainerJson.itemOf(account, state)).toList(), page.next());
+    }
+
+    @Override
+    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
+        ContainerExport.Parts page = exportOf(rows).parts(item.account(), Long.parseLong(item.location()), cursor);
+        return new Page<>(page.parts().stream().map(BlobEntries::entryOf).toList(), page.next());
+    }
+
+    @Override
+    public byte[] read(FrozenRows rows, Content content, long offset) {
+        return RunStreams.read(chunks, RunContents.runOf(content), offset);
+    }
+
+    @Override
+    public boolean exists(Item item) {
+        return containers.exists(item.account(), ContainerJson.containerOf(item), ContainerJson.versionOf(item));
+    }
+
+    @Override
+    public String begin(Item item, RestoreOptions options) {
+        ContainerState state = ContainerJson.stateOf(item);
+        return new Handle(options.backupTime().toEpochMilli(), containers.begin(item.account(), state.name(), state.version())).text();
+    }
+
+    @Override
+    public Content upload(String handle, long lengthBytes, InputStream bytes) {
+        try {
+            return RunContents.contentOf(containers.upload(lengthBytes, bytes));
+        } catch (IOException e) {
+            throw new BackupException(Reason.BUSY, "the bytes of a blob did not arrive: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void write(String handle, List<Entry> entries) {
+        Handle parsed = Handle.parse(handle);
+        List<BlobPart> parts = entries.stream().map(BlobEntries::partOf).toList();
+        try {
+            containers.write(parsed.staged, parts, parsed.backupMillis);
+        } catch (ContainerImport.RunTooOldException e) {
+            throw new BackupException(Reason.GONE, e.getMessage(), e);
+        } catch (StorageException e) {
+            throw explained(e, "a container of " + parsed.staged.account());
+        }
+    }
+
+    @Override
+    public void finish(String handle, Item item, RestoreOptions options) {
+        Handle parsed = Handle.parse(handle);
+        try {
+            containers.finish(parsed.staged, ContainerJson.stateOf(item), parsed.backupMillis, options.replace());
+        } catch (StorageException e) {
+            throw explained(e, "the container " + item.account() + "/" + item.name());
+        }
+    }
+
+    @Override
+    public void abort(String handle) {
+        containers.abort(Handle.parse(handle).staged);
+    }
+
+    private static ContainerExport exportOf(FrozenRows rows) {
+        return new ContainerExport(rows.store(), rows.groups());
+    }
+
+    private static RuntimeException explained(StorageException refusal, String container) {
+        return switch (refusal.error()) {
+            case CONTAINER_NOT_FOUND -> new BackupException(Reason.GONE, "the restore of " + container + " was given up", refusal);
+            case CONTAINER_ALREADY_EXISTS -> new BackupException(Reason.EXISTS, container + " exists", refusal);
+            case CONTAINER_HOLDS_IMMUTABLE_BLOBS ->
+                    new BackupException(Reason.FAILED, container + " holds immutable blobs and cannot be replaced", refusal);
+            default -> refusal;
+        };
+    }
+}
