@@ -43,7 +43,7 @@ final class ContainerJson {
                 .put("lastModified", ticksText(state.modifiedTicks())).put("publicAccess", nameOf(state.publicAccess()));
         putTexts(json, "metadata", state.metadata());
         for (AccessPolicy policy : state.policies()) {
-            ObjectNode one = json.withArrayProperty("policies").addObject().put("id", policy.id());
+            ObjectNode one = json.withArrayProperty("accessPolicies").addObject().put("id", policy.id());
             putText(one, "start", policy.start());
             putText(one, "expiry", policy.expiry());
             putText(one, "permission", policy.permission());
@@ -85,7 +85,7 @@ final class ContainerJson {
             JsonNode deleted = version == null ? null : object(json, "deleted");
             return new ContainerState(containerOf(item), 0, ticks(json, "lastModified"), text(json, "etag"),
                     constant(json, "publicAccess", PublicAccess.class), texts(json, "metadata"),
-                    list(json, "policies", ContainerJson::policy), lease(json), flag(json, "mayHoldImmutableBlobs"),
+                    list(json, "accessPolicies", ContainerJson::policy), lease(json), flag(json, "mayHoldImmutableBlobs"),
                     deleted == null ? 0 : millisOrZero(deleted, "since"), deleted == null ? 0 : smallNumber(deleted, "retentionDays"),
                     version,
                     list(json, "lifecyclePauses", pause -> new LifecyclePause(millisOrZero(pause, "from"), millisOrZero(pause, "to"))));
