@@ -14,6 +14,7 @@ import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.partition.table.TableService;
+import io.lazuli.storage.partition.transfer.RangeImport;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,16 +39,24 @@ final class StoredAccountData implements AccountData {
     private final QueueService queues;
     private final TableService tables;
     private final BlobService blobs;
+    private final List<RangeImport> imports;
 
     StoredAccountData(Partitions.Services services) {
-        this.queues = services.queues();
-        this.tables = services.tables();
-        this.blobs = services.blobs();
+        this(services.queues(), services.tables(), services.blobs(), List.of(services.tableImport(), services.containerImport()));
+    }
+
+    StoredAccountData(QueueService queues, TableService tables, BlobService blobs, List<RangeImport> imports) {
+        this.queues = queues;
+        this.tables = tables;
+        this.blobs = blobs;
+        this.imports = imports;
     }
 
     @Override
     public CompletionStage<Void> purge(String account) {
         return demandNothingImmutable(account)
+                .thenCompose(done -> CompletableFuture.allOf(imports.stream()
+                        .map(ofKind -> ofKind.abortAll(account).toCompletableFuture()).toArray(CompletableFuture[]::new)))
                 .thenCompose(done -> deleteFrom("", marker -> queuePage(account, marker), queue -> queues.deleteQueue(account, queue)))
                 .thenCompose(done -> deleteFrom("", from -> tablePage(account, from), table -> tables.deleteTable(account, table)))
                 .thenCompose(done -> deleteFrom(null, from -> containerPage(account, from), container -> deleteContainer(account, container)))

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.account.DataRetainedException;
-import io.lazuli.storage.partition.Partitions;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,7 +18,7 @@ class StoredAccountDataTest {
 
     private final StorageOfNames storage = new StorageOfNames();
     private final StoredAccountData data = new StoredAccountData(
-            new Partitions.Services(storage.queueService(), storage.tableService(), storage.blobService(), null));
+            storage.queueService(), storage.tableService(), storage.blobService(), List.of());
 
     @Test
     void everyQueueTableAndContainerOfTheAccountIsDeletedAndNoOther() throws Exception {

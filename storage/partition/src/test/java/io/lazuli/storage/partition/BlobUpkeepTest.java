@@ -43,9 +43,15 @@ import io.lazuli.storage.partition.blob.OutsideSources;
 import io.lazuli.storage.partition.blob.SourceKind;
 import io.lazuli.storage.partition.blob.service.BlobUpkeep;
 import io.lazuli.storage.partition.blob.service.MemoryChunks;
+import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.properties.AccessTier;
 import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.partition.properties.LifecycleRule;
+import io.lazuli.storage.partition.range.RangeRows;
+import io.lazuli.storage.partition.transfer.RangeExport;
+import io.lazuli.storage.partition.transfer.RangeImport;
+import io.lazuli.storage.partition.transfer.Slice;
+import io.lazuli.storage.store.Row;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -89,6 +95,7 @@ class BlobUpkeepTest {
     private static ActorTestKit kit;
     private static TestProbe<BlobUpkeep.Status> probe;
     private static BlobService blobs;
+    private static RangeImport imports;
     private static ActorRef<BlobUpkeep.Command> upkeep;
     private static final MemoryChunks CHUNKS = new MemoryChunks();
     /** When the run with a nonce was named, or it was certain that it never would be. */
@@ -108,6 +115,7 @@ class BlobUpkeepTest {
         probe = kit.createTestProbe();
         Partitions.Services services = cluster.services(STORE, CHUNKS, OUTSIDE, Clock.system());
         blobs = services.blobs();
+        imports = services.containerImport();
         upkeep = services.blobUpkeep().start(new Sweeping());
     }
 
@@ -248,6 +256,30 @@ class BlobUpkeepTest {
         ContainerState deleted = now(blobs.listContainers(ACCOUNT, "kept", null, 10, true)).containers().getFirst();
         now(blobs.restoreContainer(ACCOUNT, "kept", deleted.version(), "again"));
         assertArrayEquals(content, read(now(blobs.open(ACCOUNT, "again", new BlobTarget("b"))).orElseThrow()));
+    }
+
+    @Test
+    void containerThatIsBeingImportedKeepsItsBytesAndTheRowsOfHalfABlob() {
+        String account = "importing";
+        ContainerState state = now(blobs.changeContainer(account, "c", new ContainerCommand.Create(Map.of(), PublicAccess.NONE)));
+        now(blobs.change(account, "c", new BlobCommand.PutPageBlob("p", DRAFT, 4096, 0, BlobConditions.NONE, AccountRules.NONE)));
+        ChunkRun run = stored(account, "c", 512);
+        attempt(run, blobs.change(account, "c", new BlobCommand.WritePages(
+                "p", 0, 512, run, new BlobCommand.SequenceCondition(null, null, null), BlobConditions.NONE)));
+        byte[] content = read(now(blobs.open(account, "c", new BlobTarget("p"))).orElseThrow());
+        RangeExport export = new RangeExport(DirectoryKind.CONTAINERS, STORE, List.of(0, 1));
+        Slice slice = export.first(account, state.number());
+        List<Row> rows = export.scan(slice, slice.begin(RangeRows.INDEX), 10).rows();
+
+        RangeImport.Staged staged = imports.begin(account, "c", null);
+        imports.write(staged, rows.subList(1, rows.size()), 0);
+        afterSweeps(2);
+        now(blobs.changeContainer(account, "c", new ContainerCommand.Delete(BlobConditions.NONE, 0)));
+        afterSweeps(4);
+        imports.write(staged, rows.subList(0, 1), 0);
+        imports.finishContainer(staged, state, false);
+
+        assertArrayEquals(content, read(now(blobs.open(account, "c", new BlobTarget("p"))).orElseThrow()));
     }
 
     @Test

@@ -17,6 +17,14 @@ public final class FixedLeaders implements LeaderBoard {
 
     private final Map<Integer, Leader> leaders = new TreeMap<>();
 
+    /** Whether the disks of all groups are full. */
+    volatile boolean full;
+
+    @Override
+    public boolean takesGrowth(int group) {
+        return !full;
+    }
+
     public void lead(int group, Address address) {
         leaders.put(group, new Leader(group, 1, new NodeId("node-1"), new UniqueAddress(address, 1)));
     }

@@ -21,7 +21,7 @@ final class OneNodeCluster {
 
     final ActorTestKit kit;
     final PartitionSettings settings;
-    private final FixedLeaders leaders = new FixedLeaders();
+    final FixedLeaders leaders = new FixedLeaders();
 
     /** @param more configuration, in HOCON; may be empty */
     OneNodeCluster(String more) {

@@ -67,7 +67,7 @@ final class ImportPlan {
         return new TableEntry(state.version() == null ? State.LIVE : State.DELETED, new ContainerState(
                 request.name(), request.number(), state.modifiedTicks(), state.etag(), state.publicAccess(), state.metadata(),
                 state.policies(), state.lease(), state.immutabilityMark(), state.deletedMillis(), state.retentionDays(),
-                state.version()));
+                state.version(), state.pauses()));
     }
 
     private static TablePlan closedIfDeleted(TableEntry entry, TablePlan then) {

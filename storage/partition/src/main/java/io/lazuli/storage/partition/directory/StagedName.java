@@ -13,7 +13,7 @@ public final class StagedName {
 
     /** Of all such names. */
     public static final String PREFIX = "~";
-    private static final Pattern FORM = Pattern.compile("~[^~]+~(\\d{1,18})~[0-9a-f-]+");
+    private static final Pattern FORM = Pattern.compile("~([^~\\s]+)~(\\d{1,18})~[0-9a-f-]+");
 
     private StagedName() {}
 
@@ -31,12 +31,21 @@ public final class StagedName {
         return FORM.matcher(name).matches();
     }
 
-    public static long begunMillis(String name) {
+    /** For messages: what is imported, in lower case. */
+    public static String nameOf(String staged) {
+        return partsOf(staged).group(1);
+    }
+
+    public static long begunMillis(String staged) {
+        return Long.parseLong(partsOf(staged).group(2));
+    }
+
+    private static Matcher partsOf(String name) {
         Matcher parts = FORM.matcher(name);
         if (!parts.matches()) {
             throw new IllegalArgumentException("not the name of an import: " + name);
         }
-        return Long.parseLong(parts.group(1));
+        return parts;
     }
 
     /** What an entry that an import has replaced is called until its ranges are destroyed. */

@@ -33,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -55,7 +56,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class RangeImport {
 
     /** What has not been written to for so long is discarded. */
-    static final Duration ABANDONED_AFTER = Duration.ofDays(1);
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
     private static final int MAX_REQUEST_ROWS = 2_000;
     /** The last row of a request may reach beyond it. */
     private static final int MAX_REQUEST_BYTES = 1 << 20;
@@ -121,7 +122,7 @@ public final class RangeImport {
      */
     public Staged begin(String account, String name, String version) {
         PartitionId directory = kind.directoryOf(account);
-        await(reader.staged(directory, StagedName.prefixOf(name, version))).forEach(left -> abort(account, left.name()));
+        await(abortAll(directory, StagedName.prefixOf(name, version)));
         String staged = StagedName.of(name, version, clock.epochMillis(), UUID.randomUUID());
         await(ask(directory, (id, replyTo) -> new TableDirectoryRequest.BeginImport(id, staged, replyTo)));
         return new Staged(account, staged, entry(account, staged).number());
@@ -199,12 +200,22 @@ public final class RangeImport {
 
     /** Does nothing if it is not staged any more. */
     public void abort(Staged staged) {
-        abort(staged.account(), staged.name());
+        await(abort(kind.directoryOf(staged.account()), staged.name()));
     }
 
-    /** For an account that is being deleted. */
-    public void abortAll(String account) {
-        await(reader.staged(kind.directoryOf(account), StagedName.PREFIX)).forEach(entry -> abort(account, entry.name()));
+    /** For an account that is being deleted. Does not block. */
+    public CompletionStage<Void> abortAll(String account) {
+        return ServiceFailures.inProtocol(abortAll(kind.directoryOf(account), StagedName.PREFIX));
+    }
+
+    private CompletionStage<Void> abortAll(PartitionId directory, String prefix) {
+        return reader.staged(directory, prefix).thenCompose(entries -> {
+            CompletionStage<Void> all = CompletableFuture.completedStage(null);
+            for (TableEntry entry : entries) {
+                all = all.thenCompose(done -> abort(directory, entry.name()));
+            }
+            return all;
+        });
     }
 
     /** Discards in all accounts what has not been written to for {@link #ABANDONED_AFTER}. */
@@ -214,7 +225,7 @@ public final class RangeImport {
                 PartitionId directory = kind.directoryOf(account);
                 await(reader.staged(directory, StagedName.PREFIX)).stream()
                         .filter(entry -> nowMillis - writtenMillis(directory, entry) > ABANDONED_AFTER.toMillis())
-                        .forEach(entry -> abort(account, entry.name()));
+                        .forEach(entry -> await(abort(directory, entry.name())));
             }
         }
     }
@@ -230,8 +241,8 @@ public final class RangeImport {
         return millis;
     }
 
-    private void abort(String account, String staged) {
-        await(ask(kind.directoryOf(account), (id, replyTo) -> new TableDirectoryRequest.AbortImport(id, staged, replyTo)));
+    private CompletionStage<Void> abort(PartitionId directory, String staged) {
+        return ask(directory, (id, replyTo) -> new TableDirectoryRequest.AbortImport(id, staged, replyTo));
     }
 
     private TableEntry entry(String account, String staged) {

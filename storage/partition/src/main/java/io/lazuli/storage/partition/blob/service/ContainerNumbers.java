@@ -16,6 +16,9 @@ public interface ContainerNumbers {
     /** The lowest one above {@code number}; those that are created later are above it. */
     CompletionStage<Optional<Long>> above(String account, long number);
 
+    /** Whether an import fills it. Its blobs may then have only some of their rows. It never becomes so later. */
+    CompletionStage<Boolean> isStaged(String account, long number);
+
     /** Fails with ServerBusy if a range is not there for long. */
     ContainerRanges ranges(String account, long number);
 }

@@ -7,6 +7,7 @@ import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.directory.RangeSharding;
+import io.lazuli.storage.partition.directory.StagedName;
 import io.lazuli.storage.partition.directory.TableDirectoryReader;
 import io.lazuli.storage.partition.directory.TableDirectoryReply;
 import io.lazuli.storage.partition.directory.TableDirectoryRequest;
@@ -70,6 +71,12 @@ public final class ContainerWays implements ContainerDirectory, ContainerNumbers
     @Override
     public CompletionStage<Optional<Long>> above(String account, long number) {
         return ServiceFailures.inProtocol(reader.numberAbove(KIND.directoryOf(account), number));
+    }
+
+    @Override
+    public CompletionStage<Boolean> isStaged(String account, long number) {
+        return ServiceFailures.inProtocol(reader.staged(KIND.directoryOf(account), StagedName.PREFIX))
+                .thenApply(entries -> entries.stream().anyMatch(entry -> entry.number() == number));
     }
 
     @Override

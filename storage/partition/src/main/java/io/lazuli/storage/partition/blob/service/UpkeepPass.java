@@ -73,6 +73,8 @@ final class UpkeepPass {
     /** Of the account that is being looked at. */
     private List<LifecycleRule> lifecycle = List.of();
     private AccountRules accountRules = AccountRules.NONE;
+    /** Of the container that is being looked at, from before its first row was read: it is then only read. */
+    private boolean staged;
 
     UpkeepPass(Needs needs, UpkeepSettings settings, RunFilters filters, BooleanSupplier stopped) {
         this.needs = needs;
@@ -122,7 +124,10 @@ final class UpkeepPass {
     }
 
     private CompletionStage<Void> attempt(Container container) {
-        return container(container).exceptionallyCompose(error -> {
+        return needs.numbers.isStaged(container.account, container.number).thenCompose(found -> {
+            staged = found;
+            return container(container);
+        }).exceptionallyCompose(error -> {
             if (container.tries == MAX_TRIES_OF_CONTAINER) {
                 return CompletableFuture.failedStage(error);
             }
@@ -164,7 +169,7 @@ final class UpkeepPass {
             if (page.next() == null) {
                 ended.addAll(walk.end());
             }
-            return each(ranges, ended, page.served()).thenCompose(done -> page.next() == null
+            return each(ranges, ended, page.served() && !staged).thenCompose(done -> page.next() == null
                     ? CompletableFuture.completedStage(null)
                     : pause(page.rows().size()).thenComposeAsync(over -> pages(container, ranges, walk, page.next()), needs.working));
         });

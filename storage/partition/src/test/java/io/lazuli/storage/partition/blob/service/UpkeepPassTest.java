@@ -143,6 +143,11 @@ class UpkeepPassTest {
         }
 
         @Override
+        public CompletionStage<Boolean> isStaged(String account, long number) {
+            return CompletableFuture.completedStage(false);
+        }
+
+        @Override
         public CompletionStage<Optional<Long>> above(String account, long number) {
             return CompletableFuture.completedStage(Optional.empty());
         }
