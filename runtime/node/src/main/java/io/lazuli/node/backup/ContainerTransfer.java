@@ -13,6 +13,7 @@ import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.blob.BlobPart;
 import io.lazuli.storage.partition.blob.ContainerState;
+import io.lazuli.storage.partition.directory.StagedName;
 import io.lazuli.storage.partition.transfer.ContainerExport;
 import io.lazuli.storage.partition.transfer.ContainerImport;
 import io.lazuli.storage.partition.transfer.RangeImport;
@@ -110,7 +111,7 @@ final class ContainerTransfer implements ItemTransfer {
         } catch (ContainerImport.RunTooOldException e) {
             throw new BackupException(Reason.GONE, e.getMessage(), e);
         } catch (StorageException e) {
-            throw explained(e, "a container of " + parsed.staged.account());
+            throw explained(e, parsed.staged.account(), StagedName.nameOf(parsed.staged.name()));
         }
     }
 
@@ -120,7 +121,7 @@ final class ContainerTransfer implements ItemTransfer {
         try {
             containers.finish(parsed.staged, ContainerJson.stateOf(item), parsed.backupMillis, options.replace());
         } catch (StorageException e) {
-            throw explained(e, "the container " + item.account() + "/" + item.name());
+            throw explained(e, item.account(), item.name());
         }
     }
 
@@ -133,7 +134,8 @@ final class ContainerTransfer implements ItemTransfer {
         return new ContainerExport(rows.store(), rows.groups());
     }
 
-    private static RuntimeException explained(StorageException refusal, String container) {
+    private static RuntimeException explained(StorageException refusal, String account, String name) {
+        String container = "the container " + account + "/" + name;
         return switch (refusal.error()) {
             case CONTAINER_NOT_FOUND -> new BackupException(Reason.GONE, "the restore of " + container + " was given up", refusal);
             case CONTAINER_ALREADY_EXISTS -> new BackupException(Reason.EXISTS, container + " exists", refusal);

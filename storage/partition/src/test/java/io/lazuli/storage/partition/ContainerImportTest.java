@@ -11,6 +11,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.ChunkNodeStatus;
 import io.lazuli.storage.chunk.ChunkUpkeep;
 import io.lazuli.storage.chunk.NamedRuns;
+import io.lazuli.storage.chunk.SweepReport;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.partition.blob.AccountRules;
 import io.lazuli.storage.partition.blob.BlobCommand;
