@@ -13,6 +13,7 @@ import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.partition.queue.QueueService;
+import io.lazuli.storage.partition.queue.service.QueueImport;
 import io.lazuli.storage.partition.table.TableService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,11 +37,13 @@ final class StoredAccountData implements AccountData {
     private record Page(List<String> names, String next) {}
 
     private final QueueService queues;
+    private final QueueImport queueImport;
     private final TableService tables;
     private final BlobService blobs;
 
     StoredAccountData(Partitions.Services services) {
         this.queues = services.queues();
+        this.queueImport = services.queueImport();
         this.tables = services.tables();
         this.blobs = services.blobs();
     }
@@ -48,6 +51,7 @@ final class StoredAccountData implements AccountData {
     @Override
     public CompletionStage<Void> purge(String account) {
         return demandNothingImmutable(account)
+                .thenCompose(done -> queueImport.discardAll(account))
                 .thenCompose(done -> deleteFrom("", marker -> queuePage(account, marker), queue -> queues.deleteQueue(account, queue)))
                 .thenCompose(done -> deleteFrom("", from -> tablePage(account, from), table -> tables.deleteTable(account, table)))
                 .thenCompose(done -> deleteFrom(null, from -> containerPage(account, from), container -> deleteContainer(account, container)))

@@ -27,6 +27,7 @@ import io.lazuli.storage.partition.queue.QueueRequest;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.partition.queue.SecureNumbers;
 import io.lazuli.storage.partition.queue.service.PartitionedQueueService;
+import io.lazuli.storage.partition.queue.service.QueueImport;
 import io.lazuli.storage.partition.range.RangeCommand;
 import io.lazuli.storage.partition.routing.FrontEndReads;
 import io.lazuli.storage.partition.routing.PartitionCaller;
@@ -86,7 +87,8 @@ public final class Partitions {
             EntityTypeKey.create(TableDirectoryCommand.class, "container-directory");
 
     /** What the front ends of a node use. */
-    public record Services(QueueService queues, TableService tables, BlobService blobs, BlobUpkeepStart blobUpkeep) {}
+    public record Services(
+            QueueService queues, QueueImport queueImport, TableService tables, BlobService blobs, BlobUpkeepStart blobUpkeep) {}
 
     /** Starts the cloud's job that looks after blobs, or finds the way to it: on every node. */
     public interface BlobUpkeepStart {
@@ -152,8 +154,10 @@ public final class Partitions {
         RowStore reads = new FrontEndReads(store);
         Blobs blobServices = blobs(system, reads, blobs, caller, chunks, outside, immutableBlobs, settings, clock);
         Duration requestTimeout = Duration.ofMillis(settings.requestTimeoutMillis());
+        PartitionedQueueService queueService =
+                new PartitionedQueueService(reads, queues, accounts, caller, requestTimeout, settings.maxRoutes());
         return new Services(
-                new PartitionedQueueService(reads, queues, accounts, caller, requestTimeout, settings.maxRoutes()),
+                queueService, new QueueImport(queueService, reads, leaders::takesGrowth, clock, random::nextLong),
                 new PartitionedTableService(
                         system, reads, tables.ranges(), tables.directories(), caller, requestTimeout, settings.maxTableRoutes(),
                         Duration.ofMillis(settings.tableDirectory().readsIntervalMillis())),

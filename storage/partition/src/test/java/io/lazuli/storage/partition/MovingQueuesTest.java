@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.ManualClock;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.directory.queues.AccountCommand;
 import io.lazuli.storage.partition.directory.queues.AccountPartition;
@@ -16,18 +17,23 @@ import io.lazuli.storage.partition.directory.queues.AccountRequest;
 import io.lazuli.storage.partition.directory.queues.Directory;
 import io.lazuli.storage.partition.directory.queues.DirectoryEntry;
 import io.lazuli.storage.partition.directory.queues.QueueSpreader;
+import io.lazuli.storage.partition.queue.ExportedMessage;
+import io.lazuli.storage.partition.queue.MessageExport;
+import io.lazuli.storage.partition.queue.QueueClock;
 import io.lazuli.storage.partition.queue.QueueCommand;
 import io.lazuli.storage.partition.queue.QueueLength;
 import io.lazuli.storage.partition.queue.QueuePartition;
 import io.lazuli.storage.partition.queue.QueueRequest;
-import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.partition.queue.QueueService.MessageDraft;
 import io.lazuli.storage.partition.queue.QueueService.QueueMessage;
 import io.lazuli.storage.partition.queue.service.PartitionedQueueService;
+import io.lazuli.storage.partition.queue.service.QueueExport;
+import io.lazuli.storage.partition.queue.service.QueueImport;
 import io.lazuli.storage.partition.routing.PartitionCaller;
 import io.lazuli.storage.partition.routing.StorageNodes;
 import io.lazuli.storage.partition.writer.Calls;
 import io.lazuli.storage.partition.writer.PartitionRequest;
+import io.lazuli.storage.store.StoreUnavailableException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,8 +52,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -55,11 +63,18 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Queues that move to other groups while clients use them: real actors of queues and their account, over rows in memory. */
+/**
+ * Queues that move to other groups while clients use them, or out of and into backups: real actors of queues and their account, over
+ * rows in memory.
+ */
 class MovingQueuesTest extends ActorTest {
 
     private static final String ACCOUNT = "account";
     private static final PartitionId DIRECTORY = PartitionId.parse("0.a." + ACCOUNT);
+    /** Begin, write, complete, give the name, destroy what had it, note that. */
+    private static final int COMMITS_OF_IMPORT = 6;
+    /** A cursor of {@link MessageExport}. */
+    private static final String FIRST_MESSAGE = "6d";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final PartitionSettings SETTINGS = PartitionSettings.of(ConfigFactory.parseString("""
             lazuli.partition { request-timeout = 60s
@@ -75,7 +90,7 @@ class MovingQueuesTest extends ActorTest {
     private volatile Predicate<QueueRequest> lost = request -> false;
     private volatile SortedSet<Integer> groups = new TreeSet<>(Set.of(0));
     private ActorRef<AccountRequest> accounts;
-    private QueueService queues;
+    private PartitionedQueueService queues;
 
     @BeforeAll
     static void reachTheLevelThatMovesQueues() {
@@ -239,9 +254,96 @@ class MovingQueuesTest extends ActorTest {
         await(() -> assertEquals(2, store.rowCount(from), "the former partition leaves its header and progress"));
     }
 
+    @Test
+    void anExportFindsTheCopyOfAMovingQueueOnlyWhereItServes() {
+        groups = new TreeSet<>(Set.of(0, 1));
+        now(queues.createQueue(ACCOUNT, "queue", Map.of()));
+        PartitionId from = moveWithoutEnd("queue");
+        PartitionId target = entry("queue").target().orElseThrow();
+        assertEquals(Optional.empty(), exported(List.of(0, 1)));
+        store.holdCommits(DIRECTORY);
+        lost = request -> false;
+        await(() -> assertEquals(Optional.of(target), exported(List.of(0, 1))));
+        assertEquals(DirectoryEntry.State.MOVING, entry("queue").state());
+        assertEquals(Optional.empty(), exported(List.of(from.group())), "its group is newer than the checkpoint");
+        store.releaseHeld();
+    }
+
+    private Optional<PartitionId> exported(List<Integer> known) {
+        return new QueueExport(store, known).page(ACCOUNT, "").queues().getFirst().copy().map(QueueExport.Copy::partition);
+    }
+
+    @Test
+    void anImportReplacesAQueueWhicheverCommitFails() {
+        QueueImport imports = imports();
+        for (int failing = 0; failing < 2 * COMMITS_OF_IMPORT; failing++) {
+            String queue = "queue" + failing;
+            List<ExportedMessage> saved = queueWithMessage(queue);
+            now(queues.put(ACCOUNT, queue, draft("replaced")));
+            PartitionId old = entry(queue).partition();
+            store.failCommitAfter(failing / 2, failing % 2 == 0);
+            QueueImport.Handle handle = repeated(() -> imports.begin(ACCOUNT, queue, 0));
+            assertTrue(repeated(() -> imports.write(handle, saved)));
+            assertTrue(repeated(() -> imports.finish(handle, Map.of(), List.of(), new QueueClock(0, 0), true)));
+            assertEquals(2, store.rowCount(old), "the former partition leaves its header and progress");
+            assertEquals(List.of("saved"), now(queues.peek(ACCOUNT, queue, 32)).stream().map(MovingQueuesTest::textOf).toList());
+            assertEquals(1, now(queues.getProperties(ACCOUNT, queue)).approximateMessageCount());
+        }
+    }
+
+    @Test
+    void anImportThatHasFinishedIsRecognisedAfterItsQueueHasMoved() {
+        QueueImport imports = imports();
+        QueueImport.Handle handle = imports.begin(ACCOUNT, "queue", 0);
+        assertTrue(imports.finish(handle, Map.of(), List.of(), new QueueClock(0, 0), false));
+        assertEquals(new AccountReply.Done(), move("queue", handle.partition(), 1));
+        assertTrue(imports.finish(handle, Map.of(), List.of(), new QueueClock(0, 0), false));
+        assertEquals(1, entry("queue").partition().group());
+    }
+
+    @Test
+    void anAbandonedImportLeavesNoMessages() {
+        QueueImport imports = imports();
+        List<ExportedMessage> saved = queueWithMessage("queue");
+        Clock inTwoDays = new ManualClock(Clock.system().epochMillis() + Duration.ofDays(2).toMillis());
+        List<Consumer<QueueImport.Handle>> ends = List.of(imports::abort, handle -> imports.begin(ACCOUNT, "queue", 0),
+                handle -> now(imports.discardAll(ACCOUNT)), handle -> spread(inTwoDays));
+        for (Consumer<QueueImport.Handle> end : ends) {
+            QueueImport.Handle handle = imports.begin(ACCOUNT, "queue", 0);
+            assertTrue(imports.write(handle, saved));
+            end.accept(handle);
+            await(() -> assertEquals(List.of(), new MessageExport(store, handle.partition()).page(FIRST_MESSAGE).messages()));
+            assertFalse(imports.write(handle, saved));
+            assertFalse(imports.finish(handle, Map.of(), List.of(), new QueueClock(0, 0), true));
+        }
+        assertEquals(1, now(queues.getProperties(ACCOUNT, "queue")).approximateMessageCount());
+    }
+
+    private QueueImport imports() {
+        return new QueueImport(queues, store, group -> true, Clock.system(), new Random(1)::nextLong);
+    }
+
+    private List<ExportedMessage> queueWithMessage(String queue) {
+        now(queues.createQueue(ACCOUNT, queue, Map.of()));
+        now(queues.put(ACCOUNT, queue, draft("saved")));
+        return new MessageExport(store, entry(queue).partition()).page(FIRST_MESSAGE).messages();
+    }
+
+    private static <T> T repeated(Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (StoreUnavailableException e) {
+            return call.get();
+        }
+    }
+
     private void spread() {
+        spread(Clock.system());
+    }
+
+    private void spread(Clock clock) {
         kit.spawn(QueueSpreader.create(new QueueSpreader.Needs(
-                store, accounts, () -> groups, () -> true, group -> true, Clock.system(), new Random(1)::nextInt),
+                store, accounts, () -> groups, () -> true, group -> true, clock, new Random(1)::nextInt),
                 new QueueSpreader.Pace(20, 20, 20, 5, 10_000)));
     }
 

@@ -105,7 +105,7 @@ final class CloudCheckpoint implements RowCheckpoint {
         return store.repeat(group, () -> call.apply(part)).exceptionally(failure -> {
             Throwable cause = Failures.cause(failure);
             throw cause instanceof StoreUnavailableException && part.isNodeLost()
-                    ? new CheckpointGoneException("the node that keeps the checkpoint of group " + group + " is lost")
+                    ? GroupCheckpoint.lost(group)
                     : Failures.unchecked(cause);
         });
     }

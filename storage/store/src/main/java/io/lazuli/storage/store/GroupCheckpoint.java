@@ -24,4 +24,8 @@ interface GroupCheckpoint {
     default boolean isNodeLost() {
         return false;
     }
+
+    static CheckpointGoneException lost(int group) {
+        return new CheckpointGoneException("the node that keeps the checkpoint of group " + group + " is lost");
+    }
 }

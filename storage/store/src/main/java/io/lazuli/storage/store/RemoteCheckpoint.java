@@ -1,7 +1,6 @@
 package io.lazuli.storage.store;
 
 import io.lazuli.kernel.Asking;
-import io.lazuli.kernel.Failures;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import java.time.Duration;
@@ -12,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.UniqueAddress;
 import org.apache.pekko.cluster.typed.Cluster;
 
@@ -53,20 +52,27 @@ record RemoteCheckpoint(
 
     @Override
     public boolean isNodeLost() {
-        CurrentClusterState cluster = Cluster.get(system).state();
-        return StreamSupport.stream(cluster.getMembers().spliterator(), false)
-                .noneMatch(member -> member.uniqueAddress().equals(node) && !cluster.getUnreachable().contains(member));
+        return isNodeGivenUp()
+                || Cluster.get(system).state().getUnreachable().stream().anyMatch(member -> member.uniqueAddress().equals(node));
+    }
+
+    private boolean isNodeGivenUp() {
+        return StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+                .noneMatch(member -> member.uniqueAddress().equals(node) && !member.status().equals(MemberStatus.down()));
+    }
+
+    private RuntimeException unavailable(String reason) {
+        return isNodeGivenUp() ? GroupCheckpoint.lost(group) : new StoreUnavailableException(reason, true);
     }
 
     private <A> CompletionStage<A> ask(Class<A> expected, Function<ActorRef<StoreGate.Answer>, StoreGate.Command> request) {
         return Asking.ask(gate, request, timeout, system).handle((answer, failure) -> {
             if (failure != null) {
-                throw new StoreUnavailableException(
-                        "the node with its checkpoint is silent (" + Failures.cause(failure).getClass().getSimpleName() + ")", true);
+                throw unavailable("the node with its checkpoint is silent");
             }
             return switch (answer) {
                 case StoreGate.CheckpointGone gone -> throw new CheckpointGoneException(gone.reason());
-                case StoreGate.Unavailable unavailable -> throw new StoreUnavailableException(unavailable.reason(), true);
+                case StoreGate.Unavailable unavailable -> throw unavailable(unavailable.reason());
                 default -> expected.cast(answer);
             };
         });

@@ -53,6 +53,9 @@ class FormatsTest {
         Retirement retirement = new Retirement("a:1", "node-1", Retirement.Kind.REMOVED, true);
         Golden.assertSame("retirement-v1", retirement.encodeValue());
         assertEquals(retirement, Retirement.decode(new Row(retirement.key(), Golden.read("retirement-v1"))));
+        ChunkHolds.Hold hold = new ChunkHolds.Hold(-2, 7);
+        Golden.assertSame("hold-v1", hold.put().value());
+        assertEquals(hold, ChunkHolds.Hold.decode(new Row(hold.put().key(), Golden.read("hold-v1"))));
         FormatRow formats = new FormatRow(3, Map.of("b:22", new FormatRange(3, 4), "a:1", new FormatRange(2, 3)));
         Golden.assertSame("format-row-v1", formats.encode());
         assertEquals(formats, FormatRow.decode(Golden.read("format-row-v1")));

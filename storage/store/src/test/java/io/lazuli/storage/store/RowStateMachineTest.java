@@ -85,6 +85,34 @@ class RowStateMachineTest {
         assertEquals("between", text(database.get(KEY)));
     }
 
+    @Test
+    void aCheckpointThatHasEndedNeverShowsLaterRows() throws Exception {
+        RowDatabase database = RowDatabase.open(directory.resolve("checkpoint"), resources);
+        opened.add(database);
+        put(database, "before");
+        long snapshot = database.checkpoint(1);
+        put(database, "after");
+        assertEquals(snapshot, database.checkpoint(1), "a repeated call");
+        assertEquals("before", database.atCheckpoint(1, snapshot, rows -> text(rows.get(KEY))).orElseThrow());
+        database.compact(List.of(), Long.MAX_VALUE);
+        database.checkpoint(1);
+        assertTrue(database.atCheckpoint(1, snapshot, rows -> true).isEmpty());
+    }
+
+    @Test
+    void aCheckpointTooManyIsRefusedAndEndsNoOther() throws Exception {
+        RowDatabase database = RowDatabase.open(directory.resolve("checkpoints"), resources);
+        opened.add(database);
+        long snapshot = database.checkpoint(0);
+        for (int number = 1; number < RowDatabase.MAX_CHECKPOINTS; number++) {
+            database.checkpoint(number);
+        }
+        assertThrows(StoreUnavailableException.class, () -> database.checkpoint(-1));
+        database.releaseCheckpoint(1);
+        database.checkpoint(-1);
+        assertTrue(database.atCheckpoint(0, snapshot, rows -> true).isPresent());
+    }
+
     private static void put(RowDatabase database, String value) {
         try (WriteBatch batch = new WriteBatch()) {
             batch.put(KEY, value.getBytes(StandardCharsets.UTF_8));

@@ -65,6 +65,19 @@ class SoloRowStoreTest extends RowStoreContract {
     }
 
     @Test
+    void aHoldTooManyEndsTheOneThatWasRenewedLongestAgo() throws Exception {
+        ChunkHolds holds = new ChunkHolds(store);
+        for (int number = 0; number < ChunkHolds.MAX_HOLDS; number++) {
+            await(holds.add(number));
+        }
+        await(holds.renew(0));
+        await(holds.add(ChunkHolds.MAX_HOLDS));
+        failure(CheckpointGoneException.class, holds.renew(1));
+        await(holds.renew(0));
+        await(holds.renew(ChunkHolds.MAX_HOLDS));
+    }
+
+    @Test
     void aReplicaKeepsTheIncarnationThatItWasMadeWith() throws Exception {
         assertEquals(77, node.open(5, List.of(), 77));
         assertEquals(77, node.open(5, List.of(), 88));

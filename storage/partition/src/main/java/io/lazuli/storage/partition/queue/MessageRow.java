@@ -6,7 +6,8 @@ import java.util.Arrays;
 /**
  * A message's row as it is stored; fields are read from the bytes, so that a message in memory is one array.
  * Layout: version 1, flags 1, tag 8, nonce 8, insertedAt 8, expiresAt 8, text.
- * From format level 6 on a flag can say that an error and its length (4) follow the text.
+ * From format level 6 on a flag can say that an error and its length (4) follow the text. From level 7 on another one can say
+ * that a pause (8) ends the row.
  *
  * @param value never changed
  */
@@ -18,6 +19,7 @@ record MessageRow(byte[] value) {
     private static final int TEXT_AT = 34;
     private static final byte LEASED = 1;
     private static final byte WITH_ERROR = 2;
+    private static final byte WITH_PAUSE = 4;
 
     MessageRow {
         QueueRows.checkVersion(value, TEXT_AT, "message");
@@ -43,7 +45,7 @@ record MessageRow(byte[] value) {
         return new MessageRow(leased);
     }
 
-    /** For a row that has none. An empty error changes nothing. */
+    /** For a row that has neither an error nor a pause. An empty error changes nothing. */
     MessageRow withError(String error) {
         if (error.isEmpty()) {
             return this;
@@ -58,12 +60,29 @@ record MessageRow(byte[] value) {
 
     String error() {
         int from = textEnd();
-        return from == value.length ? "" : new String(value, from, value.length - Integer.BYTES - from, StandardCharsets.UTF_8);
+        return from == errorEnd() ? "" : new String(value, from, errorEnd() - Integer.BYTES - from, StandardCharsets.UTF_8);
+    }
+
+    /** For a row that has none. */
+    MessageRow withPause(long pausedMillis) {
+        byte[] longer = Arrays.copyOf(value, value.length + Long.BYTES);
+        longer[1] |= WITH_PAUSE;
+        QueueRows.putLong(longer, value.length, pausedMillis);
+        return new MessageRow(longer);
+    }
+
+    /** For how long since its insertion the message was in backups only. The order of time stood still meanwhile. */
+    long pausedMillis() {
+        return (value[1] & WITH_PAUSE) == 0 ? 0 : QueueRows.getLong(value, errorEnd());
+    }
+
+    private int errorEnd() {
+        return (value[1] & WITH_PAUSE) == 0 ? value.length : value.length - Long.BYTES;
     }
 
     private int textEnd() {
-        int lengthAt = value.length - Integer.BYTES;
-        return (value[1] & WITH_ERROR) == 0 ? value.length : lengthAt - QueueRows.getInt(value, lengthAt);
+        int lengthAt = errorEnd() - Integer.BYTES;
+        return (value[1] & WITH_ERROR) == 0 ? errorEnd() : lengthAt - QueueRows.getInt(value, lengthAt);
     }
 
     boolean leased() {

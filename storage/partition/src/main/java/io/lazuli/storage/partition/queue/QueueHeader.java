@@ -8,6 +8,7 @@ import java.util.Optional;
  * <pre>
  * ABSENT --initialized--> LIVE --destroyed, or handed over to another partition--> DESTROYED
  *    +--copied from another partition--> IMPORTING --initialized--> LIVE
+ *    +--filled from a backup ({@link MessageImport})--> LIVE
  * </pre>
  */
 enum QueueHeader {

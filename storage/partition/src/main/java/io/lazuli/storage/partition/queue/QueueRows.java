@@ -75,6 +75,10 @@ final class QueueRows {
         return key;
     }
 
+    static boolean isMessageKey(byte[] key) {
+        return key[0] == MESSAGE;
+    }
+
     static long sequenceOfMessageKey(byte[] key) {
         return getLong(key, 1);
     }

@@ -386,7 +386,7 @@ final class QueueState {
     }
 
     private static boolean comesFirst(Visible message, Lease lease, QueueTime now) {
-        long insertedAtMillis = now.orderOf(message.row.insertedAtMillis());
+        long insertedAtMillis = now.orderOf(message.row.insertedAtMillis() + message.row.pausedMillis());
         return insertedAtMillis < lease.visibleAtMillis()
                 || insertedAtMillis == lease.visibleAtMillis() && message.sequence < lease.sequence();
     }

@@ -35,6 +35,7 @@ class QueueRowsTest {
     @Test
     void rowsAreStoredAsEver() {
         new GoldenFile("queue-rows.txt")
+                .add("paused message", MessageRow.of(false, 1, 2, 3, 4, new byte[] {5}).withError("e").withPause(6).value())
                 .add("header key", QueueRows.headerKey())
                 .add("header live", QueueHeader.LIVE.value())
                 .add("header destroyed", QueueHeader.DESTROYED.value())

@@ -1,6 +1,7 @@
 package io.lazuli.storage.partition.blob.service;
 
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.storage.store.ChunkHolds;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,6 +45,7 @@ public final class BlobUpkeep {
     private final UpkeepPass.Needs needs;
     private final UpkeepSettings settings;
     private final RunFilters filters;
+    private final HeldSweeps sweeps;
     private final PendingCopies pendingCopies;
     private final AtomicBoolean stopped = new AtomicBoolean();
     private boolean passing;
@@ -52,18 +54,19 @@ public final class BlobUpkeep {
     private long takenUpCopies;
 
     private BlobUpkeep(ActorContext<Command> context, TimerScheduler<Command> timers, UpkeepPass.Needs needs, UpkeepSettings settings,
-            LongSupplier salts) {
+            ChunkHolds holds, LongSupplier salts) {
         this.context = context;
         this.timers = timers;
         this.needs = needs;
         this.settings = settings;
         this.filters = new RunFilters(salts);
+        this.sweeps = new HeldSweeps(holds, needs.clock());
         this.pendingCopies = new PendingCopies(settings.staleCopyMillis());
     }
 
-    static Behavior<Command> create(UpkeepPass.Needs needs, UpkeepSettings settings, LongSupplier salts) {
+    static Behavior<Command> create(UpkeepPass.Needs needs, UpkeepSettings settings, ChunkHolds holds, LongSupplier salts) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            BlobUpkeep upkeep = new BlobUpkeep(context, timers, needs, settings, salts);
+            BlobUpkeep upkeep = new BlobUpkeep(context, timers, needs, settings, holds, salts);
             upkeep.await();
             upkeep.awaitCopies(settings.copyCheckMillis());
             return upkeep.receive();
@@ -103,7 +106,7 @@ public final class BlobUpkeep {
 
     private void pass() {
         passing = true;
-        CompletionStage<UpkeepReport> pass = new UpkeepPass(needs, settings, filters, stopped::get)
+        CompletionStage<UpkeepReport> pass = new UpkeepPass(needs, settings, filters, sweeps, stopped::get)
                 .make(last == null ? 0 : last.namedRuns());
         context.pipeToSelf(pass, (report, error) -> {
             if (error != null) {

@@ -25,6 +25,7 @@ import io.lazuli.storage.partition.blob.OutsideSources;
 import io.lazuli.storage.partition.blob.SourceKind;
 import io.lazuli.storage.partition.blob.TagExpression;
 import io.lazuli.storage.partition.properties.ServiceProperties;
+import io.lazuli.storage.store.ChunkHolds;
 import io.lazuli.storage.store.RowStore;
 import java.security.SecureRandom;
 import java.util.List;
@@ -89,7 +90,7 @@ public final class PartitionedBlobService implements BlobService {
         return BlobUpkeep.create(
                 new UpkeepPass.Needs(numbers, needs.directory, BlobReads.ofEverything(needs.store, needs.working),
                         changes.unmetered(), copies, chunks, needs.working, needs.clock, garbageGraceMillis),
-                settings, new SecureRandom()::nextLong);
+                settings, new ChunkHolds(needs.store), new SecureRandom()::nextLong);
     }
 
     @Override

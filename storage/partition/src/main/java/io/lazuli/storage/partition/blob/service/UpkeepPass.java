@@ -57,6 +57,7 @@ final class UpkeepPass {
     private final Needs needs;
     private final UpkeepSettings settings;
     private final RunFilters filters;
+    private final HeldSweeps sweeps;
     private final BooleanSupplier stopped;
     private final long startedMillis;
     /** What ended by then may be destroyed. */
@@ -74,10 +75,11 @@ final class UpkeepPass {
     private List<LifecycleRule> lifecycle = List.of();
     private AccountRules accountRules = AccountRules.NONE;
 
-    UpkeepPass(Needs needs, UpkeepSettings settings, RunFilters filters, BooleanSupplier stopped) {
+    UpkeepPass(Needs needs, UpkeepSettings settings, RunFilters filters, HeldSweeps sweeps, BooleanSupplier stopped) {
         this.needs = needs;
         this.settings = settings;
         this.filters = filters;
+        this.sweeps = sweeps;
         this.names = new ContainerNames(needs.directory);
         this.stopped = stopped;
         this.startedMillis = needs.clock.epochMillis();
@@ -282,7 +284,12 @@ final class UpkeepPass {
         if (kept == null) {
             return CompletableFuture.completedStage(report(true, -1, -1, 0, null));
         }
-        return needs.chunks.sweep(kept, settledMillis - needs.garbageGraceMillis).thenApply((SweepReport swept) ->
+        return sweeps.permit(new HeldSweeps.Sweep(kept, settledMillis - needs.garbageGraceMillis)).thenCompose(permitted ->
+                permitted.map(this::sweep).orElseGet(() -> CompletableFuture.completedStage(report(true, -1, -1, 0, null))));
+    }
+
+    private CompletionStage<UpkeepReport> sweep(HeldSweeps.Sweep sweep) {
+        return needs.chunks.sweep(sweep.kept(), sweep.begunBeforeMillis()).thenApply((SweepReport swept) ->
                 report(true, swept.droppedChunks(), swept.droppedBytes(), swept.silent().size(), null));
     }
 

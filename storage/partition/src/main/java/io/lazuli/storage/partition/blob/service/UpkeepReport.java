@@ -10,7 +10,7 @@ import io.lazuli.kernel.wire.WireMessage;
  * @param tidied blobs of which something was dropped
  * @param aged states that were deleted or given another tier because an account's rules say so
  * @param droppedChunks copies of chunks on all nodes together, {@code droppedBytes} likewise; -1 if nothing was collected because
- *     there was no complete pass before
+ *     there was no complete pass before, or a backup holds the chunks
  * @param silentNodes storage nodes that took no part in collecting
  * @param failure null, or why it is not complete
  */

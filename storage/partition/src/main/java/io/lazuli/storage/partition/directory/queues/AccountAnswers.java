@@ -17,6 +17,7 @@ final class AccountAnswers implements Calls.Format<AccountReply> {
         return switch (answer) {
             case AccountReply.Done done -> new byte[] {DONE};
             case AccountReply.Created created -> new byte[] {created.isNew() ? CREATED : EXISTED};
+            case AccountReply.Importing importing -> null;
             case AccountReply.Outdated outdated -> null;
             case AccountReply.Refused refused -> null;
         };

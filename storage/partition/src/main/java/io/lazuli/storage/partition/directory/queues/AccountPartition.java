@@ -15,6 +15,7 @@ import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.store.RowStore;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
@@ -55,7 +56,8 @@ public final class AccountPartition implements PartitionOpening.Kind<AccountComm
 
     record WorkFound(long epoch, RowPage page, Throwable error) implements Result {}
 
-    record EntryRead(long epoch, ServingAccount.Operation operation, Optional<byte[]> row, Throwable error) implements Result {}
+    /** @param rows the entry; for a request about an import, its row behind it */
+    record EntryRead(long epoch, ServingAccount.Operation operation, List<Optional<byte[]>> rows, Throwable error) implements Result {}
 
     /** The first commit of an operation, or its confirmation, or its last commit. */
     record Settled(long epoch, ServingAccount.Operation operation, boolean last, ReadPoint at, Throwable error) implements Result {}

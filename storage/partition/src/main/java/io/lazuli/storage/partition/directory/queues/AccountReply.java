@@ -12,6 +12,9 @@ public sealed interface AccountReply extends WireMessage {
 
     record Done() implements AccountReply {}
 
+    /** @param partition the id of the one that is to be filled */
+    record Importing(String partition) implements AccountReply {}
+
     /** What was to be changed is not as whoever asked has read it. */
     record Outdated() implements AccountReply {}
 

@@ -90,6 +90,37 @@ public sealed interface AccountRequest extends AccountCommand, WireMessage, Boun
      */
     record MoveQueue(String entityId, String queue, String from, int group, ActorRef<AccountReply> replyTo) implements OfQueue {}
 
+    /** About the {@link ImportRow} of a name, which recognises a repeated request. From format level 7 on. */
+    sealed interface OfImport extends OfQueue {}
+
+    /**
+     * Answered with {@link AccountReply.Importing}. Ends an unfinished import under this name.
+     *
+     * @param token random
+     */
+    record BeginImport(String entityId, String queue, long token, ActorRef<AccountReply> replyTo) implements OfImport {}
+
+    /**
+     * Gives the name to the partition, which must be ready to serve. Answered with {@link AccountReply.Done}, QueueAlreadyExists,
+     * or {@link AccountReply.Outdated} if that import has ended.
+     */
+    record FinishImport(String entityId, String queue, String partition, Map<String, String> metadata, List<AccessPolicy> policies,
+            boolean replace, ActorRef<AccountReply> replyTo) implements OfImport {
+
+        public FinishImport {
+            metadata = Map.copyOf(metadata);
+            policies = List.copyOf(policies);
+        }
+    }
+
+    /**
+     * Destroys the partition, unless the import is finished. Answered with {@link AccountReply.Done}.
+     *
+     * @param forget whether the row of a finished import is removed
+     */
+    record EndImport(String entityId, String queue, String partition, boolean forget, ActorRef<AccountReply> replyTo)
+            implements OfImport {}
+
     /** Wakes the account, which then finishes what was interrupted. Answered with {@link AccountReply.Done}, before that. */
     record Resume(String entityId, ActorRef<AccountReply> replyTo) implements AccountRequest {}
 
@@ -108,7 +139,7 @@ public sealed interface AccountRequest extends AccountCommand, WireMessage, Boun
 
     @Override
     default boolean repeatable() {
-        return call() != 0 || this instanceof Resume;
+        return call() != 0 || this instanceof Resume || this instanceof OfImport;
     }
 
     /** Only where something would be written: workers create their queues, which are there, before they empty them. */
@@ -118,6 +149,9 @@ public sealed interface AccountRequest extends AccountCommand, WireMessage, Boun
             case CreateQueue create -> true;
             case SetMetadata set -> true;
             case MoveQueue move -> true;
+            case BeginImport begin -> true;
+            case FinishImport finish -> false;
+            case EndImport end -> false;
             case DeleteQueue delete -> false;
             // May take rights away.
             case SetAccessPolicies set -> false;
@@ -132,6 +166,7 @@ public sealed interface AccountRequest extends AccountCommand, WireMessage, Boun
             case DeleteQueue delete -> Transaction.DELETE;
             case MoveQueue move -> Transaction.NONE;
             case Resume resume -> Transaction.NONE;
+            case OfImport ofImport -> Transaction.NONE;
             default -> Transaction.WRITE;
         };
     }

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 /**
  * The entries of an account partition, beside {@link DirectoryRows}: {@code q name} is one queue's {@link DirectoryEntry}. The
  * counter's numbers are those of queues. A work row whose name is a partition's id behind {@value #LEFT} is about what a move
- * left there. Durable format: golden-file tests hold it; values begin with a version byte.
+ * or an import ({@link ImportRow}) left there.
+ * Durable format: golden-file tests hold it; values begin with a version byte.
  */
 public final class AccountRows {
 
@@ -29,7 +30,7 @@ public final class AccountRows {
         return DirectoryRows.key(QUEUE, queue);
     }
 
-    /** In the place of a queue's name: the queue did not move to this partition, which is to be destroyed. */
+    /** In the place of a queue's name: no entry names this partition, which is to be destroyed. */
     static String leftName(PartitionId target) {
         return LEFT + target;
     }

@@ -22,7 +22,8 @@ import java.util.function.LongFunction;
  */
 record DirectoryPlan(List<RowOp> ops, Optional<Tell> tell, List<RowOp> lastOps, AccountReply reply) {
 
-    enum Order { INITIALIZE, DESTROY, HAND_OVER }
+    /** DISCARD destroys a partition that no entry names. */
+    enum Order { INITIALIZE, DESTROY, DISCARD, HAND_OVER }
 
     /** @param handOver present if that is the order */
     record Tell(Order order, PartitionId partition, Optional<HandOver> handOver) {

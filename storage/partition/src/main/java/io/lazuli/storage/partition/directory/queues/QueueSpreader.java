@@ -38,7 +38,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
  * Spreads the queues of all accounts over the groups, when groups were added and now and then ({@link QueueSpread}). Also wakes
- * accounts that have left something unfinished. One on each storage node; only that on the node that leads group 0 does anything,
+ * accounts that have left something unfinished, and ends abandoned imports.
+ * One on each storage node; only that on the node that leads group 0 does anything,
  * because the directories are there. Should two do so for a moment, a queue may move once more than it had to.
  *
  * <pre>
@@ -198,6 +199,7 @@ public final class QueueSpreader {
             Asking.<AccountRequest, AccountReply>ask(needs.accounts(), replyTo -> new AccountRequest.Resume(entityId, replyTo),
                     Duration.ofMillis(pace.moveMillis()), context.getSystem());
         }
+        AbandonedImports.end(needs.store(), account, needs.clock().settledMillis(), needs.accounts(), context.getSystem().ignoreRef());
         if (!isSpreadable(groups)) {
             return nextAccount();
         }

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -180,8 +181,8 @@ final class ServingAccount {
         Operation operation = read.operation();
         operation.preparing = false;
         operation.plan = operation.name().orElseThrow().equals(PROPERTIES)
-                ? properties(operation, read.row())
-                : plan(operation, read.row().map(AccountRows::entryOf));
+                ? properties(operation, read.rows().getFirst())
+                : plan(operation, read.rows());
         boolean grows = !operation.plan.ops().isEmpty() && operation.request().filter(DataGrowth::grows).isPresent();
         if (grows && !needs.takesGrowth().test(partition.group())) {
             operation.plan = DirectoryPlan.refuse(StorageErrorCode.INSUFFICIENT_STORAGE);
@@ -205,10 +206,12 @@ final class ServingAccount {
                 .orElseGet(DirectoryPlan::nothing);
     }
 
-    private DirectoryPlan plan(Operation operation, Optional<DirectoryEntry> entry) {
+    private DirectoryPlan plan(Operation operation, List<Optional<byte[]>> rows) {
         String queue = operation.name().orElseThrow();
-        operation.preparing = operation.request().isPresent()
-                && entry.filter(found -> found.state() == DirectoryEntry.State.MOVING).isPresent();
+        Optional<DirectoryEntry> entry = rows.getFirst().map(AccountRows::entryOf);
+        DirectoryEntry.State state = entry.map(DirectoryEntry::state).orElse(DirectoryEntry.State.LIVE);
+        operation.preparing = operation.request().filter(request -> state == DirectoryEntry.State.MOVING
+                || state != DirectoryEntry.State.LIVE && request instanceof AccountRequest.FinishImport).isPresent();
         if (operation.request().isEmpty() || operation.preparing) {
             return DirectoryPlan.resume(entry, queue);
         }
@@ -226,6 +229,10 @@ final class ServingAccount {
                     ? DirectoryPlan.nothing()
                     : DirectoryPlan.move(entry, queue, PartitionId.parse(move.from()), nextNumber,
                             number -> newPartition(number, move.group()));
+            case AccountRequest.BeginImport begin -> ImportPlans.begin(
+                    rows.getLast().map(ImportRow::of), begin, needs.clock().epochMillis(), nextNumber, this::newPartition);
+            case AccountRequest.FinishImport finish -> ImportPlans.finish(rows.getLast().map(ImportRow::of), entry, finish);
+            case AccountRequest.EndImport end -> ImportPlans.end(rows.getLast().map(ImportRow::of), end);
         };
     }
 
@@ -312,9 +319,11 @@ final class ServingAccount {
     private void run(Operation operation) {
         String queue = operation.name().orElseThrow();
         byte[] key = queue.equals(PROPERTIES) ? DirectoryRows.propertiesKey() : AccountRows.queueKey(queue);
-        context.pipeToSelf(
-                needs.store().get(partition, key, durableAt),
-                (row, error) -> new EntryRead(epoch, operation, row, error));
+        CompletionStage<Optional<byte[]>> entry = needs.store().get(partition, key, durableAt);
+        CompletionStage<List<Optional<byte[]>>> reading = operation.request().orElse(null) instanceof AccountRequest.OfImport
+                ? entry.thenCombine(needs.store().get(partition, ImportRow.key(queue), durableAt), List::of)
+                : entry.thenApply(List::of);
+        context.pipeToSelf(reading, (rows, error) -> new EntryRead(epoch, operation, rows, error));
     }
 
     private void commit(Operation operation, List<RowOp> ops, boolean last) {
@@ -345,7 +354,7 @@ final class ServingAccount {
                 Asking.<QueueRequest, QueueReply>ask(needs.queues(),
                         replyTo -> switch (tell.order()) {
                             case INITIALIZE -> new QueueRequest.Initialize(entityId, replyTo);
-                            case DESTROY -> new QueueRequest.Destroy(entityId, replyTo);
+                            case DESTROY, DISCARD -> new QueueRequest.Destroy(entityId, replyTo);
                             case HAND_OVER -> new QueueRequest.HandOver(
                                     entityId, tell.handOver().orElseThrow().target().toString(), replyTo);
                         },

@@ -263,7 +263,11 @@ public final class PartitionedQueueService implements QueueService {
                 queues, replyTo -> request.apply(partition, replyTo), timeout));
     }
 
-    private CompletionStage<AccountReply> askAccount(String account,
+    Directory directory() {
+        return directory;
+    }
+
+    CompletionStage<AccountReply> askAccount(String account,
             BiFunction<String, ActorRef<AccountReply>, AccountRequest> request) {
         String partition = partitionOf(account).toString();
         return ServiceFailures.inProtocol(partitions.<AccountRequest, AccountReply>ask(
@@ -288,7 +292,7 @@ public final class PartitionedQueueService implements QueueService {
                 .orElseThrow(() -> new StorageException(StorageErrorCode.QUEUE_NOT_FOUND)));
     }
 
-    private static PartitionId partitionOf(String account) {
+    static PartitionId partitionOf(String account) {
         return new PartitionId(ACCOUNT_GROUP, PartitionKind.ACCOUNT, account);
     }
 

@@ -2,15 +2,20 @@ package io.lazuli.storage.partition.blob.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.ChunkNodeStatus;
 import io.lazuli.storage.chunk.ChunkUpkeep;
 import io.lazuli.storage.chunk.NamedRuns;
 import io.lazuli.storage.chunk.SweepReport;
+import io.lazuli.storage.partition.MemoryRowStore;
 import io.lazuli.storage.partition.properties.ServiceProperties;
+import io.lazuli.storage.store.CheckpointGoneException;
+import io.lazuli.storage.store.ChunkHolds;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +42,8 @@ class UpkeepPassTest {
     private long epochMillis = TimeUnit.DAYS.toMillis(20_000);
     private long settledMillis = Long.MAX_VALUE;
     private long nanos;
+    private final ChunkHolds holds = new ChunkHolds(new MemoryRowStore());
+    private final HeldSweeps sweeps = new HeldSweeps(holds, clock());
     private Runnable whileListing = () -> { };
 
     @Test
@@ -91,11 +98,76 @@ class UpkeepPassTest {
         assertEquals(Set.of(beforeJump), purgedAt);
     }
 
+    @Test
+    void nothingIsDroppedWhileAHoldIsRenewedWhateverTheDateDoes() {
+        Blocking.await(holds.add(1));
+        for (int i = 0; i < 4; i++) {
+            Blocking.await(holds.renew(1));
+            assertTrue(pass().complete());
+            epochMillis += TimeUnit.DAYS.toMillis(30);
+            pass();
+            nanos += HeldSweeps.LAPSE_NANOS;
+        }
+        assertEquals(List.of(), sweptBefore);
+        Blocking.await(holds.remove(1));
+        pass();
+        assertEquals(List.of(epochMillis - GRACE_MILLIS), sweptBefore);
+    }
+
+    @Test
+    void anAbandonedHoldEndsAndCannotBeRenewedThen() {
+        pass();
+        Blocking.await(holds.add(1));
+        pass();
+        nanos += HeldSweeps.LAPSE_NANOS;
+        pass();
+        assertEquals(1, sweptBefore.size());
+        assertThrows(CheckpointGoneException.class, () -> Blocking.await(holds.renew(1)));
+    }
+
+    @Test
+    void aHoldThatIsRenewedJustBeforeItWouldEndStays() {
+        Blocking.await(holds.add(1));
+        Set<ChunkHolds.Hold> seen = Set.copyOf(Blocking.await(holds.read()));
+        Blocking.await(holds.renew(1));
+        Blocking.await(holds.end(seen));
+        assertEquals(1, Blocking.await(holds.read()).size());
+    }
+
+    @Test
+    void backupsWithoutAPauseOnlyDelayASweep() {
+        pass();
+        long first = epochMillis;
+        Blocking.await(holds.add(1));
+        pass();
+        epochMillis += 1_000;
+        Blocking.await(holds.add(2));
+        pass();
+        assertEquals(List.of(), sweptBefore);
+        Blocking.await(holds.remove(1));
+        pass();
+        assertEquals(List.of(first - GRACE_MILLIS), sweptBefore, "only the sweep from before the second backup");
+        pass();
+        assertEquals(1, sweptBefore.size());
+    }
+
+    @Test
+    void aDelayedSweepIsGivenUpWhenTheClockIsSet() {
+        pass();
+        Blocking.await(holds.add(1));
+        pass();
+        Blocking.await(holds.add(2));
+        Blocking.await(holds.remove(1));
+        epochMillis -= TimeUnit.DAYS.toMillis(2);
+        pass();
+        assertEquals(List.of(), sweptBefore);
+    }
+
     private UpkeepReport pass() {
         UpkeepPass.Needs needs = new UpkeepPass.Needs(
                 new Numbers(), directory(), null, null, null, new Sweeping(), Runnable::run, clock(), GRACE_MILLIS);
         UpkeepSettings settings = new UpkeepSettings(1_000, 1_000_000, 100, 1_000, 1_000);
-        return new UpkeepPass(needs, settings, filters, () -> false).make(0).toCompletableFuture().join();
+        return new UpkeepPass(needs, settings, filters, sweeps, () -> false).make(0).toCompletableFuture().join();
     }
 
     private Clock clock() {
