@@ -13,7 +13,6 @@ import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.partition.queue.QueueService;
-import io.lazuli.storage.partition.queue.service.QueueImport;
 import io.lazuli.storage.partition.table.TableService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,21 +36,29 @@ final class StoredAccountData implements AccountData {
     private record Page(List<String> names, String next) {}
 
     private final QueueService queues;
-    private final QueueImport queueImport;
     private final TableService tables;
     private final BlobService blobs;
+    /** Each ends the unfinished imports of one kind in an account. */
+    private final List<Function<String, CompletionStage<Void>>> imports;
 
     StoredAccountData(Partitions.Services services) {
-        this.queues = services.queues();
-        this.queueImport = services.queueImport();
-        this.tables = services.tables();
-        this.blobs = services.blobs();
+        this(services.queues(), services.tables(), services.blobs(),
+                List.of(services.queueImport()::abortAll, services.tableImport()::abortAll, services.containerImport()::abortAll));
+    }
+
+    StoredAccountData(QueueService queues, TableService tables, BlobService blobs,
+            List<Function<String, CompletionStage<Void>>> imports) {
+        this.queues = queues;
+        this.tables = tables;
+        this.blobs = blobs;
+        this.imports = imports;
     }
 
     @Override
     public CompletionStage<Void> purge(String account) {
         return demandNothingImmutable(account)
-                .thenCompose(done -> queueImport.discardAll(account))
+                .thenCompose(done -> CompletableFuture.allOf(imports.stream()
+                        .map(ofKind -> ofKind.apply(account).toCompletableFuture()).toArray(CompletableFuture[]::new)))
                 .thenCompose(done -> deleteFrom("", marker -> queuePage(account, marker), queue -> queues.deleteQueue(account, queue)))
                 .thenCompose(done -> deleteFrom("", from -> tablePage(account, from), table -> tables.deleteTable(account, table)))
                 .thenCompose(done -> deleteFrom(null, from -> containerPage(account, from), container -> deleteContainer(account, container)))

@@ -307,7 +307,7 @@ class MovingQueuesTest extends ActorTest {
         List<ExportedMessage> saved = queueWithMessage("queue");
         Clock inTwoDays = new ManualClock(Clock.system().epochMillis() + Duration.ofDays(2).toMillis());
         List<Consumer<QueueImport.Handle>> ends = List.of(imports::abort, handle -> imports.begin(ACCOUNT, "queue", 0),
-                handle -> now(imports.discardAll(ACCOUNT)), handle -> spread(inTwoDays));
+                handle -> now(imports.abortAll(ACCOUNT)), handle -> spread(inTwoDays));
         for (Consumer<QueueImport.Handle> end : ends) {
             QueueImport.Handle handle = imports.begin(ACCOUNT, "queue", 0);
             assertTrue(imports.write(handle, saved));

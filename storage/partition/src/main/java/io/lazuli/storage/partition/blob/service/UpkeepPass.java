@@ -74,6 +74,8 @@ final class UpkeepPass {
     /** Of the account that is being looked at. */
     private List<LifecycleRule> lifecycle = List.of();
     private AccountRules accountRules = AccountRules.NONE;
+    /** Of the container that is being looked at, from before its first row was read: it is then only read. */
+    private boolean staged;
 
     UpkeepPass(Needs needs, UpkeepSettings settings, RunFilters filters, HeldSweeps sweeps, BooleanSupplier stopped) {
         this.needs = needs;
@@ -124,7 +126,10 @@ final class UpkeepPass {
     }
 
     private CompletionStage<Void> attempt(Container container) {
-        return container(container).exceptionallyCompose(error -> {
+        return needs.numbers.isStaged(container.account, container.number).thenCompose(found -> {
+            staged = found;
+            return container(container);
+        }).exceptionallyCompose(error -> {
             if (container.tries == MAX_TRIES_OF_CONTAINER) {
                 return CompletableFuture.failedStage(error);
             }
@@ -148,11 +153,13 @@ final class UpkeepPass {
 
     private CompletionStage<Void> container(Container container) {
         ContainerRanges ranges = needs.numbers.ranges(container.account, container.number);
-        CompletionStage<String> named = lifecycle.isEmpty() ? CompletableFuture.completedStage(null) : names.of(container.account, container.number);
-        return named.thenCompose(name -> {
-            List<LifecycleRule> rules = name == null ? List.of() : lifecycle;
+        CompletionStage<ContainerNames.Named> named =
+                lifecycle.isEmpty() ? CompletableFuture.completedStage(null) : names.named(container.account, container.number);
+        return named.thenCompose(found -> {
+            List<LifecycleRule> rules = found == null ? List.of() : lifecycle;
             BlobWalk walk = new BlobWalk(filters::add, settledMillis, startedMillis,
-                    state -> rules.isEmpty() ? Optional.empty() : LifecycleRules.due(rules, name, state, settledMillis));
+                    state -> rules.isEmpty() ? Optional.empty()
+                            : LifecycleRules.due(rules, found.name(), found.pauses(), state, settledMillis));
             return pages(container, ranges, walk, BlobRows.from(""));
         }).thenAccept(done -> containers++);
     }
@@ -164,7 +171,7 @@ final class UpkeepPass {
             if (page.next() == null) {
                 ended.addAll(walk.end());
             }
-            return each(ranges, ended, page.served()).thenCompose(done -> page.next() == null
+            return each(ranges, ended, page.served() && !staged).thenCompose(done -> page.next() == null
                     ? CompletableFuture.completedStage(null)
                     : pause(page.rows().size()).thenComposeAsync(over -> pages(container, ranges, walk, page.next()), needs.working));
         });

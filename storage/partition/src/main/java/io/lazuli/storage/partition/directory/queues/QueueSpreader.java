@@ -199,7 +199,8 @@ public final class QueueSpreader {
             Asking.<AccountRequest, AccountReply>ask(needs.accounts(), replyTo -> new AccountRequest.Resume(entityId, replyTo),
                     Duration.ofMillis(pace.moveMillis()), context.getSystem());
         }
-        AbandonedImports.end(needs.store(), account, needs.clock().settledMillis(), needs.accounts(), context.getSystem().ignoreRef());
+        AbandonedQueueImports.end(
+                needs.store(), account, needs.clock().settledMillis(), needs.accounts(), context.getSystem().ignoreRef());
         if (!isSpreadable(groups)) {
             return nextAccount();
         }

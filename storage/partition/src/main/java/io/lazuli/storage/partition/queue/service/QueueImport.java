@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Brings a queue back from a backup: fills a new partition that no client sees, then gives it the name. Keeps no state, so each
- * call can be repeated on any node. From format level 7 on. All calls but {@link #discardAll} block, and fail as the store and the
+ * call can be repeated on any node. From format level 7 on. All calls but {@link #abortAll} block, and fail as the store and the
  * queue service do.
  */
 public final class QueueImport {
@@ -91,11 +91,11 @@ public final class QueueImport {
     }
 
     /** Ends all imports of an account, and forgets those that are finished. */
-    public CompletionStage<Void> discardAll(String account) {
+    public CompletionStage<Void> abortAll(String account) {
         return store.scan(PartitionedQueueService.partitionOf(account), ImportRow.first(DISCARD_PAGE), ReadPoint.latest())
                 .thenCompose(page -> CompletableFuture
                         .allOf(page.rows().stream().map(row -> discard(account, row)).toArray(CompletableFuture<?>[]::new))
-                        .thenCompose(done -> page.more() ? discardAll(account) : CompletableFuture.completedStage(null)));
+                        .thenCompose(done -> page.more() ? abortAll(account) : CompletableFuture.completedStage(null)));
     }
 
     private CompletableFuture<AccountReply> discard(String account, Row row) {

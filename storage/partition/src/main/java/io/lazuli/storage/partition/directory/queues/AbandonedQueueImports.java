@@ -9,12 +9,12 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Has an account end its imports that are older than {@link ImportRow#MAX_AGE}. What is missed is found the next time. */
-final class AbandonedImports {
+final class AbandonedQueueImports {
 
     /** Of one look; far fewer requests than an account lets wait. */
     private static final int MAX_ENDED = 200;
 
-    private AbandonedImports() {}
+    private AbandonedQueueImports() {}
 
     /** Completes when the requests are sent. */
     static CompletionStage<Void> end(
