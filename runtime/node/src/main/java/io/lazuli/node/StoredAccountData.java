@@ -14,7 +14,6 @@ import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.partition.table.TableService;
-import io.lazuli.storage.partition.transfer.RangeImport;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,13 +38,16 @@ final class StoredAccountData implements AccountData {
     private final QueueService queues;
     private final TableService tables;
     private final BlobService blobs;
-    private final List<RangeImport> imports;
+    /** Each ends the unfinished imports of one kind in an account. */
+    private final List<Function<String, CompletionStage<Void>>> imports;
 
     StoredAccountData(Partitions.Services services) {
-        this(services.queues(), services.tables(), services.blobs(), List.of(services.tableImport(), services.containerImport()));
+        this(services.queues(), services.tables(), services.blobs(),
+                List.of(services.queueImport()::abortAll, services.tableImport()::abortAll, services.containerImport()::abortAll));
     }
 
-    StoredAccountData(QueueService queues, TableService tables, BlobService blobs, List<RangeImport> imports) {
+    StoredAccountData(QueueService queues, TableService tables, BlobService blobs,
+            List<Function<String, CompletionStage<Void>>> imports) {
         this.queues = queues;
         this.tables = tables;
         this.blobs = blobs;
@@ -56,7 +58,7 @@ final class StoredAccountData implements AccountData {
     public CompletionStage<Void> purge(String account) {
         return demandNothingImmutable(account)
                 .thenCompose(done -> CompletableFuture.allOf(imports.stream()
-                        .map(ofKind -> ofKind.abortAll(account).toCompletableFuture()).toArray(CompletableFuture[]::new)))
+                        .map(ofKind -> ofKind.apply(account).toCompletableFuture()).toArray(CompletableFuture[]::new)))
                 .thenCompose(done -> deleteFrom("", marker -> queuePage(account, marker), queue -> queues.deleteQueue(account, queue)))
                 .thenCompose(done -> deleteFrom("", from -> tablePage(account, from), table -> tables.deleteTable(account, table)))
                 .thenCompose(done -> deleteFrom(null, from -> containerPage(account, from), container -> deleteContainer(account, container)))

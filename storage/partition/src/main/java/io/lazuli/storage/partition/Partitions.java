@@ -28,6 +28,7 @@ import io.lazuli.storage.partition.queue.QueueRequest;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.partition.queue.SecureNumbers;
 import io.lazuli.storage.partition.queue.service.PartitionedQueueService;
+import io.lazuli.storage.partition.queue.service.QueueImport;
 import io.lazuli.storage.partition.range.RangeCommand;
 import io.lazuli.storage.partition.routing.FrontEndReads;
 import io.lazuli.storage.partition.routing.PartitionCaller;
@@ -91,7 +92,7 @@ public final class Partitions {
 
     /** What the front ends of a node use. */
     public record Services(QueueService queues, TableService tables, BlobService blobs, BlobUpkeepStart blobUpkeep,
-            RangeImport tableImport, RangeImport containerImport) {}
+            RangeImport tableImport, RangeImport containerImport, QueueImport queueImport) {}
 
     /** Starts the cloud's job that looks after blobs, or finds the way to it: on every node. */
     public interface BlobUpkeepStart {
@@ -157,15 +158,18 @@ public final class Partitions {
         RowStore reads = new FrontEndReads(store);
         Blobs blobServices = blobs(system, reads, blobs, caller, chunks, outside, immutableBlobs, settings, clock);
         Duration requestTimeout = Duration.ofMillis(settings.requestTimeoutMillis());
+        PartitionedQueueService queueService =
+                new PartitionedQueueService(reads, queues, accounts, caller, requestTimeout, settings.maxRoutes());
         RangeImport tableImport = new RangeImport(DirectoryKind.TABLES, system, reads, tables, caller, requestTimeout, clock);
         RangeImport containerImport = new RangeImport(DirectoryKind.CONTAINERS, system, reads, blobs, caller, requestTimeout, clock);
         AbandonedImports.schedule(system, List.of(tableImport, containerImport), () -> leadsDirectories(leaders, self), clock);
         return new Services(
-                new PartitionedQueueService(reads, queues, accounts, caller, requestTimeout, settings.maxRoutes()),
+                queueService,
                 new PartitionedTableService(
                         system, reads, tables.ranges(), tables.directories(), caller, requestTimeout, settings.maxTableRoutes(),
                         Duration.ofMillis(settings.tableDirectory().readsIntervalMillis())),
-                blobServices.service, blobServices.upkeep, tableImport, containerImport);
+                blobServices.service, blobServices.upkeep, tableImport, containerImport,
+                new QueueImport(queueService, reads, leaders::takesGrowth, clock, random::nextLong));
     }
 
     private static Blobs blobs(ActorSystem<?> system, RowStore store, RangeSharding.Started blobs, PartitionCaller caller, ChunkStore chunks,
