@@ -12,6 +12,7 @@ import io.lazuli.storage.partition.blob.service.BlobUpkeep;
 import io.lazuli.storage.partition.blob.service.ContainerWays;
 import io.lazuli.storage.partition.blob.service.ImmutableBlobs;
 import io.lazuli.storage.partition.blob.service.PartitionedBlobService;
+import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.directory.RangeSharding;
 import io.lazuli.storage.partition.directory.TableDirectory;
 import io.lazuli.storage.partition.directory.TableDirectoryCommand;
@@ -27,6 +28,7 @@ import io.lazuli.storage.partition.queue.QueueRequest;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.partition.queue.SecureNumbers;
 import io.lazuli.storage.partition.queue.service.PartitionedQueueService;
+import io.lazuli.storage.partition.queue.service.QueueImport;
 import io.lazuli.storage.partition.range.RangeCommand;
 import io.lazuli.storage.partition.routing.FrontEndReads;
 import io.lazuli.storage.partition.routing.PartitionCaller;
@@ -35,12 +37,15 @@ import io.lazuli.storage.partition.routing.StorageNodes;
 import io.lazuli.storage.partition.table.EntityLogic;
 import io.lazuli.storage.partition.table.TableService;
 import io.lazuli.storage.partition.table.service.PartitionedTableService;
+import io.lazuli.storage.partition.transfer.AbandonedImports;
+import io.lazuli.storage.partition.transfer.RangeImport;
 import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.RowStore;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -86,7 +91,8 @@ public final class Partitions {
             EntityTypeKey.create(TableDirectoryCommand.class, "container-directory");
 
     /** What the front ends of a node use. */
-    public record Services(QueueService queues, TableService tables, BlobService blobs, BlobUpkeepStart blobUpkeep) {}
+    public record Services(QueueService queues, TableService tables, BlobService blobs, BlobUpkeepStart blobUpkeep,
+            RangeImport tableImport, RangeImport containerImport, QueueImport queueImport) {}
 
     /** Starts the cloud's job that looks after blobs, or finds the way to it: on every node. */
     public interface BlobUpkeepStart {
@@ -152,12 +158,18 @@ public final class Partitions {
         RowStore reads = new FrontEndReads(store);
         Blobs blobServices = blobs(system, reads, blobs, caller, chunks, outside, immutableBlobs, settings, clock);
         Duration requestTimeout = Duration.ofMillis(settings.requestTimeoutMillis());
+        PartitionedQueueService queueService =
+                new PartitionedQueueService(reads, queues, accounts, caller, requestTimeout, settings.maxRoutes());
+        RangeImport tableImport = new RangeImport(DirectoryKind.TABLES, system, reads, tables, caller, requestTimeout, clock);
+        RangeImport containerImport = new RangeImport(DirectoryKind.CONTAINERS, system, reads, blobs, caller, requestTimeout, clock);
+        AbandonedImports.schedule(system, List.of(tableImport, containerImport), () -> leadsDirectories(leaders, self), clock);
         return new Services(
-                new PartitionedQueueService(reads, queues, accounts, caller, requestTimeout, settings.maxRoutes()),
+                queueService,
                 new PartitionedTableService(
                         system, reads, tables.ranges(), tables.directories(), caller, requestTimeout, settings.maxTableRoutes(),
                         Duration.ofMillis(settings.tableDirectory().readsIntervalMillis())),
-                blobServices.service, blobServices.upkeep);
+                blobServices.service, blobServices.upkeep, tableImport, containerImport,
+                new QueueImport(queueService, reads, leaders::takesGrowth, clock, random::nextLong));
     }
 
     private static Blobs blobs(ActorSystem<?> system, RowStore store, RangeSharding.Started blobs, PartitionCaller caller, ChunkStore chunks,
@@ -188,9 +200,13 @@ public final class Partitions {
 
     /** On one node, and only while everything is well. */
     private static boolean mayMoveQueues(ActorSystem<?> system, LeaderBoard leaders, Address self) {
-        return leaders.leaderOf(0).filter(leader -> leader.member().address().equals(self)).isPresent()
+        return leadsDirectories(leaders, self)
                 && leaders.groups().stream().allMatch(group -> leaders.leaderOf(group).isPresent())
                 && isSettled(system);
+    }
+
+    private static boolean leadsDirectories(LeaderBoard leaders, Address self) {
+        return leaders.leaderOf(0).filter(leader -> leader.member().address().equals(self)).isPresent();
     }
 
     private static Map<Integer, UniqueAddress> leadersOf(LeaderBoard board) {
