@@ -43,7 +43,8 @@ final class StoredAccountData implements AccountData {
 
     StoredAccountData(Partitions.Services services) {
         this(services.queues(), services.tables(), services.blobs(),
-                List.of(services.queueImport()::abortAll, services.tableImport()::abortAll, services.containerImport()::abortAll));
+                List.of(services.queueImport()::abortAll,
+                        services.tableImport()::abortAll, services.containerImport()::abortAll));
     }
 
     StoredAccountData(QueueService queues, TableService tables, BlobService blobs,

@@ -29,7 +29,8 @@ final class QueueJson {
         new TreeMap<>(metadata).forEach(names::put);
         ArrayNode list = json.putArray("accessPolicies");
         policies.forEach(policy -> list.addObject()
-                .put("id", policy.id()).put("start", policy.start()).put("expiry", policy.expiry()).put("permission", policy.permission()));
+                .put("id", policy.id()).put("start", policy.start())
+                .put("expiry", policy.expiry()).put("permission", policy.permission()));
         json.putObject("clock").put("time", iso(clock.timeMillis())).put("date", iso(clock.dateMillis()));
         return json;
     }

@@ -58,7 +58,8 @@ final class QueueTransfer implements ItemTransfer {
     private static Item item(String account, QueueExport.Queue queue) {
         QueueExport.Copy copy = queue.copy().orElseThrow(() -> new BackupException(
                 Reason.GONE, describe(account, queue.name()) + " has moved or was deleted while the checkpoint was taken"));
-        return new Item(ItemKind.QUEUE, account, queue.name(), QueueJson.properties(queue.metadata(), queue.policies(), copy.clock()),
+        return new Item(ItemKind.QUEUE, account, queue.name(),
+                QueueJson.properties(queue.metadata(), queue.policies(), copy.clock()),
                 JsonNodeFactory.instance.objectNode(), copy.partition().toString());
     }
 
@@ -66,7 +67,8 @@ final class QueueTransfer implements ItemTransfer {
     public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
         MessageExport.Page page = new MessageExport(rows.store(), PartitionId.parse(item.location())).page(cursor);
         return new Page<>(
-                page.messages().stream().map(message -> new Entry(message.messageId(), QueueJson.value(message))).toList(), page.next());
+                page.messages().stream().map(message -> new Entry(message.messageId(), QueueJson.value(message))).toList(),
+                page.next());
     }
 
     @Override
@@ -122,7 +124,8 @@ final class QueueTransfer implements ItemTransfer {
         if (!parts.matches()) {
             throw new BackupException(Reason.FAILED, "'" + handle + "' is not the handle of a queue's restore");
         }
-        return new QueueImport.Handle(parts.group(1), parts.group(2), PartitionId.parse(parts.group(3)), Long.parseLong(parts.group(4)));
+        return new QueueImport.Handle(parts.group(1), parts.group(2),
+                PartitionId.parse(parts.group(3)), Long.parseLong(parts.group(4)));
     }
 
     private static BackupException ended(QueueImport.Handle handle) {

@@ -213,7 +213,8 @@ class QueueTransferTest {
     /** Text, dequeue count and error. */
     private static List<String> peek(String account) {
         return await(queues.peek(account, QUEUE, 32)).stream().map(message -> String.join(" ",
-                new String(message.text(), StandardCharsets.ISO_8859_1), Integer.toString(message.dequeueCount()), message.error()).strip())
+                new String(message.text(), StandardCharsets.ISO_8859_1), Integer.toString(message.dequeueCount()),
+                message.error()).strip())
                 .toList();
     }
 

@@ -64,8 +64,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Queues that move to other groups while clients use them, or out of and into backups: real actors of queues and their account, over
- * rows in memory.
+ * Queues that move to other groups while clients use them, or out of and into backups: real actors of queues and their account,
+ * over rows in memory.
  */
 class MovingQueuesTest extends ActorTest {
 

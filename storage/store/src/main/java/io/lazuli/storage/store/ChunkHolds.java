@@ -29,7 +29,7 @@ public final class ChunkHolds {
 
     /** Of a change that is fenced by others. */
     private static final int MAX_TRIES = 12;
-    private static final long PAUSE_PER_TRY_MILLIS = 100;
+    private static final long PAUSE_PER_TRY_MILLIS = 250;
 
     /**
      * Key: number(8). Value: version(1)=1 renewal(8), big-endian.
@@ -120,7 +120,8 @@ public final class ChunkHolds {
                 return CompletableFuture.failedFuture(failure);
             }
             if (tries == MAX_TRIES) {
-                return CompletableFuture.failedFuture(new StoreUnavailableException("too many checkpoints change at once", false));
+                return CompletableFuture.failedFuture(
+                        new StoreUnavailableException("too many checkpoints change at once", false));
             }
             // A random pause, or two writers would fence each other for ever.
             long pauseMillis = ThreadLocalRandom.current().nextLong(tries * PAUSE_PER_TRY_MILLIS);

@@ -99,8 +99,8 @@ final class CloudCheckpoint implements RowCheckpoint {
     <T> CompletionStage<T> call(int group, Function<GroupCheckpoint, CompletionStage<T>> call) {
         GroupCheckpoint part = parts.get(group);
         if (closed || part == null) {
-            return CompletableFuture.failedFuture(
-                    new CheckpointGoneException(closed ? "the checkpoint is closed" : "group " + group + " is newer than the checkpoint"));
+            return CompletableFuture.failedFuture(new CheckpointGoneException(
+                    closed ? "the checkpoint is closed" : "group " + group + " is newer than the checkpoint"));
         }
         return store.repeat(group, () -> call.apply(part)).exceptionally(failure -> {
             Throwable cause = Failures.cause(failure);

@@ -123,7 +123,8 @@ final class LeaderBoardActor extends AbstractBehavior<LeaderBoardActor.Command> 
         List<LiveLeaderBoard.Entry> led = announcement.led().stream()
                 .map(leadership -> new LiveLeaderBoard.Entry(
                         new LeaderBoard.Leader(leadership.group(), leadership.term(), node, member),
-                        new RemoteGroup(leadership.group(), member, announcement.gate(), getContext().getSystem(), attemptTimeout)))
+                        new RemoteGroup(leadership.group(), member, announcement.gate(),
+                                getContext().getSystem(), attemptTimeout)))
                 .toList();
         List<LeaderBoard.Replicas> voted = announcement.led().stream()
                 .filter(leadership -> leadership.voters() > 0)

@@ -12,7 +12,8 @@ import java.util.function.Function;
  * @param number of the {@link RowCheckpoint}
  * @param snapshot as {@link RowDatabase#checkpoint} gave it
  */
-record LocalCheckpoint(int group, RowDatabase database, ReadPool readPool, long number, long snapshot) implements GroupCheckpoint {
+record LocalCheckpoint(int group, RowDatabase database, ReadPool readPool, long number, long snapshot)
+        implements GroupCheckpoint {
 
     @Override
     public CompletionStage<RowsRead> read(PartitionId partition, RowsWanted wanted) {

@@ -107,7 +107,8 @@ final class RemoteGroup implements GroupAccess {
     @Override
     public CompletionStage<RemoteCheckpoint> checkpoint(long number) {
         return ask(replyTo -> new StoreGate.TakeCheckpoint(group, number, replyTo), answer -> switch (answer) {
-            case StoreGate.Checkpointed taken -> new RemoteCheckpoint(group, node, gate, system, timeout, number, taken.snapshot());
+            case StoreGate.Checkpointed taken ->
+                    new RemoteCheckpoint(group, node, gate, system, timeout, number, taken.snapshot());
             default -> throw unexpected(answer);
         });
     }

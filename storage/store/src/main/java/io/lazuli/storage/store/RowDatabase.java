@@ -195,7 +195,8 @@ final class RowDatabase implements AutoCloseable {
     <T> Optional<T> atCheckpoint(long number, long snapshot, Function<View, T> reading) {
         use.lock();
         try {
-            return checkpoints.read(number, System.nanoTime(), kept -> kept.snapshot == snapshot ? read(kept.moment, reading) : null);
+            return checkpoints.read(number, System.nanoTime(),
+                    kept -> kept.snapshot == snapshot ? read(kept.moment, reading) : null);
         } finally {
             use.unlock();
         }

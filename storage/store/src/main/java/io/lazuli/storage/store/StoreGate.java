@@ -176,12 +176,16 @@ final class StoreGate {
                     serveCheckpoint(node, partition.group(), read.number(), read.snapshot(), read.replyTo(), kept ->
                             kept.read(partition, wanted).thenApply(ReadRows::of));
                 }
-                case ListCheckpoint list -> serveCheckpoint(node, list.group(), list.number(), list.snapshot(), list.replyTo(), kept ->
-                        kept.partitions(PartitionKind.ofCode(list.kind()), list.afterName(), list.max()).thenApply(Partitions::new));
+                case ListCheckpoint list -> serveCheckpoint(
+                        node, list.group(), list.number(), list.snapshot(), list.replyTo(),
+                        kept -> kept.partitions(PartitionKind.ofCode(list.kind()), list.afterName(), list.max())
+                                .thenApply(Partitions::new));
                 case RenewCheckpoint(int group, long number, long snapshot, ActorRef<Answer> replyTo) -> serveCheckpoint(
-                        node, group, number, snapshot, replyTo, kept -> kept.renew().thenApply(done -> new Checkpointed(snapshot)));
+                        node, group, number, snapshot, replyTo,
+                        kept -> kept.renew().thenApply(done -> new Checkpointed(snapshot)));
                 case ReleaseCheckpoint(int group, long number, long snapshot, ActorRef<Answer> replyTo) -> serveCheckpoint(
-                        node, group, number, snapshot, replyTo, kept -> kept.release().thenApply(done -> new Checkpointed(snapshot)));
+                        node, group, number, snapshot, replyTo,
+                        kept -> kept.release().thenApply(done -> new Checkpointed(snapshot)));
             }
             return Behaviors.same();
         });

@@ -91,8 +91,8 @@ public final class Stores implements AutoCloseable {
      */
     public CompletionStage<RowCheckpoint> checkpoint() {
         if (FormatLevel.current() < FormatLevel.BACKUPS) {
-            return CompletableFuture.failedFuture(
-                    new StoreUnavailableException("not all nodes run this version of Lazuli yet, or the cloud has just started", true));
+            return CompletableFuture.failedFuture(new StoreUnavailableException(
+                    "not all nodes run this version of Lazuli yet, or the cloud has just started", true));
         }
         return CloudCheckpoint.take(rowStore, new SecureRandom().nextLong(), board::groups);
     }

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Down;
 import org.junit.jupiter.api.AfterEach;
@@ -46,10 +45,9 @@ class RowCheckpointTest {
         for (int group : GROUPS) {
             write(partition(group, "old"), put("a", "before"), put("b", "before"));
         }
-        List<CompletionStage<RowCheckpoint>> taking = cloud.nodes().stream().map(node -> node.stores.checkpoint()).toList();
         List<RowCheckpoint> checkpoints = new ArrayList<>();
-        for (CompletionStage<RowCheckpoint> taken : taking) {
-            checkpoints.add(await(taken));
+        for (TestCloud.Node node : cloud.nodes()) {
+            checkpoints.add(await(node.stores.checkpoint()));
         }
         for (int group : GROUPS) {
             write(partition(group, "old"), put("a", "after"), delete("b"), put("c", "after"));
@@ -105,7 +103,8 @@ class RowCheckpointTest {
             PartitionId old = partition(group, "old");
             assertEquals("before", text(await(rows.get(old, bytes("a"), ReadPoint.at(Long.MAX_VALUE))).orElseThrow()));
             assertEquals(List.of("a", "b"), keys(await(rows.scan(old, ALL, ReadPoint.latest()))));
-            assertEquals(List.of(), keys(await(rows.scan(old, RowRange.ascending(new byte[0], new byte[0], 10), ReadPoint.latest()))));
+            assertEquals(List.of(),
+                    keys(await(rows.scan(old, RowRange.ascending(new byte[0], new byte[0], 10), ReadPoint.latest()))));
             assertEquals(List.of(old), await(rows.partitions(group, PartitionKind.QUEUE, "", 10)));
         }
     }

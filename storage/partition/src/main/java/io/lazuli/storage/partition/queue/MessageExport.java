@@ -17,8 +17,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Reads a queue's partition in a checkpoint: first the messages of the visibility index, in its order, then those in line. A cursor
- * is the key of the next row in hexadecimal digits.
+ * Reads a queue's partition in a checkpoint: first the messages of the visibility index, in its order, then those in line. A
+ * cursor is the key of the next row in hexadecimal digits.
  */
 public final class MessageExport {
 
@@ -99,7 +99,8 @@ public final class MessageExport {
     }
 
     private static OptionalLong expiryOf(MessageRow row) {
-        return row.expiresAtMillis() == MessageRow.NEVER_EXPIRES_MILLIS ? OptionalLong.empty() : OptionalLong.of(row.expiresAtMillis());
+        return row.expiresAtMillis() == MessageRow.NEVER_EXPIRES_MILLIS
+                ? OptionalLong.empty() : OptionalLong.of(row.expiresAtMillis());
     }
 
     private static String cursorOf(byte[] key) {

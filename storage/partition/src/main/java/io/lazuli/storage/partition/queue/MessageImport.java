@@ -117,7 +117,8 @@ public final class MessageImport {
         long expiresAtMillis = Math.min(
                 message.expiresAtMillis().orElse(MessageRow.NEVER_EXPIRES_MILLIS) + pauseMillis, MessageRow.NEVER_EXPIRES_MILLIS);
         boolean leased = message.visibleAtMillis().isPresent();
-        MessageRow row = MessageRow.of(leased, id.tag(), receipt.nonce(), message.insertedAtMillis(), expiresAtMillis, message.text())
+        MessageRow row =
+                MessageRow.of(leased, id.tag(), receipt.nonce(), message.insertedAtMillis(), expiresAtMillis, message.text())
                 .withError(message.error());
         byte[] key = QueueRows.messageKey(id.sequence());
         if (!leased) {

@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps sweeps away from the chunks that checkpoints name. A sweep waits for the holds that exist when its pass has ended. Later
- * ones do not matter: a run that is old enough for the sweep, and is named later, was named during the whole pass. So backups that
- * follow each other without a pause delay collection, but do not prevent it. One sweep waits at most. Not for several threads at once.
+ * ones do not matter: a run that is old enough for the sweep, and is named later, was named during the whole pass. So backups
+ * that follow each other without a pause delay collection, but do not prevent it. One sweep waits at most. Not for several
+ * threads at once.
  */
 final class HeldSweeps {
 

@@ -17,8 +17,8 @@ final class AbandonedQueueImports {
     private AbandonedQueueImports() {}
 
     /** Completes when the requests are sent. */
-    static CompletionStage<Void> end(
-            RowStore store, PartitionId account, long settledMillis, ActorRef<AccountRequest> accounts, ActorRef<AccountReply> replyTo) {
+    static CompletionStage<Void> end(RowStore store, PartitionId account, long settledMillis,
+            ActorRef<AccountRequest> accounts, ActorRef<AccountReply> replyTo) {
         return store.scan(account, ImportRow.first(MAX_ENDED), ReadPoint.latest()).thenAccept(page -> {
             for (Row row : page.rows()) {
                 ImportRow found = ImportRow.of(row.value());

@@ -57,7 +57,8 @@ public final class AccountPartition implements PartitionOpening.Kind<AccountComm
     record WorkFound(long epoch, RowPage page, Throwable error) implements Result {}
 
     /** @param rows the entry; for a request about an import, its row behind it */
-    record EntryRead(long epoch, ServingAccount.Operation operation, List<Optional<byte[]>> rows, Throwable error) implements Result {}
+    record EntryRead(long epoch, ServingAccount.Operation operation, List<Optional<byte[]>> rows, Throwable error)
+            implements Result {}
 
     /** The first commit of an operation, or its confirmation, or its last commit. */
     record Settled(long epoch, ServingAccount.Operation operation, boolean last, ReadPoint at, Throwable error) implements Result {}

@@ -104,8 +104,8 @@ public sealed interface AccountRequest extends AccountCommand, WireMessage, Boun
      * Gives the name to the partition, which must be ready to serve. Answered with {@link AccountReply.Done}, QueueAlreadyExists,
      * or {@link AccountReply.Outdated} if that import has ended.
      */
-    record FinishImport(String entityId, String queue, String partition, Map<String, String> metadata, List<AccessPolicy> policies,
-            boolean replace, ActorRef<AccountReply> replyTo) implements OfImport {
+    record FinishImport(String entityId, String queue, String partition, Map<String, String> metadata,
+            List<AccessPolicy> policies, boolean replace, ActorRef<AccountReply> replyTo) implements OfImport {
 
         public FinishImport {
             metadata = Map.copyOf(metadata);

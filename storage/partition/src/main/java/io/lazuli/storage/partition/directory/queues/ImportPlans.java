@@ -49,7 +49,8 @@ final class ImportPlans {
             return DirectoryPlan.refuse(StorageErrorCode.QUEUE_ALREADY_EXISTS);
         }
         Optional<PartitionId> replaced = entry.map(DirectoryEntry::partition);
-        DirectoryEntry imported = new DirectoryEntry(DirectoryEntry.State.LIVE, row.partition(), finish.metadata(), finish.policies());
+        DirectoryEntry imported =
+                new DirectoryEntry(DirectoryEntry.State.LIVE, row.partition(), finish.metadata(), finish.policies());
         return discarding(replaced, List.of(
                 new RowOp.Put(AccountRows.queueKey(finish.queue()), AccountRows.entryValue(imported)),
                 new RowOp.Put(ImportRow.key(finish.queue()), row.finishedInPlaceOf(replaced).value())));

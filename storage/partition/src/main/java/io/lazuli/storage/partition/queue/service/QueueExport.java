@@ -21,8 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Lists the queues of an account in a checkpoint, and finds the partition that has each. The directory is of an earlier moment than
- * most partitions. A partition that serves in its own checkpoint has all that was acknowledged before.
+ * Lists the queues of an account in a checkpoint, and finds the partition that has each. The directory is of an earlier moment
+ * than most partitions. A partition that serves in its own checkpoint has all that was acknowledged before.
  */
 public final class QueueExport {
 
@@ -73,6 +73,7 @@ public final class QueueExport {
         if (!groups.contains(partition.group())) {
             return CompletableFuture.completedStage(Optional.empty());
         }
-        return new MessageExport(frozen, partition).clockIfServing().thenApply(serving -> serving.map(clock -> new Copy(partition, clock)));
+        return new MessageExport(frozen, partition).clockIfServing()
+                .thenApply(serving -> serving.map(clock -> new Copy(partition, clock)));
     }
 }

@@ -44,7 +44,8 @@ public final class QueueImport {
     private final Clock clock;
     private final LongSupplier random;
 
-    public QueueImport(PartitionedQueueService queues, RowStore store, IntPredicate takesGrowth, Clock clock, LongSupplier random) {
+    public QueueImport(PartitionedQueueService queues, RowStore store, IntPredicate takesGrowth,
+            Clock clock, LongSupplier random) {
         this.queues = queues;
         this.store = store;
         this.takesGrowth = takesGrowth;
@@ -61,8 +62,8 @@ public final class QueueImport {
     /** Ends an earlier import under this name. */
     public Handle begin(String account, String queue, long backupMillis) {
         long token = random.getAsLong();
-        AccountReply reply =
-                Blocking.await(queues.askAccount(account, (id, replyTo) -> new AccountRequest.BeginImport(id, queue, token, replyTo)));
+        AccountReply reply = Blocking.await(queues.askAccount(account, (id, replyTo) ->
+                new AccountRequest.BeginImport(id, queue, token, replyTo)));
         PartitionId partition = PartitionId.parse(((AccountReply.Importing) reply).partition());
         return new Handle(account, queue, partition, Math.max(0, clock.epochMillis() - backupMillis));
     }
@@ -75,13 +76,17 @@ public final class QueueImport {
         return isFilling(handle) && new MessageImport(store, handle.partition, handle.pauseMillis).add(messages);
     }
 
-    /** False if the import has ended unfinished. Without {@code replace} it fails with QueueAlreadyExists if the name is taken. */
-    public boolean finish(Handle handle, Map<String, String> metadata, List<AccessPolicy> policies, QueueClock atBackup, boolean replace) {
+    /**
+     * False if the import has ended unfinished. Without {@code replace} it fails with QueueAlreadyExists if the name is taken.
+     */
+    public boolean finish(Handle handle, Map<String, String> metadata, List<AccessPolicy> policies,
+            QueueClock atBackup, boolean replace) {
         if (isFilling(handle)) {
             new MessageImport(store, handle.partition, handle.pauseMillis).complete(atBackup);
         }
         AccountReply reply = Blocking.await(queues.askAccount(handle.account, (id, replyTo) ->
-                new AccountRequest.FinishImport(id, handle.queue, handle.partition.toString(), metadata, policies, replace, replyTo)));
+                new AccountRequest.FinishImport(id, handle.queue, handle.partition.toString(),
+                        metadata, policies, replace, replyTo)));
         return reply instanceof AccountReply.Done;
     }
 
@@ -103,12 +108,14 @@ public final class QueueImport {
     }
 
     private CompletionStage<AccountReply> end(String account, String queue, PartitionId partition, boolean forget) {
-        return queues.askAccount(account, (id, replyTo) -> new AccountRequest.EndImport(id, queue, partition.toString(), forget, replyTo));
+        return queues.askAccount(account,
+                (id, replyTo) -> new AccountRequest.EndImport(id, queue, partition.toString(), forget, replyTo));
     }
 
     private boolean isFilling(Handle handle) {
         Optional<byte[]> row = Blocking.await(
                 store.get(PartitionedQueueService.partitionOf(handle.account), ImportRow.key(handle.queue), ReadPoint.latest()));
-        return row.map(ImportRow::of).filter(found -> found.partition().equals(handle.partition) && !found.finished()).isPresent();
+        return row.map(ImportRow::of)
+                .filter(found -> found.partition().equals(handle.partition) && !found.finished()).isPresent();
     }
 }

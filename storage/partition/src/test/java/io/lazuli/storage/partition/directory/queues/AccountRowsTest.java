@@ -47,7 +47,8 @@ class AccountRowsTest {
     void rowsAreStoredAsEver() {
         new GoldenFile("account-rows.txt")
                 .add("import key", ImportRow.key("a"))
-                .add("import", new ImportRow(PartitionId.parse("1.q.a-2"), 3, 4, true, Optional.of(PartitionId.parse("0.q.a-1"))).value())
+                .add("import", new ImportRow(PartitionId.parse("1.q.a-2"), 3, 4, true,
+                        Optional.of(PartitionId.parse("0.q.a-1"))).value())
                 .add("answers key", DirectoryRows.CALLS.removal().fromInclusive())
                 .add("answer done", new AccountAnswers().encode(new AccountReply.Done()))
                 .add("answer created", new AccountAnswers().encode(new AccountReply.Created(true)))
