@@ -77,8 +77,10 @@ final class BlobEntries {
             case "pages" -> new BlobPart.Window(blob, ticks(json, "body"), number(json, "offset"), flag(json, "former"),
                     new PageWindow(number(json, "generation"), list(json, "slices", slice -> slice(slice, runs))));
             case "uncommitted" -> new BlobPart.Uncommitted(blob, new UncommittedBlocks(
-                    ticks(json, "session"), smallNumber(json, "puts"), smallNumber(json, "idBytes"), millisOrZero(json, "lastPut")));
-            case "uncommitted-block" -> new BlobPart.UncommittedBlock(blob, ticks(json, "session"), BlobStateJson.block(json, runs));
+                    ticks(json, "session"), smallNumber(json, "puts"), smallNumber(json, "idBytes"),
+                    millisOrZero(json, "lastPut")));
+            case "uncommitted-block" ->
+                    new BlobPart.UncommittedBlock(blob, ticks(json, "session"), BlobStateJson.block(json, runs));
             case "inline" -> new BlobPart.InlineBytes(blob, ticks(json, "body"), bytes(json, "bytes"));
             default -> throw BlobFields.unknown("type", type);
         };

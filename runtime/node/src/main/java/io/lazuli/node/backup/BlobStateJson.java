@@ -95,7 +95,8 @@ final class BlobStateJson {
                 objectOrNull(json, "copy", BlobStateJson::copy),
                 objectOrNull(json, "immutability", in -> new ImmutabilityPolicy(millisOrZero(in, "until"), flag(in, "locked"))),
                 flag(json, "legalHold"),
-                objectOrNull(json, "deleted", in -> new BlobState.Deleted(millisOrZero(in, "since"), smallNumber(in, "retentionDays"))),
+                objectOrNull(json, "deleted", in ->
+                        new BlobState.Deleted(millisOrZero(in, "since"), smallNumber(in, "retentionDays"))),
                 smallNumber(json, "snapshotCount"), flag(json, "hasFormer"), flag(json, "bodyShared"),
                 body(object(json, "body"), runs));
     }

@@ -59,7 +59,8 @@ final class ContainerJson {
             putMillis(one, "to", pause.toMillis());
         }
         String name = state.version() == null ? state.name() : state.name() + BEFORE_VERSION + state.version();
-        return new Item(ItemKind.CONTAINER, account, name, json, JsonNodeFactory.instance.objectNode(), Long.toString(state.number()));
+        return new Item(ItemKind.CONTAINER, account, name, json, JsonNodeFactory.instance.objectNode(),
+                Long.toString(state.number()));
     }
 
     static String containerOf(Item item) {
@@ -86,9 +87,10 @@ final class ContainerJson {
             return new ContainerState(containerOf(item), 0, ticks(json, "lastModified"), text(json, "etag"),
                     constant(json, "publicAccess", PublicAccess.class), texts(json, "metadata"),
                     list(json, "accessPolicies", ContainerJson::policy), lease(json), flag(json, "mayHoldImmutableBlobs"),
-                    deleted == null ? 0 : millisOrZero(deleted, "since"), deleted == null ? 0 : smallNumber(deleted, "retentionDays"),
-                    version,
-                    list(json, "lifecyclePauses", pause -> new LifecyclePause(millisOrZero(pause, "from"), millisOrZero(pause, "to"))));
+                    deleted == null ? 0 : millisOrZero(deleted, "since"),
+                    deleted == null ? 0 : smallNumber(deleted, "retentionDays"), version,
+                    list(json, "lifecyclePauses", pause ->
+                            new LifecyclePause(millisOrZero(pause, "from"), millisOrZero(pause, "to"))));
         } catch (IllegalArgumentException e) {
             throw new BackupException(BackupException.Reason.FAILED,
                     "the properties of the container " + item.name() + " cannot be read: " + e.getMessage(), e);
@@ -96,6 +98,7 @@ final class ContainerJson {
     }
 
     private static AccessPolicy policy(JsonNode json) {
-        return new AccessPolicy(text(json, "id"), textOrNull(json, "start"), textOrNull(json, "expiry"), textOrNull(json, "permission"));
+        return new AccessPolicy(text(json, "id"), textOrNull(json, "start"), textOrNull(json, "expiry"),
+                textOrNull(json, "permission"));
     }
 }

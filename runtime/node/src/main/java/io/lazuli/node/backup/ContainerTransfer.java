@@ -90,7 +90,8 @@ final class ContainerTransfer implements ItemTransfer {
     @Override
     public String begin(Item item, RestoreOptions options) {
         ContainerState state = ContainerJson.stateOf(item);
-        return new Handle(options.backupTime().toEpochMilli(), containers.begin(item.account(), state.name(), state.version())).text();
+        Staged staged = containers.begin(item.account(), state.name(), state.version());
+        return new Handle(options.backupTime().toEpochMilli(), staged).text();
     }
 
     @Override
@@ -137,7 +138,8 @@ final class ContainerTransfer implements ItemTransfer {
     private static RuntimeException explained(StorageException refusal, String account, String name) {
         String container = "the container " + account + "/" + name;
         return switch (refusal.error()) {
-            case CONTAINER_NOT_FOUND -> new BackupException(Reason.GONE, "the restore of " + container + " was given up", refusal);
+            case CONTAINER_NOT_FOUND ->
+                    new BackupException(Reason.GONE, "the restore of " + container + " was given up", refusal);
             case CONTAINER_ALREADY_EXISTS -> new BackupException(Reason.EXISTS, container + " exists", refusal);
             case CONTAINER_HOLDS_IMMUTABLE_BLOBS ->
                     new BackupException(Reason.FAILED, container + " holds immutable blobs and cannot be replaced", refusal);

@@ -38,8 +38,8 @@ final class RunContents {
         if (!id.matches()) {
             throw new IllegalArgumentException("\"" + content.id() + "\" is not the id of a blob's content");
         }
-        return new ChunkRun(Integer.parseInt(id.group(1)), Long.parseLong(id.group(2)), HexFormat.fromHexDigitsToLong(id.group(3)),
-                content.lengthBytes());
+        return new ChunkRun(Integer.parseInt(id.group(1)), Long.parseLong(id.group(2)),
+                HexFormat.fromHexDigitsToLong(id.group(3)), content.lengthBytes());
     }
 
     /** Names the run by its index, and adds it to the contents if it is new. */

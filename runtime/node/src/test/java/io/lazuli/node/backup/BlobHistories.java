@@ -74,7 +74,8 @@ final class BlobHistories {
             case 8 -> change(new BlobCommand.SetPageBlob(
                     PAGE_BLOB, (long) (FIRST_PAGE + random.nextInt(30)) * PAGE_BYTES, null, null, NONE));
             case 9, 10 -> change(new BlobCommand.Snapshot(random.nextBoolean() ? PAGE_BLOB : anyBlob(), null, NONE, rules()));
-            case 11 -> attempt(blobs.delete(account, container, new BlobTarget(blob), DeleteSnapshots.INCLUDE, false, NONE, rules()));
+            case 11 -> attempt(blobs.delete(account, container, new BlobTarget(blob), DeleteSnapshots.INCLUDE, false, NONE,
+                    rules()));
             case 12 -> attempt(blobs.undelete(account, container, blob));
             case 13 -> change(new BlobCommand.SetMetadata(anyBlob(), Map.of("n", "" + random.nextInt()), NONE, rules()));
             case 14 -> change(new BlobCommand.SetTier(

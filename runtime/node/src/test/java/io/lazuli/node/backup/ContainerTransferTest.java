@@ -113,7 +113,8 @@ class ContainerTransferTest {
     void longestListOfBlocksTravelsInBoundedPagesThatStayTheSame() throws IOException {
         BlobHistories history = create("long");
         List<ChunkRun> runs = List.of(history.run(1), history.run(2));
-        List<BlockRef> blocks = IntStream.range(0, 50_000).mapToObj(i -> new BlockRef(new byte[] {(byte) i}, runs.get(i % 2))).toList();
+        List<BlockRef> blocks =
+                IntStream.range(0, 50_000).mapToObj(i -> new BlockRef(new byte[] {(byte) i}, runs.get(i % 2))).toList();
         change("long", new BlobCommand.CommitBlocks("blocks", DRAFT, blocks, 0, NONE, AccountRules.NONE));
         change("long", new BlobCommand.PutBlockBlob(
                 "large", DRAFT, new NewContent.Stored(history.run(3 * ChunkRun.CHUNK_BYTES + 1)), NONE, AccountRules.NONE));
@@ -125,7 +126,8 @@ class ContainerTransferTest {
         restore(TARGET, item(SOURCE, "long"), entries, AT_ONCE);
         BlobViews target = new BlobViews(blobs, TARGET, "long");
         assertEquals(50_000, await(blobs.blocks(TARGET, "long", new BlobTarget("blocks"))).committed().size());
-        assertEquals(new BlobViews(blobs, SOURCE, "long").checksum(new BlobTarget("large")), target.checksum(new BlobTarget("large")));
+        assertEquals(new BlobViews(blobs, SOURCE, "long").checksum(new BlobTarget("large")),
+                target.checksum(new BlobTarget("large")));
     }
 
     @Test
@@ -176,7 +178,8 @@ class ContainerTransferTest {
     void pendingCopyKeepsItsSecretAndFails() throws IOException {
         create("copies");
         BlobCommand.CopySource source = new BlobCommand.CopySource(
-                "https://source.invalid/b?sig=", 512, new CopyOrigin.Elsewhere("https://source.invalid/b?sig=secret", null, 512), 0);
+                "https://source.invalid/b?sig=", 512, new CopyOrigin.Elsewhere("https://source.invalid/b?sig=secret", null, 512),
+                0);
         change("copies", new BlobCommand.BeginCopy("b", DRAFT, BlobKind.PAGE, source, NONE, AccountRules.NONE, null));
         List<Entry> entries = entries(SOURCE, "copies");
         assertFalse(entries.toString().contains("secret"));
@@ -224,7 +227,8 @@ class ContainerTransferTest {
     }
 
     private static void put(String container, String blob) {
-        change(container, new BlobCommand.PutBlockBlob(blob, DRAFT, new NewContent.Inline(new byte[] {1}), NONE, AccountRules.NONE));
+        change(container,
+                new BlobCommand.PutBlockBlob(blob, DRAFT, new NewContent.Inline(new byte[] {1}), NONE, AccountRules.NONE));
     }
 
     private static void change(String container, BlobCommand command) {
@@ -257,7 +261,8 @@ class ContainerTransferTest {
 
     /** In several batches. The last one and the end are sent twice. */
     private static void restore(String account, Item exported, List<Entry> entries, RestoreOptions options) throws IOException {
-        Item item = new Item(exported.kind(), account, exported.name(), throughText(exported.properties()), exported.secrets(), "");
+        Item item =
+                new Item(exported.kind(), account, exported.name(), throughText(exported.properties()), exported.secrets(), "");
         String handle = transfer.begin(item, options);
         Map<List<Object>, Content> uploaded = new HashMap<>();
         List<Entry> batch = new ArrayList<>();
@@ -267,7 +272,8 @@ class ContainerTransferTest {
                 batch.clear();
             }
             batch.add(new Entry(entry.key(), throughText(entry.value()), entry.contents().stream()
-                    .map(content -> uploaded.computeIfAbsent(List.of(entry.key(), content), key -> copy(handle, content))).toList()));
+                    .map(content ->
+                            uploaded.computeIfAbsent(List.of(entry.key(), content), key -> copy(handle, content))).toList()));
         }
         transfer.write(handle, batch);
         transfer.write(handle, batch);

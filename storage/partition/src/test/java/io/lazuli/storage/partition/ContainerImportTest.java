@@ -99,7 +99,8 @@ class ContainerImportTest {
         blobs = services.blobs();
         services.blobUpkeep().start(new Sweeping());
         imports = new ContainerImport(
-                new ContainerImport.Needs(services.containerImport(), STORE, CHUNKS, cluster.leaders, Runnable::run, Clock.system()),
+                new ContainerImport.Needs(services.containerImport(), STORE, CHUNKS, cluster.leaders, Runnable::run,
+                        Clock.system()),
                 Duration.ofMinutes(1), MAX_UNNAMED_MILLIS);
     }
 
@@ -197,13 +198,14 @@ class ContainerImportTest {
     }
 
     private static BlobState state(String blob, BlobContent content) {
-        return new BlobState(blob, BlobKind.BLOCK, TICKS, 0, 0, false, TICKS, TICKS, "\"0x1\"", BlobHeaders.NONE, Map.of(), Map.of(),
-                LeaseState.NONE, 0, false, null, false, 0, null, null, null, false, null, 0, false, false, content);
+        return new BlobState(blob, BlobKind.BLOCK, TICKS, 0, 0, false, TICKS, TICKS, "\"0x1\"", BlobHeaders.NONE, Map.of(),
+                Map.of(), LeaseState.NONE, 0, false, null, false, 0, null, null, null, false, null, 0, false, false, content);
     }
 
     private static ContainerState container(String name) {
         return new ContainerState(
-                name, 0, TICKS, "\"0x1\"", ContainerState.PublicAccess.NONE, Map.of(), List.of(), LeaseState.NONE, false, 0, 0, null);
+                name, 0, TICKS, "\"0x1\"", ContainerState.PublicAccess.NONE, Map.of(), List.of(), LeaseState.NONE, false, 0, 0,
+                null);
     }
 
     private static <T> T now(CompletionStage<T> stage) {

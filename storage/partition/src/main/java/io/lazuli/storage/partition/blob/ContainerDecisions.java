@@ -70,8 +70,8 @@ public final class ContainerDecisions {
     private static ContainerState kept(ContainerState state, int retentionDays, long nowMillis) {
         boolean softly = retentionDays > 0;
         return new ContainerState(state.name(), state.number(), state.modifiedTicks(), state.etag(), state.publicAccess(), state.metadata(),
-                state.policies(), LeaseState.NONE, state.immutabilityMark(), softly ? nowMillis : 0, retentionDays, softly ? version(state, nowMillis) : null,
-                state.pauses());
+                state.policies(), LeaseState.NONE, state.immutabilityMark(), softly ? nowMillis : 0, retentionDays,
+                softly ? version(state, nowMillis) : null, state.pauses());
     }
 
     /** Another one for each deletion of a container of the same name: its number is never given again. */

@@ -16,8 +16,8 @@ import java.util.Map;
  */
 public record ContainerState(
         String name, long number, long modifiedTicks, String etag, PublicAccess publicAccess, Map<String, String> metadata,
-        List<AccessPolicy> policies, LeaseState lease, boolean immutabilityMark, long deletedMillis, int retentionDays, String version,
-        List<LifecyclePause> pauses) implements WireMessage {
+        List<AccessPolicy> policies, LeaseState lease, boolean immutabilityMark, long deletedMillis, int retentionDays,
+        String version, List<LifecyclePause> pauses) implements WireMessage {
 
     public ContainerState {
         pauses = pauses == null ? List.of() : pauses;
@@ -39,8 +39,8 @@ public record ContainerState(
 
     public ContainerState withImmutabilityMark() {
         return new ContainerState(
-                name, number, modifiedTicks, etag, publicAccess, metadata, policies, lease, true, deletedMillis, retentionDays, version,
-                pauses);
+                name, number, modifiedTicks, etag, publicAccess, metadata, policies, lease, true, deletedMillis, retentionDays,
+                version, pauses);
     }
 
     public enum PublicAccess implements WireMessage { NONE, BLOB, CONTAINER }

@@ -72,7 +72,8 @@ public final class LifecycleRules {
         return state.versionTicks() != 0 && !state.isCurrentVersion();
     }
 
-    private static Optional<Action> due(Ages ages, long sinceTicks, List<LifecyclePause> pauses, BlobState state, long nowMillis) {
+    private static Optional<Action> due(
+            Ages ages, long sinceTicks, List<LifecyclePause> pauses, BlobState state, long nowMillis) {
         long age = LifecyclePause.ageMillis(pauses, Ticks.toEpochMillis(sinceTicks), nowMillis);
         if (isOver(ages.deleteDays(), age) && mayBeDeleted(state, nowMillis)) {
             return Optional.of(Action.DELETE);

@@ -68,6 +68,7 @@ public final class RestoreDecisions {
     private static LeaseState moved(LeaseState lease, LifecyclePause pause) {
         return lease.endsMillis() == 0
                 ? lease
-                : new LeaseState(lease.id(), lease.durationSeconds(), lease.endsMillis() + pause.lengthMillis(), lease.breaking());
+                : new LeaseState(lease.id(), lease.durationSeconds(), lease.endsMillis() + pause.lengthMillis(),
+                        lease.breaking());
     }
 }

@@ -123,7 +123,8 @@ public final class ContainerExport {
 
     /** The slice up to the last blob of the page. Inline bytes behind it would be read in vain. */
     private static Slice reachOf(RowPage index, Slice slice) {
-        return index.more() ? new Slice(slice.partition(), slice.low(), RangeRows.keyOf(behindBlob(index.rows().getLast()))) : slice;
+        return index.more()
+                ? new Slice(slice.partition(), slice.low(), RangeRows.keyOf(behindBlob(index.rows().getLast()))) : slice;
     }
 
     private static boolean isIndexNext(Span index, Span data) {

@@ -41,7 +41,8 @@ public final class ContainerImport {
      * @param ranges of containers
      * @param working where pages of rows are looked at
      */
-    public record Needs(RangeImport ranges, RowStore store, ChunkStore chunks, LeaderBoard leaders, Executor working, Clock clock) {}
+    public record Needs(RangeImport ranges, RowStore store, ChunkStore chunks, LeaderBoard leaders, Executor working,
+            Clock clock) {}
 
     private final Needs needs;
     private final ImmutableBlobs immutableBlobs;
@@ -52,7 +53,8 @@ public final class ContainerImport {
     public ContainerImport(Needs needs, Duration requestTimeout, long maxUnnamedMillis) {
         this.needs = needs;
         this.immutableBlobs =
-                new ImmutableBlobs(ContainerWays.rangesByNumber(needs.store, requestTimeout), needs.store, needs.working, needs.clock);
+                new ImmutableBlobs(ContainerWays.rangesByNumber(needs.store, requestTimeout), needs.store, needs.working,
+                        needs.clock);
         this.maxUnnamedMillis = maxUnnamedMillis;
     }
 
@@ -73,7 +75,8 @@ public final class ContainerImport {
         if (groups.isEmpty()) {
             throw new StorageException(known.isEmpty() ? StorageErrorCode.SERVER_BUSY : StorageErrorCode.INSUFFICIENT_STORAGE);
         }
-        return RunStreams.write(needs.chunks, groups.get(Math.floorMod(uploads.getAndIncrement(), groups.size())), lengthBytes, bytes);
+        int group = groups.get(Math.floorMod(uploads.getAndIncrement(), groups.size()));
+        return RunStreams.write(needs.chunks, group, lengthBytes, bytes);
     }
 
     /**
@@ -96,8 +99,8 @@ public final class ContainerImport {
     }
 
     /**
-     * A container without the immutability mark is searched first. The directory's checkpoint is earlier than those of the ranges,
-     * so a backup may have an immutable blob and lack the mark.
+     * A container without the immutability mark is searched first. The directory's checkpoint is earlier than those of the
+     * ranges, so a backup may have an immutable blob and lack the mark.
      *
      * @param exported its number does not matter
      */
