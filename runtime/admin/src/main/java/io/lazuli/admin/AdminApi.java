@@ -117,6 +117,8 @@ public final class AdminApi {
         routes(router, "/deployments/:name/history", Map.of(HttpMethod.GET, updates::history));
         routes(router, "/deployments/:name/diff", Map.of(HttpMethod.GET, updates::diff));
         routes(router, "/packages/:digest/name", Map.of(HttpMethod.GET, updates::packageName));
+        routes(router, "/deployments/:name/start", Map.of(HttpMethod.POST, deployments::start));
+        routes(router, "/deployments/:name/stop", Map.of(HttpMethod.POST, deployments::stop));
         routes(router, "/deployments/:name/scale", Map.of(HttpMethod.POST, deployments::scale));
         routes(router, "/deployments/:name/instances/:role/:index/restart", Map.of(HttpMethod.POST, deployments::restart));
         routes(router, "/deployments/:name/logs", Map.of(HttpMethod.GET, deployments::log));

@@ -79,9 +79,11 @@ final class AdminJson {
     }
 
     static JsonObject deployment(DeploymentInfo deployment, GatewayView gateways) {
-        return new JsonObject().put("name", deployment.name()).put("packageDigest", deployment.packageDigest())
+        JsonObject json = new JsonObject().put("name", deployment.name()).put("packageDigest", deployment.packageDigest())
                 .put("createdAtMillis", deployment.createdAtMillis()).put("removing", deployment.removing())
                 .put("roles", array(deployment.roles(), role -> role(deployment.name(), role, gateways)));
+        return deployment.stopped()
+                ? json.put("stopped", true).put("missingSettings", new JsonArray(deployment.missingSettings())) : json;
     }
 
     private static JsonObject role(String deployment, RoleInfo role, GatewayView gateways) {

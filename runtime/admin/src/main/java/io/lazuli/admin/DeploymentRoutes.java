@@ -62,6 +62,14 @@ final class DeploymentRoutes {
                 .thenApply(deployment -> Answer.ok(AdminJson.deployment(deployment, gateways)));
     }
 
+    CompletionStage<Answer> start(RoutingContext request) {
+        return fabric.setStopped(name(request), false).thenApply(done -> Answer.accepted());
+    }
+
+    CompletionStage<Answer> stop(RoutingContext request) {
+        return fabric.setStopped(name(request), true).thenApply(done -> Answer.accepted());
+    }
+
     CompletionStage<Answer> restart(RoutingContext request) {
         return fabric.restart(instance(request, request.pathParam("role"), request.pathParam("index"))).thenApply(done -> Answer.accepted());
     }

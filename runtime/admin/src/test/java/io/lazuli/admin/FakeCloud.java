@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.JobService;
+import io.lazuli.fabric.api.RestoreService;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.gateway.feed.CloudRequestLog;
@@ -132,6 +133,16 @@ final class FakeCloud implements CloudView, FabricService, QueueOperations, Node
     @Override
     public CompletionStage<DeploymentInfo> scale(String name, Map<String, Integer> counts) {
         return answer("scale " + name + " " + counts, WORDS);
+    }
+
+    @Override
+    public RestoreService restores() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Void> setStopped(String name, boolean stopped) {
+        return answer((stopped ? "stop " : "start ") + name, null);
     }
 
     @Override

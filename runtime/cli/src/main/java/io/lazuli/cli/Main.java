@@ -31,7 +31,9 @@ import io.lazuli.cli.command.RollbackCommand;
 import io.lazuli.cli.command.RunCommand;
 import io.lazuli.cli.command.ScaleCommand;
 import io.lazuli.cli.command.SetCommand;
+import io.lazuli.cli.command.StartCommand;
 import io.lazuli.cli.command.StatusCommand;
+import io.lazuli.cli.command.StopCommand;
 import io.lazuli.cli.command.SwapCommand;
 import io.lazuli.cli.command.TagCommand;
 import io.lazuli.cli.command.UpCommand;
@@ -68,6 +70,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
             UpCommand.class, DownCommand.class, StatusCommand.class, DeployCommand.class, PsCommand.class, ScaleCommand.class,
             SetCommand.class, DiffCommand.class, SwapCommand.class, ResumeCommand.class, RollbackCommand.class, HistoryCommand.class,
+            StartCommand.class, StopCommand.class,
             RunCommand.class, JobsCommand.class, AskCommand.class, EntitiesCommand.class, NewCommand.class, DevCommand.class,
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
             UsageCommand.class, BillCommand.class, PricesCommand.class, TagCommand.class, BudgetCommand.class,

@@ -9,6 +9,7 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.RestoreService;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateService;
@@ -133,6 +134,11 @@ final class ClusterFabricService implements FabricService {
     }
 
     @Override
+    public RestoreService restores() {
+        return new ClusterRestoreService(actors, settings, packages);
+    }
+
+    @Override
     public CompletionStage<List<DeploymentInfo>> deployments() {
         return FabricAsking.answering(() -> actors.askController(asking.deadlineNanos(), ControllerReply.Deployments.class, Controller.ListDeployments::new)
                 .thenApply(ControllerReply.Deployments::deployments));
@@ -150,6 +156,12 @@ final class ClusterFabricService implements FabricService {
         return answering(name, () -> actors.askDeployment(deadline, name, new DeploymentRequest.Scale(counts))
                 .thenCompose(actors::tellController)
                 .thenCompose(state -> withReadiness(deadline, state).exceptionally(failure -> DeploymentInfos.withNothingReady(state))));
+    }
+
+    @Override
+    public CompletionStage<Void> setStopped(String name, boolean stopped) {
+        return actors.reached(FormatLevel.BACKUPS, "stopped deployments")
+                .thenCompose(level -> change(name, new DeploymentRequest.SetStopped(stopped)));
     }
 
     @Override

@@ -103,6 +103,8 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1467, AccountReply.Listed.class)
                 .message(1468, AccountReply.Refused.class)
                 .message(1470, StoredState.Disposal.class)
-                .message(1471, DeploymentRequest.NoteNewEventType.class);
+                .message(1471, DeploymentRequest.NoteNewEventType.class)
+                .message(1472, DeploymentRequest.Restore.class)
+                .message(1473, DeploymentRequest.SetStopped.class);
     }
 }

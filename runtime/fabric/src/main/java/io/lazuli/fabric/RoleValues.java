@@ -97,7 +97,7 @@ final class RoleValues {
                 .toList();
     }
 
-    private static Overrides settable(List<RoleSpec> roles) {
+    static Overrides settable(List<RoleSpec> roles) {
         return Overrides.of(
                 byRole(roles, RoleSpec::instances), byRole(roles, RoleSpec::settings),
                 byRole(roles, role -> role.options().routes()), byRole(roles, RoleSpec::memoryMib));

@@ -141,6 +141,16 @@ class CloudAccountsTest {
         }
 
         @Override
+        public CompletionStage<Changed> create(String name, AccountKey key1, AccountKey key2) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<Changed> setKey(String name, int number, AccountKey key) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public CompletionStage<Changed> rollKey(String name, int number) {
             throw new UnsupportedOperationException();
         }

@@ -2,12 +2,16 @@ package io.lazuli.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.Table;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,20 +33,34 @@ public final class PsCommand extends CloudCommand {
     @Override
     public Integer call() {
         AdminClient admin = admin();
-        if (name != null) {
-            admin.get(deploymentPath(name));
-        }
+        List<String> stopped = deployments(admin).filter(deployment -> deployment.path("stopped").asBoolean())
+                .map(StartCommand::textOfStopped).toList();
         JsonNode answer = admin.get("/instances" + new Query().add("deployment", name).add("staged", staged ? true : null));
         if (json) {
             printJson(answer);
-        } else if (answer.path("instances").isEmpty()) {
+            return 0;
+        }
+        if (!answer.path("instances").isEmpty()) {
+            console().print(table(answer, System.currentTimeMillis()).toString());
+        } else if (stopped.isEmpty()) {
             console().print(staged ? "Nothing is staged." : name == null
                     ? "There are no instances. 'lazuli deploy word-count' deploys a sample."
                     : name + " has no instances. 'lazuli scale " + name + " ROLE=N' starts some.");
-        } else {
-            console().print(table(answer, System.currentTimeMillis()).toString());
         }
+        stopped.forEach(console()::print);
         return 0;
+    }
+
+    /** Fails for an unknown name. The instances are shown even if the list of all deployments is refused. */
+    private Stream<JsonNode> deployments(AdminClient admin) {
+        if (name != null) {
+            return Stream.of(admin.get(deploymentPath(name)));
+        }
+        try {
+            return json ? Stream.empty() : StreamSupport.stream(admin.get("/deployments").path("deployments").spliterator(), false);
+        } catch (AdminException e) {
+            return Stream.empty();
+        }
     }
 
     static Table table(JsonNode answer, long nowMillis) {

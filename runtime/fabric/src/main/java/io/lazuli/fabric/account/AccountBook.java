@@ -22,7 +22,7 @@ import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
  */
 final class AccountBook extends EventSourcedBehaviorWithEnforcedReplies<AccountBook.Command, AccountEvent, AccountBookState> {
 
-    private static final PersistenceId PERSISTENCE_ID = PersistenceId.of("fabric", "accounts");
+    static final PersistenceId PERSISTENCE_ID = PersistenceId.of("fabric", "accounts");
     static final int EVENTS_PER_SNAPSHOT = 100;
     private static final int SNAPSHOTS_KEPT = 2;
     private static final Duration RESTART_MIN = Duration.ofMillis(200);

@@ -18,6 +18,12 @@ public interface AccountService {
     /** Makes an account with two new keys. */
     CompletionStage<Changed> create(String name);
 
+    /** Makes an account with these keys. */
+    CompletionStage<Changed> create(String name, AccountKey key1, AccountKey key2);
+
+    /** As {@link #rollKey}, with this key. */
+    CompletionStage<Changed> setKey(String name, int number, AccountKey key);
+
     /** Gives the account a new key in the place of key 1 or 2, which is good for nothing any more. */
     CompletionStage<Changed> rollKey(String name, int number);
 

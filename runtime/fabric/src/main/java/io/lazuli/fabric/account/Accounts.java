@@ -49,6 +49,11 @@ public final class Accounts {
         return new Accounts(settings, clock, keeper, new ClusterAccountService(asking, settings, keeper, random));
     }
 
+    /** Of the journal that holds an {@link AccountBookState} and its events. */
+    public static String persistenceId() {
+        return AccountBook.PERSISTENCE_ID.id();
+    }
+
     public AccountService service() {
         return service;
     }

@@ -40,12 +40,22 @@ final class ClusterAccountService implements AccountService {
 
     @Override
     public CompletionStage<Changed> create(String name) {
-        return change(new AccountRequest.Create(name, AccountKey.random(random), AccountKey.random(random)));
+        return create(name, AccountKey.random(random), AccountKey.random(random));
+    }
+
+    @Override
+    public CompletionStage<Changed> create(String name, AccountKey key1, AccountKey key2) {
+        return change(new AccountRequest.Create(name, key1, key2));
+    }
+
+    @Override
+    public CompletionStage<Changed> setKey(String name, int number, AccountKey key) {
+        return change(new AccountRequest.RollKey(name, number, key));
     }
 
     @Override
     public CompletionStage<Changed> rollKey(String name, int number) {
-        return change(new AccountRequest.RollKey(name, number, AccountKey.random(random)));
+        return setKey(name, number, AccountKey.random(random));
     }
 
     @Override

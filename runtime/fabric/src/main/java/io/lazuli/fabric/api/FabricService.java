@@ -44,6 +44,8 @@ public interface FabricService {
 
     JobService jobs();
 
+    RestoreService restores();
+
     /** A drained node hands its instances over to others and gets none, also after a restart, until this is taken back. */
     CompletionStage<Void> setDrained(NodeId node, boolean drained);
 
@@ -57,6 +59,9 @@ public interface FabricService {
 
     /** Changes the named roles' instance counts, the others stay; fewer ends the instances with the highest indexes. */
     CompletionStage<DeploymentInfo> scale(String name, Map<String, Integer> counts);
+
+    /** A stopped deployment has no instances and follows no schedule. It keeps its counts, its routes and its state. */
+    CompletionStage<Void> setStopped(String name, boolean stopped);
 
     /** Replaces an instance by a new one; one that is Failed for having ended nodes may run again. */
     CompletionStage<Void> restart(InstanceKey instance);
@@ -80,10 +85,19 @@ public interface FabricService {
     /**
      * @param packageDigest lower-case hex SHA-256
      * @param removing whether it only waits for its instances to stop
+     * @param missingSettings what has to be set before it can be started, as keys of {@link Overrides}
      */
-    record DeploymentInfo(String name, String packageDigest, long createdAtMillis, boolean removing, List<RoleInfo> roles) {
+    record DeploymentInfo(
+            String name, String packageDigest, long createdAtMillis, boolean removing, List<RoleInfo> roles, boolean stopped,
+            List<String> missingSettings) {
         public DeploymentInfo {
             roles = List.copyOf(roles);
+            // A node of an earlier version sends none.
+            missingSettings = missingSettings == null ? List.of() : List.copyOf(missingSettings);
+        }
+
+        public DeploymentInfo(String name, String packageDigest, long createdAtMillis, boolean removing, List<RoleInfo> roles) {
+            this(name, packageDigest, createdAtMillis, removing, roles, false, List.of());
         }
     }
 

@@ -259,6 +259,9 @@ final class Fleet {
     private String problem(WebRoleInfo role, List<DesiredCopy> copies) {
         List<InstanceKey> keys = copies.stream().filter(copy -> (copy.use() == DesiredCopy.Use.STAGED) == role.staged())
                 .map(copy -> copy.spec().key()).filter(key -> key.role().equals(role.role())).toList();
+        if (deployment(role.deployment()).stopped()) {
+            return "its deployment is stopped; 'lazuli start " + role.deployment() + "' starts it";
+        }
         if (keys.isEmpty()) {
             return "it is scaled to 0 instances; 'lazuli scale " + role.deployment() + " " + role.role() + "=1' starts one";
         }

@@ -30,7 +30,8 @@ public final class CallableRoles {
         for (Version version : wantedLast) {
             version.roles().stream().filter(role -> role.kind() == RoleKind.ENTITY || role.kind() == RoleKind.ACTOR)
                     .forEach(role -> byName.put(role.name(), new CallableRole(
-                            state.name(), role.name(), role.kind(), role.instances(), version.roleGeneration(role.name()),
+                            state.name(), role.name(), role.kind(), state.stopped() ? 0 : role.instances(),
+                            version.roleGeneration(role.name()),
                             state.revision(), state.packageDigest(), role.options().entity().stateCommand())));
         }
         return byName.values();

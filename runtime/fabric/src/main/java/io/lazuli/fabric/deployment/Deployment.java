@@ -48,8 +48,12 @@ public final class Deployment
         return new Deployment(name, maxInstancesPerRole, clock);
     }
 
+    public static PersistenceId persistenceId(String name) {
+        return PersistenceId.of(TYPE_KEY.name(), name);
+    }
+
     private Deployment(String name, int maxInstancesPerRole, Clock clock) {
-        super(PersistenceId.of(TYPE_KEY.name(), name),
+        super(persistenceId(name),
                 SupervisorStrategy.restartWithBackoff(RESTART_MIN, RESTART_MAX, RESTART_JITTER));
         this.name = name;
         this.maxInstancesPerRole = maxInstancesPerRole;

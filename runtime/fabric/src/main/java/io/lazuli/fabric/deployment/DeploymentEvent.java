@@ -1,6 +1,7 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.DurableRecord;
+import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateStage;
@@ -22,6 +23,17 @@ public sealed interface DeploymentEvent extends DurableRecord {
             this(requestId, packageDigest, roles, atMillis, Overrides.UNKNOWN);
         }
     }
+
+    /**
+     * It exists and is stopped. This and the next from the format level {@code BACKUPS} on.
+     *
+     * @param history its last entry is the current version
+     */
+    record Restored(
+            String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
+            List<String> missingSettings) implements DeploymentEvent {}
+
+    record StoppedChanged(boolean stopped, long atMillis) implements DeploymentEvent {}
 
     /** @param counts instances by role, only those that change */
     record Scaled(Map<String, Integer> counts, long atMillis) implements DeploymentEvent {

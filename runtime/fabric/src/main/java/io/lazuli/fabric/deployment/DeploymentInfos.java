@@ -23,7 +23,8 @@ public final class DeploymentInfos {
             return new RoleInfo(role.name(), role.kind(), role.instances(), (int) ready, role.options().routes());
         }).toList();
         return new DeploymentInfo(
-                state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles);
+                state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles,
+                state.stopped(), state.missingSettings());
     }
 
     public static DeploymentInfo withNothingReady(DeploymentState state) {

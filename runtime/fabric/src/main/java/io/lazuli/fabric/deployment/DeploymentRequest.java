@@ -53,6 +53,13 @@ public sealed interface DeploymentRequest extends WireMessage {
 
     record DiscardStaged() implements UpdateRequest {}
 
+    /** Creates it stopped. This and the next from the format level {@code BACKUPS} on. */
+    record Restore(
+            String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,
+            List<String> missingSettings) implements DeploymentRequest {}
+
+    record SetStopped(boolean stopped) implements DeploymentRequest {}
+
     /** Sets the named roles' instance counts. */
     record Scale(Map<String, Integer> counts) implements DeploymentRequest {
         public Scale {

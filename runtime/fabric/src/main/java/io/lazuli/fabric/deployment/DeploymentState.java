@@ -29,9 +29,9 @@ import java.util.stream.Stream;
  * What one deployment shall be, and every decision about it: a pure function of its events.
  *
  * <pre>
- *            Deployed            RemovalRequested            Removed
+ *        Deployed, Restored      RemovalRequested            Removed
  *   ABSENT ──────────▶ ACTIVE ───────────────────▶ REMOVING ─────────▶ ABSENT
- *                       │  ▲ Scaled, InstanceRestarted, InstanceEndedNode, updates ({@link Updating})
+ *                       │  ▲ Scaled, InstanceRestarted, InstanceEndedNode, StoppedChanged, updates ({@link Updating})
  *                       └──┘
  * </pre>
  *
@@ -46,11 +46,13 @@ import java.util.stream.Stream;
  * @param requestId of the request that deployed it
  * @param deployedRevision with the package, the roles, {@code restarts} and {@code endedNodes} the {@link #current} version
  * @param disposal of what its roles have stored, while it is being removed
+ * @param stopped whether it wants no instances and no scheduled runs
+ * @param missingSettings keys of {@link Overrides} that a restore has left out, and that were not set since; only while stopped
  */
 public record DeploymentState(
         Phase phase, long revision, String name, String requestId, String packageDigest, long createdAtMillis,
         long deployedRevision, List<RoleSpec> roles, Map<String, Long> restarts, Map<String, List<EndedNode>> endedNodes,
-        Versions versions, Disposal disposal) implements WireMessage {
+        Versions versions, Disposal disposal, boolean stopped, List<String> missingSettings) implements WireMessage {
 
     public enum Phase { ABSENT, ACTIVE, REMOVING }
 
@@ -76,6 +78,7 @@ public record DeploymentState(
         endedNodes = Map.copyOf(endedNodes);
         // Earlier releases send and store none.
         disposal = disposal == null ? Disposal.KEEP : disposal;
+        missingSettings = missingSettings == null ? List.of() : List.copyOf(missingSettings);
         if (versions == null) {
             versions = phase == Phase.ABSENT ? Versions.NONE : Versions.first(requestId, packageDigest, Overrides.UNKNOWN, createdAtMillis);
         }
@@ -86,12 +89,19 @@ public record DeploymentState(
     }
 
     private static DeploymentState absent(String name, long revision) {
-        return new DeploymentState(Phase.ABSENT, revision, name, "", "", 0, 0, List.of(), Map.of(), Map.of(), Versions.NONE, Disposal.KEEP);
+        return new DeploymentState(Phase.ABSENT, revision, name, "", "", 0, 0, List.of(), Map.of(), Map.of(), Versions.NONE,
+                Disposal.KEEP, false, List.of());
     }
 
     public Decision decide(DeploymentRequest request, int maxInstancesPerRole, long nowMillis) {
         return switch (request) {
             case DeploymentRequest.Deploy deploy -> deploy(deploy, nowMillis);
+            case DeploymentRequest.Restore restore -> phase == Phase.ABSENT
+                    ? Decision.persist(new DeploymentEvent.Restored(restore.requestId(), restore.roles(),
+                            restore.createdAtMillis(), restore.history(), restore.missingSettings()))
+                    : taken(restore.requestId());
+            case DeploymentRequest.SetStopped wanted ->
+                    phase == Phase.ACTIVE ? Stopping.decide(this, wanted.stopped(), nowMillis) : notFound();
             case DeploymentRequest.Scale scale -> scale(scale, maxInstancesPerRole, nowMillis);
             case DeploymentRequest.RestartInstance restart -> restart(restart, nowMillis);
             case DeploymentRequest.NoteNodeEnded ended -> note(ended);
@@ -112,10 +122,16 @@ public record DeploymentState(
             case ABSENT -> deploy.roles().stream().anyMatch(role -> role.options().beforeUpdate() > 0)
                     ? new Updating(this).create(deploy, nowMillis)
                     : Decision.persist(new Deployed(deploy.requestId(), deploy.packageDigest(), deploy.roles(), nowMillis, deploy.overrides()));
-            case ACTIVE -> requestId.equals(deploy.requestId()) ? Decision.nothing()
-                    : Decision.refuse(FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, textOfExisting(name));
-            case REMOVING -> Decision.refuse(FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, textOfRemoving(name));
+            case ACTIVE, REMOVING -> taken(deploy.requestId());
         };
+    }
+
+    private Decision taken(String otherRequestId) {
+        if (phase == Phase.REMOVING) {
+            return Decision.refuse(FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, textOfRemoving(name));
+        }
+        return requestId.equals(otherRequestId) ? Decision.nothing()
+                : Decision.refuse(FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, textOfExisting(name));
     }
 
     /** Why nothing else can be deployed under that name. */
@@ -180,7 +196,14 @@ public record DeploymentState(
         return switch (event) {
             case Deployed e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.packageDigest(), e.atMillis(), next, e.roles(),
-                    Map.of(), Map.of(), Versions.first(e.requestId(), e.packageDigest(), e.overrides(), e.atMillis()), disposal);
+                    Map.of(), Map.of(), Versions.first(e.requestId(), e.packageDigest(), e.overrides(), e.atMillis()), disposal,
+                    false, List.of());
+            case DeploymentEvent.Restored e -> new DeploymentState(
+                    Phase.ACTIVE, next, name, e.requestId(), e.history().getLast().packageDigest(), e.createdAtMillis(), next,
+                    e.roles(), Map.of(), Map.of(), Versions.of(e.history()), disposal, true, e.missingSettings());
+            case DeploymentEvent.StoppedChanged e -> new DeploymentState(
+                    phase, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
+                    versions, disposal, e.stopped(), missingSettings);
             case Scaled e -> changeVersions(version -> version.scaled(e.counts()));
             case InstanceRestarted e -> {
                 long generation = primaryCopy(new InstanceKey(name, e.role(), e.index())).map(copy -> copy.spec().generation()).orElse(0L);
@@ -190,11 +213,11 @@ public record DeploymentState(
                     version -> version.withEndedNode(e.role(), e.index(), new EndedNode(e.node(), e.atMillis())));
             case DeploymentEvent.UpdateStarted e when phase == Phase.ABSENT -> new DeploymentState(
                     Phase.ACTIVE, revision, name, e.requestId(), e.update().target().packageDigest(), e.atMillis(), next, List.of(),
-                    Map.of(), Map.of(), Versions.NONE, disposal).apply(e);
+                    Map.of(), Map.of(), Versions.NONE, disposal, false, List.of()).apply(e);
             case DeploymentEvent.UpdateEvent e -> new Updating(this).apply(e);
             case RemovalRequested e -> new DeploymentState(
                     Phase.REMOVING, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                    versions, e.disposal());
+                    versions, e.disposal(), stopped, missingSettings);
             case Removed e -> absent(name, next);
         };
     }
@@ -214,7 +237,8 @@ public record DeploymentState(
     DeploymentState next(Version current, Versions others) {
         return new DeploymentState(
                 phase, revision + 1, name, requestId, current.packageDigest(), createdAtMillis, deployedRevision, current.roles(),
-                current.generations(), current.endedNodes(), others.withCurrent(current), disposal);
+                current.generations(), current.endedNodes(), others.withCurrent(current), disposal, stopped,
+                Stopping.stillMissing(missingSettings, current));
     }
 
     /** During an update, the version before it. */
@@ -258,9 +282,9 @@ public record DeploymentState(
                 .map(role -> role.withInstances(counts.getOrDefault(role.name(), 0L).intValue())).toList();
     }
 
-    /** All that shall run, barred copies among them; none unless active. */
+    /** All that shall run, barred copies among them; none unless active and started. */
     public List<DesiredCopy> desiredCopies() {
-        if (phase != Phase.ACTIVE) {
+        if (phase != Phase.ACTIVE || stopped) {
             return List.of();
         }
         return update().map(update -> new Rollout(name, current(), update).copies()).orElseGet(() -> Stream.concat(

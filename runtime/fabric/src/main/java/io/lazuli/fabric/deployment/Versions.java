@@ -36,6 +36,12 @@ public record Versions(
                 1, Cause.DEPLOY, packageDigest, overrides, List.of(requestId), atMillis, Outcome.SUCCEEDED, "")));
     }
 
+    /** Of a deployment that runs the last of these. */
+    static Versions of(List<HistoryEntry> history) {
+        HistoryEntry current = history.getLast();
+        return new Versions(current.version(), current.overrides(), Optional.empty(), Optional.empty(), history);
+    }
+
     /** The version that a request has made or cancelled. */
     public Optional<HistoryEntry> entryOf(String requestId) {
         return history.stream().filter(entry -> entry.requestIds().contains(requestId)).findFirst();

@@ -53,6 +53,8 @@ final class DurableFormat {
     static String manifest(DurableRecord record) {
         return switch (record) {
             case Deployed e -> "deployed/1";
+            case DeploymentEvent.Restored e -> "restored/1";
+            case DeploymentEvent.StoppedChanged e -> "stopped-changed/1";
             case Scaled e -> "scaled/1";
             case InstanceRestarted e -> "instance-restarted/1";
             case InstanceEndedNode e -> "instance-ended-node/1";
@@ -81,6 +83,8 @@ final class DurableFormat {
                 json.set("roles", roles(e.roles()));
                 UpdateFormat.writeOverrides(json, e.overrides());
             }
+            case DeploymentEvent.Restored e -> RestoreFormat.write(json, e);
+            case DeploymentEvent.StoppedChanged e -> json.put("stopped", e.stopped()).put("atMillis", e.atMillis());
             case Scaled e -> {
                 json.put("atMillis", e.atMillis());
                 ObjectNode counts = json.putObject("counts");
@@ -117,6 +121,9 @@ final class DurableFormat {
             case "deployed/1" -> new Deployed(
                     text(json, "requestId"), text(json, "packageDigest"), roles(field(json, "roles")), number(json, "atMillis"),
                     UpdateFormat.overrides(json));
+            case "restored/1" -> RestoreFormat.restored(json);
+            case "stopped-changed/1" ->
+                    new DeploymentEvent.StoppedChanged(field(json, "stopped").asBoolean(), number(json, "atMillis"));
             case "scaled/1" -> new Scaled(counts(field(json, "counts")), number(json, "atMillis"));
             case "instance-restarted/1" ->
                     new InstanceRestarted(text(json, "role"), (int) number(json, "index"), number(json, "atMillis"));
@@ -158,6 +165,7 @@ final class DurableFormat {
         instances(json, s.current());
         UpdateFormat.writeVersions(json, s.versions());
         disposal(json, s.disposal());
+        RestoreFormat.writeStopped(json, s);
     }
 
     private static void disposal(ObjectNode json, Disposal disposal) {
@@ -195,7 +203,8 @@ final class DurableFormat {
                 DeploymentState.Phase.valueOf(text(json, "phase")), number(json, "revision"), text(json, "name"), text(json, "requestId"),
                 text(json, "packageDigest"), number(json, "createdAtMillis"), number(json, "deployedRevision"),
                 roles(field(json, "roles")), generations(json), endedNodes(json.path("endedNodes")),
-                json.has("versions") ? UpdateFormat.versions(json.get("versions")) : null, disposal(json));
+                json.has("versions") ? UpdateFormat.versions(json.get("versions")) : null, disposal(json),
+                json.path("stopped").asBoolean(), RestoreFormat.missingSettings(json));
     }
 
     /** Optional: there are none in most deployments, and in none that an older version has written. */

@@ -117,14 +117,14 @@ final class UpdateFormat {
                 Optional.ofNullable(json.get("staged")).map(UpdateFormat::version), history);
     }
 
-    private static void writeEntry(ObjectNode json, HistoryEntry entry) {
+    static void writeEntry(ObjectNode json, HistoryEntry entry) {
         json.put("version", entry.version()).put("cause", entry.cause().name()).put("packageDigest", entry.packageDigest())
                 .put("atMillis", entry.atMillis()).put("outcome", entry.outcome().name()).put("error", entry.error());
         entry.requestIds().forEach(json.putArray("requestIds")::add);
         writeOverrides(json, entry.overrides());
     }
 
-    private static HistoryEntry entry(JsonNode json) {
+    static HistoryEntry entry(JsonNode json) {
         List<String> requestIds = new ArrayList<>();
         field(json, "requestIds").forEach(id -> requestIds.add(id.asText()));
         return new HistoryEntry(

@@ -65,6 +65,8 @@ final class JobPlanner {
         }
         state.active().filter(run -> run.isMigration() && !view.awaits(run))
                 .forEach(run -> stop(run, "its update was cancelled"));
+        state.active().filter(run -> view.deployment().stopped() && run.cause().trigger() == Trigger.SCHEDULE && hasRoom())
+                .forEach(run -> stop(run, "the deployment was stopped"));
         // Before the schedules, so that a job which is always due does not keep its migration waiting.
         Optional<DeploymentRequest> verdict = view.deployment().migrating().flatMap(this::migrate);
         followSchedules();
@@ -91,8 +93,10 @@ final class JobPlanner {
         return Optional.of(new DeploymentRequest.AdvanceUpdate(view.deployment().revision()));
     }
 
+    /** A stopped deployment has no cursors, so its schedules begin anew when it is started. */
     private void followSchedules() {
-        Map<String, ScheduleCursor> cursors = view.jobs().stream().filter(job -> !job.options().job().schedule().isEmpty())
+        Map<String, ScheduleCursor> cursors = view.jobs().stream()
+                .filter(job -> !view.deployment().stopped() && !job.options().job().schedule().isEmpty())
                 .collect(Collectors.toMap(RoleSpec::name, this::followSchedule));
         if (!cursors.equals(state.cursors())) {
             emit(new JobEvent.CursorsMoved(cursors));

@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.JobService.RunCause;
 import io.lazuli.fabric.api.JobService.RunInfo;
 import io.lazuli.fabric.api.JobService.Trigger;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.Stopping;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.job.JobReply.Refused;
 import io.lazuli.host.RoleKind;
@@ -52,6 +53,9 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
         if (role.kind() != RoleKind.JOB && role.kind() != RoleKind.WORKER) {
             return Optional.of("role '" + role.name() + "' has kind = " + role.kind().name().toLowerCase(Locale.ROOT)
                     + ", which never ends; only a job or a worker can be run");
+        }
+        if (!view.deployment().missingSettings().isEmpty()) {
+            return Optional.of(Stopping.textOfMissing(view.deployment()));
         }
         if (planner.isFull()) {
             return Optional.of(view.name() + " has " + JobPlanner.MAX_ACTIVE_RUNS + " runs that have not ended; wait for one");

@@ -118,6 +118,19 @@ class FabricDurableSerializerTest {
         assertStoredAs("deployment-1-staged", "deployment/1", new DeploymentSnapshot(first.apply(started).apply(new DeploymentEvent.UpdateEnded())));
     }
 
+    @Test
+    void restoredAndStoppedDeploymentsKeepTheirStoredForms() throws IOException {
+        DeploymentState first = deployed("words", role("counter", 3));
+        DeploymentEvent restored = new DeploymentEvent.Restored(
+                "request-2", first.roles(), 5, first.versions().history(), List.of("counter.settings.key"));
+        assertStoredAs("restored-1", "restored/1", restored);
+        assertStoredAs("stopped-changed-1", "stopped-changed/1", new DeploymentEvent.StoppedChanged(true, 6));
+        DeploymentSnapshot snapshot = new DeploymentSnapshot(DeploymentState.absent("words").apply(new DeploymentEvent.Restored(
+                "request-2", first.roles(), 5, List.of(first.versions().history().getLast().withOverrides(Overrides.NONE)),
+                List.of("counter.settings.key"))));
+        assertStoredAs("deployment-1-stopped", "deployment/1", snapshot);
+    }
+
     private void assertStoredAs(String file, String manifest, DurableRecord record) throws IOException {
         String golden = goldenFile(file);
         assertEquals(golden, new String(serializer.toBinary(record), StandardCharsets.UTF_8));

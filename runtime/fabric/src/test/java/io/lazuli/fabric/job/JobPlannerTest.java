@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.api.Samples;
+import io.lazuli.fabric.deployment.DeploymentEvent;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.JobOptions;
@@ -44,6 +45,23 @@ class JobPlannerTest {
 
         assertStates(State.SUCCEEDED, State.SUCCEEDED);
         assertEquals(3, state.runs().getLast().cause().missed());
+    }
+
+    @Test
+    void aStoppedDeploymentEndsItsScheduledRunsAndCatchesUpOnNothing() {
+        deploy("@hourly", 1, false);
+        after(HOUR_MILLIS);
+        setStopped(true);
+        report(State.STOPPED);
+        after(5 * HOUR_MILLIS);
+        setStopped(false);
+        after(0);
+        assertStates(State.STOPPED);
+
+        after(HOUR_MILLIS);
+
+        assertStates(State.STOPPED, State.RUNNING);
+        assertEquals(0, state.runs().getLast().cause().missed());
     }
 
     @Test
@@ -161,6 +179,11 @@ class JobPlannerTest {
                 List.of(), "", 0, 0, List.of(), true, 0, 0, new JobOptions(schedule, "UTC", retries, overlap, 0)));
         view = new JobView(Samples.deployed("shop", job, Samples.webRole("web", 1), Samples.role("worker", 1)),
                 new JobBooks.Cloud(1, Set.of(NODE), Map.of(), List.of(NODE)));
+    }
+
+    private void setStopped(boolean stopped) {
+        view = new JobView(view.deployment().apply(new DeploymentEvent.StoppedChanged(stopped, nowMillis)), view.cloud());
+        after(0);
     }
 
     private void running(int retries) {

@@ -4,6 +4,7 @@ import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.meter.Documents;
 import io.lazuli.meter.MeterException;
+import io.lazuli.storage.journal.JournalExport;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.Claim;
@@ -25,6 +26,7 @@ import java.util.function.Function;
 /** Each document is one row in a partition of its own. A change claims the partition, which fences other writers. */
 public final class StoredDocuments implements Documents {
     private static final int GROUP = 0;
+    private static final String PREFIX = "lazuli-document|";
     private static final byte[] KEY = {'d'};
     private static final int MAX_ATTEMPTS = 10;
     private static final long BACKOFF_MILLIS = 100;
@@ -40,6 +42,11 @@ public final class StoredDocuments implements Documents {
     @Override
     public CompletionStage<Optional<String>> read(String name) {
         return read(name, ReadPoint.latest());
+    }
+
+    /** Of the documents whose names begin so, in order. Blocks. */
+    public List<String> names(String start) {
+        return new JournalExport(store).idsBelow(PREFIX + start).stream().map(rest -> start + rest).toList();
     }
 
     private CompletionStage<Optional<String>> read(String name, ReadPoint at) {
@@ -83,6 +90,6 @@ public final class StoredDocuments implements Documents {
     }
 
     private static PartitionId partition(String name) {
-        return new PartitionId(GROUP, PartitionKind.JOURNAL, "lazuli-document|" + name);
+        return new PartitionId(GROUP, PartitionKind.JOURNAL, PREFIX + name);
     }
 }

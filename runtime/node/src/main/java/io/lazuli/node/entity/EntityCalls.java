@@ -71,7 +71,7 @@ final class EntityCalls {
 
     private static ShardId shardOf(CallableRole role, String key) {
         if (role.instances() == 0) {
-            throw new EntityException(Reason.UNAVAILABLE, "role '" + role.role() + "' is scaled to 0 instances");
+            throw new EntityException(Reason.UNAVAILABLE, "role '" + role.role() + "' is scaled to 0 instances, or is stopped");
         }
         if (role.kind() == RoleKind.ENTITY) {
             return ShardId.ofKey(role.deployment(), role.role(), key);

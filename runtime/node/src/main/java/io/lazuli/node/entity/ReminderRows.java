@@ -92,21 +92,27 @@ final class ReminderRows {
     }
 
     private CompletionStage<Optional<Reminder>> find(String key, String name) {
-        return rows.get(ShardKeys.reminder(key, name)).thenApply(row -> row.map(value -> {
-            ByteBuffer in = ShardKeys.read(value);
-            return new Reminder(
-                    new Due(in.getLong(), key, name), in.getInt(), Arrays.copyOfRange(value, in.position(), value.length));
-        }));
+        return rows.get(ShardKeys.reminder(key, name)).thenApply(row -> row.map(value -> decode(key, name, value)));
+    }
+
+    static Reminder decode(String key, String name, byte[] value) {
+        ByteBuffer in = ShardKeys.read(value);
+        return new Reminder(
+                new Due(in.getLong(), key, name), in.getInt(), Arrays.copyOfRange(value, in.position(), value.length));
+    }
+
+    static List<Row> rowsOf(Reminder reminder) {
+        Due due = reminder.due();
+        return List.of(new Row(ShardKeys.time(due), new byte[0]), new Row(ShardKeys.reminder(due.key(), due.name()),
+                ShardKeys.value(Long.BYTES + Integer.BYTES + reminder.command().length)
+                        .putLong(due.millis()).putInt(reminder.attempts()).put(reminder.command()).array()));
     }
 
     private CompletionStage<Void> replace(Optional<Reminder> old, Reminder next) {
         Due due = next.due();
         List<RowOp> ops = new ArrayList<>();
         old.ifPresent(replaced -> ops.add(new RowOp.Delete(ShardKeys.time(replaced.due()))));
-        ops.add(new RowOp.Put(ShardKeys.time(due), new byte[0]));
-        ops.add(new RowOp.Put(ShardKeys.reminder(due.key(), due.name()),
-                ShardKeys.value(Long.BYTES + Integer.BYTES + next.command().length)
-                        .putLong(due.millis()).putInt(next.attempts()).put(next.command()).array()));
+        rowsOf(next).forEach(row -> ops.add(new RowOp.Put(row.key(), row.value())));
         return rows.commit(ops).thenRun(() -> expect(due.millis()));
     }
 

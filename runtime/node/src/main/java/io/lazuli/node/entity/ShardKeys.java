@@ -2,6 +2,8 @@ package io.lazuli.node.entity;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * The rows of a shard's partition. Numbers are big-endian and texts UTF-8. Part of the stored format.
@@ -46,6 +48,26 @@ final class ShardKeys {
         byte[] key = new byte[in.getShort()];
         in.get(key);
         return new Due(millis, new String(key, StandardCharsets.UTF_8), StandardCharsets.UTF_8.decode(in).toString());
+    }
+
+    /** A row's key in its parts. @param rest a key of the journal, or the name of the reminder */
+    record Parsed(boolean ofJournal, String key, byte[] rest) {}
+
+    /** Empty unless it is of a key's journal, or a reminder by its name. */
+    static Optional<Parsed> parse(byte[] row) {
+        if (row[0] != 'k' && row[0] != 'n') {
+            return Optional.empty();
+        }
+        ByteBuffer in = ByteBuffer.wrap(row).position(1);
+        byte[] key = new byte[in.getShort()];
+        in.get(key);
+        return Optional.of(new Parsed(
+                row[0] == 'k', new String(key, StandardCharsets.UTF_8), Arrays.copyOfRange(row, in.position(), row.length)));
+    }
+
+    static byte[] inJournal(String key, byte[] journalKey) {
+        byte[] prefix = journal(key);
+        return ByteBuffer.allocate(prefix.length + journalKey.length).put(prefix).put(journalKey).array();
     }
 
     /** Every value begins with its version. */

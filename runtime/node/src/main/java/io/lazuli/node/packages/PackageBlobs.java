@@ -111,6 +111,17 @@ final class PackageBlobs {
         copy(blob.download(0, packageBytes(blob)), out);
     }
 
+    long lengthBytes(String digest) throws IOException {
+        return packageBytes(open(digest));
+    }
+
+    byte[] read(String digest, long offset, int maxBytes) throws IOException {
+        OpenBlob blob = open(digest);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        copy(blob.download(offset, Math.min(maxBytes, packageBytes(blob) - offset)), out);
+        return out.toByteArray();
+    }
+
     /** False if chunks of it are lost, so that sending the package again repairs it. */
     boolean isReadable(String digest) {
         try {

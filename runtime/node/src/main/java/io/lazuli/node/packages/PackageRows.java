@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -103,6 +104,17 @@ final class PackageRows {
             read += rows.size();
         }
         return true;
+    }
+
+    Optional<Long> lengthBytes(String digest) throws IOException {
+        return row(digest, END_KEY).map(end -> ByteBuffer.wrap(end).getLong(1));
+    }
+
+    /** Up to the end of the row that holds the offset. Empty if the package is not there. */
+    Optional<byte[]> read(String digest, long offset, int maxBytes) throws IOException {
+        int start = (int) (offset % CHUNK_BYTES);
+        return !has(digest) ? Optional.empty() : row(digest, chunkKey((int) (offset / CHUNK_BYTES)))
+                .map(chunk -> Arrays.copyOfRange(chunk, start, Math.min(chunk.length, start + maxBytes)));
     }
 
     List<Stored> list() throws IOException {

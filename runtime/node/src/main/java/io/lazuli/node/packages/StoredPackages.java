@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -113,6 +114,18 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
     @Override
     public CompletionStage<Path> fetch(String digest) {
         return download(digest, file -> Files.move(file, cache.resolve(digest + ".jar"), StandardCopyOption.ATOMIC_MOVE));
+    }
+
+    /** Blocks. @throws java.nio.file.NoSuchFileException if the package is not stored */
+    public long lengthBytes(String digest) throws IOException {
+        Optional<Long> inRows = rows.lengthBytes(digest);
+        return inRows.isPresent() ? inRows.get() : blobs.lengthBytes(digest);
+    }
+
+    /** From 1 to {@code maxBytes} bytes at an offset within the package. Blocks and fails as {@link #lengthBytes}. */
+    public byte[] read(String digest, long offset, int maxBytes) throws IOException {
+        Optional<byte[]> inRows = rows.read(digest, offset, maxBytes);
+        return inRows.isPresent() ? inRows.get() : blobs.read(digest, offset, maxBytes);
     }
 
     private interface FileUse<T> {

@@ -11,10 +11,10 @@ import java.util.Map;
  * An account's quotas; 0 is no limit. One row of {@link #PARTITION}, by the account's name. Durable format: version(1)=1 bytes(8)
  * transactionsPerSecond(8).
  */
-record Limits(long bytes, long transactionsPerSecond) {
+public record Limits(long bytes, long transactionsPerSecond) {
 
     static final PartitionId PARTITION = new PartitionId(0, PartitionKind.MAP, "quotas");
-    static final Limits NONE = new Limits(0, 0);
+    public static final Limits NONE = new Limits(0, 0);
 
     private static final byte VERSION = 1;
 

@@ -61,7 +61,7 @@ public final class StoredQuotas implements QuotaOperations {
                 ? change(account, change, tries + 1) : CompletableFuture.failedStage(failure));
     }
 
-    private CompletionStage<Limits> read(String account) {
+    public CompletionStage<Limits> read(String account) {
         return store.get(Limits.PARTITION, StoreCalls.key(account), ReadPoint.latest())
                 .thenApply(row -> row.map(Limits::decode).orElse(Limits.NONE));
     }

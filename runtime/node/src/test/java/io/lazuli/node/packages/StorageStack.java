@@ -48,6 +48,7 @@ public final class StorageStack implements AutoCloseable {
             pekko.cluster { jmx.enabled = off, gossip-interval = 200ms, leader-actions-interval = 200ms }
             pekko.cluster.failure-detector.acceptable-heartbeat-pause = 60s
             pekko.coordinated-shutdown.run-by-actor-system-terminate = off
+            pekko.persistence { journal.plugin = lazuli.journal.events, snapshot-store.plugin = lazuli.journal.snapshots }
             lazuli.host.package-sweep-interval = 100ms
             lazuli.store { request-timeout = 50s, max-groups = 1 }
             lazuli.partition { request-timeout = 50s, blob-upkeep.interval = 200ms }

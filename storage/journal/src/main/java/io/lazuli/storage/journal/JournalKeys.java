@@ -62,6 +62,19 @@ final class JournalKeys {
         return new byte[] {INTENT + 1};
     }
 
+    static boolean isEvent(byte[] key) {
+        return key[0] == EVENT;
+    }
+
+    static boolean isPart(byte[] key) {
+        return key[0] == DATA;
+    }
+
+    /** Of a part's key. */
+    static int partOf(byte[] key) {
+        return ByteBuffer.wrap(key).getInt(key.length - Integer.BYTES);
+    }
+
     static Save saveOfIntent(byte[] key) {
         ByteBuffer buffer = ByteBuffer.wrap(key, 1, 20);
         return new Save(buffer.getLong(), buffer.getLong(), buffer.getInt());

@@ -22,6 +22,8 @@ record JournalLocation(PartitionId partition, String name) {
 
     /** Of the only row in each of the partitions in group 0. */
     static final byte[] KEY = {'l'};
+    static final String LOCATORS = "sha256:/";
+
     private static final int VERSION = 1;
     private static final int MAX_NAME_CHARS = 1_000;
     private static final String DATA = "sha256:rows/";
@@ -31,7 +33,12 @@ record JournalLocation(PartitionId partition, String name) {
     }
 
     static String prefixOf(String deployment) {
-        return "sha256:/" + deployment + "/";
+        return LOCATORS + deployment + "/";
+    }
+
+    /** @param journal {@code id/HASH} or {@code shard/ROLE/N} */
+    static PartitionId of(String deployment, String journal) {
+        return inGroupZero(prefixOf(deployment) + journal);
     }
 
     static PartitionId ofId(String deployment, String persistenceId) {

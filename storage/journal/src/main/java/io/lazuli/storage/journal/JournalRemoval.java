@@ -52,6 +52,11 @@ public final class JournalRemoval {
                                 new RowOp.Put(JournalLocation.KEY, new StoredWriter(VERSION).number(revision).toByteArray()))))));
     }
 
+    /** Adopted ids too, for as long as the caller holds the fence. */
+    CompletionStage<Void> deleteAll(ClaimedRows fence) {
+        return deleteAfter(prefix, fence, true);
+    }
+
     private CompletionStage<Void> deleteAfter(String name, ClaimedRows fence, boolean adoptedToo) {
         return page(name).thenCompose(page -> page.isEmpty() ? CompletableFuture.completedFuture(null) : fence.confirm()
                 .thenCompose(held -> all(page.stream().filter(found -> adoptedToo || !found.location().isAdopted())

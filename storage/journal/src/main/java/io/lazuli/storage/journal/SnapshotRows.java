@@ -196,7 +196,7 @@ public final class SnapshotRows {
         });
     }
 
-    private static CompletionStage<Optional<Found>> newest(JournalRows rows, Selection selection, byte[] end) {
+    static CompletionStage<Optional<Found>> newest(JournalRows rows, Selection selection, byte[] end) {
         RowRange range = new RowRange(selection.start(), end, JournalLimits.SNAPSHOT_PAGE_ROWS, StoreLimits.MAX_PAGE_BYTES, true);
         return rows.scan(range).thenCompose(page -> {
             for (Row row : page.rows()) {
