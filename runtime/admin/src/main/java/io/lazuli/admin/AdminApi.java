@@ -151,6 +151,9 @@ public final class AdminApi {
         routes(router, "/nodes/:node/replace", Map.of(HttpMethod.POST, nodes::replace));
         routes(router, "/nodes/:node/drain", Map.of(HttpMethod.POST, nodes::drain));
         routes(router, "/nodes/:node/resume", Map.of(HttpMethod.POST, nodes::resume));
+        DiagnosisRoutes diagnosis = new DiagnosisRoutes(managed.diagnosis());
+        routes(router, "/diagnosis", Map.of(HttpMethod.GET, diagnosis::members));
+        routes(router, "/diagnosis/:node/:topic", Map.of(HttpMethod.GET, diagnosis::ask));
         routes(router, "/stopping", Map.of(HttpMethod.POST, nodes::stopping));
         billingRoutes(router, new BillingRoutes(managed.billing(), managed.fabric(), managed.accounts()));
         routes(router, "/chunks", Map.of(HttpMethod.GET, chunks::list));

@@ -7,4 +7,5 @@ import io.lazuli.host.packages.PackageSource;
 public record ManagedCloud(
         CloudView view, FabricService fabric, QueueOperations queues, AccountOperations accounts, PartitionView partitions, ChunkView chunks,
         QuotaOperations quotas, BillingOperations billing,
-        BlobSettingsOperations blobSettings, NodeOperations nodes, GatewayView gateways, PackageSource packages, EntityOperations entities) {}
+        BlobSettingsOperations blobSettings, NodeOperations nodes, GatewayView gateways, PackageSource packages, EntityOperations entities,
+        DiagnosisOperations diagnosis) {}

@@ -37,6 +37,8 @@ import io.lazuli.cli.command.TagCommand;
 import io.lazuli.cli.command.UpCommand;
 import io.lazuli.cli.command.UsageCommand;
 import io.lazuli.cli.demo.DemoCommand;
+import io.lazuli.cli.doctor.DoctorCommand;
+import io.lazuli.cli.doctor.SupportBundleCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
@@ -71,6 +73,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             RunCommand.class, JobsCommand.class, AskCommand.class, EntitiesCommand.class, NewCommand.class, DevCommand.class,
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
             UsageCommand.class, BillCommand.class, PricesCommand.class, TagCommand.class, BudgetCommand.class,
+            DoctorCommand.class, SupportBundleCommand.class,
             DemoCommand.class, NodeCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
             RehearseCommand.class
         })

@@ -29,6 +29,9 @@ import io.lazuli.kernel.TimeMemory;
 import io.lazuli.node.billing.LogExpiry;
 import io.lazuli.node.billing.NodeBilling;
 import io.lazuli.node.billing.StoredDocuments;
+import io.lazuli.node.diagnosis.Informant;
+import io.lazuli.node.diagnosis.Informants;
+import io.lazuli.node.diagnosis.NodeReport;
 import io.lazuli.node.entity.Entities;
 import io.lazuli.node.membership.Downing;
 import io.lazuli.node.membership.Entering;
@@ -203,6 +206,7 @@ final class NodeStart {
         billing.start(config, fabric, warnings, new LogExpiry(logContainers, accounts.names(), cloudAccounts.service(), clock));
         Monitoring monitoring = startMonitoring(system, web);
         storeNode.ifPresent(replicas -> monitoring.watchStorage(system, replicas, chunkNode.orElseThrow(), stores.rowStore()));
+        Informants informants = startInformant(system, roster, monitoring);
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
         if (settings.isCompute()) {
             NodeExits.watch(facts.node(), directory.host().resolve("exits"), fabric::noteExit, Clock.system());
@@ -231,7 +235,7 @@ final class NodeStart {
                     view, fabric, new AccountQueues(services.queues(), home), all,
                     new TablePartitions(services.tables(), all, stores.leaderBoard()),
                     new StoredChunks(chunks.upkeep()), quotas, billing, new AccountBlobSettings(services.blobs(), all),
-                    new NodeRetirements(view, stores), gateway, packages, entities.operations()),
+                    new NodeRetirements(view, stores), gateway, packages, entities.operations(), informants),
                     monitoring.endpoint(), monitoring.storageRequests(), usage.quotaGate(), usage.storageRequests(), analytics);
             shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
         }
@@ -255,6 +259,15 @@ final class NodeStart {
         await(monitoring.listen(web.vertx(), settings.bindHost(), adminPort, settings.ports().cluster()),
                 SPAWN_TIMEOUT.toMillis(), "the metrics at lazuli.ports.metrics");
         return monitoring;
+    }
+
+    private Informants startInformant(
+            ActorSystem<NodeGuardian.Spawn<?>> system, ActorRef<Roster.Command> roster, Monitoring monitoring) {
+        String node = facts.node().value();
+        NodeReport report = new NodeReport(
+                config, directory.root(), Clock.system(), new PeerPorts(system, roster, this::others), monitoring::scrape);
+        return new Informants(
+                system, node, spawn(system, Informant.create(node, report), "informant", DispatcherSelector.defaultDispatcher()));
     }
 
     /** The system's directory for temporary files may be in memory, and keeps what a crash leaves there. */

@@ -1,6 +1,7 @@
 package io.lazuli.node;
 
 import io.lazuli.kernel.wire.WireCatalog;
+import io.lazuli.node.diagnosis.Informant;
 import io.lazuli.node.membership.OtherClusters;
 
 /** The node module's messages: 1500–1599. */
@@ -13,6 +14,8 @@ public final class NodeWireCatalog implements WireCatalog {
                 .message(1501, Roster.NodeCard.class)
                 .message(1502, ClockExchange.Told.class)
                 .message(1503, OtherClusters.AskWhere.class)
-                .message(1504, OtherClusters.LedElsewhere.class);
+                .message(1504, OtherClusters.LedElsewhere.class)
+                .message(1510, Informant.Question.class)
+                .message(1511, Informant.Reply.class);
     }
 }

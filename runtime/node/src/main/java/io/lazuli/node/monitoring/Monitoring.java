@@ -85,6 +85,11 @@ public final class Monitoring implements AutoCloseable {
         return endpoint;
     }
 
+    /** What {@code /metrics} answers. */
+    public CompletionStage<String> scrape() {
+        return scraper.scrape();
+    }
+
     public void watchCluster(ActorSystem<?> system, NodeWarnings warnings) {
         scraper.add("cluster", samples -> ClusterSamples.members(samples, system, warnings));
     }

@@ -1,0 +1,100 @@
+package io.lazuli.cli.doctor;
+
+import static io.lazuli.cli.doctor.Finding.Severity.FAILURE;
+import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
+
+import io.lazuli.cli.terminal.ByteCount;
+import io.lazuli.kernel.files.DiskProbe.Disk;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Whether a node's disks are fast enough, and how long their room lasts. */
+final class DiskRules {
+
+    private static final long SLOW_MICROS = 100_000;
+    /** The default election timeout of Raft. */
+    private static final long TOO_SLOW_MICROS = 1_000_000;
+    /** A trend is looked for in each: a flood shows in the first, slow growth in the last. */
+    private static final List<Duration> WINDOWS = List.of(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(6));
+    private static final long MIN_WINDOW_MILLIS = Duration.ofMinutes(2).toMillis();
+    /** A trend is believed for so many times the span in which it was seen. */
+    private static final int REACH = 24;
+    private static final long SOON_MILLIS = Duration.ofDays(3).toMillis();
+    private static final long AT_ONCE_MILLIS = Duration.ofHours(1).toMillis();
+    private static final String MORE_ROOM = "delete data, enlarge the disk or add a storage node; nothing has to be restarted";
+
+    private DiskRules() {}
+
+    static void judge(Facts.Node node, Diagnosis diagnosis) {
+        if (node.measures().disks().isEmpty()) {
+            diagnosis.unchecked(node.id(), node.silence(), Check.DISK_SPEED, Check.DISK_ROOM);
+        }
+        for (Disk disk : node.measures().disks()) {
+            String name = "the disk of " + node.id() + " (" + disk.path() + ")";
+            speed(node.id(), name, disk, diagnosis);
+            if (disk.totalBytes() == 0) {
+                diagnosis.unchecked(node.id(), disk.failure(), Check.DISK_ROOM);
+            } else {
+                room(node.id(), name, disk, node.measures().room().getOrDefault(disk.path(), List.of()), diagnosis);
+            }
+        }
+    }
+
+    private static void speed(String node, String name, Disk disk, Diagnosis diagnosis) {
+        if (!disk.failure().isEmpty()) {
+            diagnosis.add(FAILURE, Check.DISK_SPEED, node, name + " takes no write: " + disk.failure(),
+                    "the node keeps no new data, and does not start",
+                    "check room, mount options, the system's log, and that this is the user of the node");
+            return;
+        }
+        String seen = "fsync p99 " + Words.micros(disk.p99Micros()) + ", median " + Words.micros(disk.medianMicros()) + " of "
+                + Words.count(disk.syncs(), "write");
+        diagnosis.checked(Check.DISK_SPEED, node + ": " + seen);
+        if (disk.p99Micros() > SLOW_MICROS) {
+            diagnosis.add(disk.p99Micros() > TOO_SLOW_MICROS ? FAILURE : WARNING, Check.DISK_SPEED, node,
+                    name + " is slow: " + seen, "writes wait for the disks of a majority; pauses of seconds cause elections",
+                    "give the node an SSD that other programs leave alone");
+        }
+    }
+
+    private static void room(String node, String name, Disk disk, List<Facts.Room> history, Diagnosis diagnosis) {
+        String free = ByteCount.of(disk.freeBytes()) + " of " + ByteCount.of(disk.totalBytes()) + " free";
+        String refused = "below " + ByteCount.of(disk.reserveBytes()) + " the node takes no new data; when most copies are on "
+                + "full disks, clients get 507 InsufficientStorage";
+        long spanMillis = history.isEmpty() ? 0 : history.getFirst().ageMillis();
+        diagnosis.checked(Check.DISK_ROOM, node + ": " + free
+                + (spanMillis < MIN_WINDOW_MILLIS ? "; no trend yet" : "; trend of " + Words.span(spanMillis)));
+        OptionalLong untilFull = WINDOWS.stream().flatMapToLong(window -> millisUntilFull(disk, history, window).stream()).min();
+        if (disk.freeBytes() < disk.reserveBytes()) {
+            diagnosis.add(FAILURE, Check.DISK_ROOM, node, name + " is full: " + free, refused, MORE_ROOM);
+        } else if (untilFull.isPresent()) {
+            diagnosis.add(untilFull.getAsLong() < AT_ONCE_MILLIS ? FAILURE : WARNING, Check.DISK_ROOM, node,
+                    name + " is full in about " + Words.span(untilFull.getAsLong()) + " if it goes on filling: " + free,
+                    refused, MORE_ROOM);
+        } else if (disk.freeBytes() < 2 * disk.reserveBytes()) {
+            diagnosis.add(WARNING, Check.DISK_ROOM, node, name + " is nearly full: " + free, refused, MORE_ROOM);
+        }
+    }
+
+    /** By the slower half of the window, so that one large file is no trend. Empty if the disk is not full soon. */
+    private static OptionalLong millisUntilFull(Disk disk, List<Facts.Room> history, Duration window) {
+        List<Facts.Room> samples = new ArrayList<>(history);
+        samples.removeIf(room -> room.ageMillis() > window.toMillis());
+        samples.add(new Facts.Room(0, disk.freeBytes()));
+        Facts.Room first = samples.getFirst();
+        if (samples.size() < 3 || first.ageMillis() < MIN_WINDOW_MILLIS) {
+            return OptionalLong.empty();
+        }
+        Facts.Room middle = samples.get((samples.size() - 1) / 2);
+        double bytesPerMilli = Math.min(rate(first, middle), rate(middle, samples.getLast()));
+        double millis = (disk.freeBytes() - disk.reserveBytes()) / bytesPerMilli;
+        return bytesPerMilli > 0 && millis < Math.min(SOON_MILLIS, REACH * first.ageMillis())
+                ? OptionalLong.of((long) millis) : OptionalLong.empty();
+    }
+
+    private static double rate(Facts.Room earlier, Facts.Room later) {
+        return (double) (earlier.freeBytes() - later.freeBytes()) / Math.max(1, earlier.ageMillis() - later.ageMillis());
+    }
+}

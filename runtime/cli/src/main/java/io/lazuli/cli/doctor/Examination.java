@@ -1,0 +1,148 @@
+package io.lazuli.cli.doctor;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.config.JvmFacts;
+import io.lazuli.kernel.config.Redactor;
+import io.lazuli.kernel.files.DiskProbe;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/** Gathers the facts: from every node that answers, and from the directories of the others. What fails becomes a fact. */
+final class Examination {
+
+    static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final int CLOCK_READINGS = 3;
+
+    private record Told(
+            String build, JvmFacts jvm, List<DiskProbe.Disk> disks, Map<String, List<Facts.Room>> room, List<Facts.Peer> peers,
+            Map<String, String> settings) {}
+
+    private record Patient(Facts.Member member, Optional<NodeSite> site) {}
+
+    private final Contacts contacts;
+    private final List<NodeSite> sites;
+    private final List<String> certificates;
+    /** Is written nowhere, so the digests of secrets cannot be tried against guesses afterwards. */
+    private final String salt = UUID.randomUUID().toString();
+    private final Redactor redactor = new Redactor(ConfigFactory.empty(), Map.of(), List.of());
+
+    Examination(Contacts contacts, List<NodeSite> sites, List<String> certificates) {
+        this.contacts = contacts;
+        this.sites = sites;
+        this.certificates = certificates;
+    }
+
+    Contacts contacts() {
+        return contacts;
+    }
+
+    Optional<NodeSite> site(Facts.Node node) {
+        return node.directory().flatMap(directory ->
+                sites.stream().filter(site -> site.conf().path().toString().equals(directory.confFile())).findFirst());
+    }
+
+    /** Takes the secrets of this machine's nodes out of a text. */
+    String scrub(String text) {
+        String scrubbed = redactor.scrub(text);
+        for (NodeSite site : sites) {
+            scrubbed = site.conf().redactor().scrub(scrubbed);
+        }
+        return scrubbed;
+    }
+
+    Facts facts() {
+        List<Patient> patients = new ArrayList<>();
+        List<NodeSite> unlisted = new ArrayList<>(sites);
+        for (JsonNode node : contacts.nodes()) {
+            Facts.Member member = JSON.convertValue(node, Facts.Member.class);
+            Optional<NodeSite> site = unlisted.stream().filter(local -> local.id().equals(member.id())).findFirst();
+            site.ifPresent(unlisted::remove);
+            patients.add(new Patient(member, site));
+        }
+        unlisted.forEach(site -> patients.add(new Patient(site.member(), Optional.of(site))));
+        patients.sort(Comparator.comparing(patient -> patient.member().id()));
+        Optional<Facts.Cloud> cloud = contacts.status().map(this::cloud);
+        List<Facts.Node> nodes = Contacts.inParallel(patients, this::examine);
+        List<Facts.Certificate> read = Contacts.inParallel(certificates, CertificateProbe::read);
+        return new Facts(System.currentTimeMillis(), cloud, contacts.silence(), nodes, read);
+    }
+
+    private Facts.Cloud cloud(JsonNode status) {
+        String notServing = "";
+        Optional<List<Facts.Chunks>> chunks;
+        try {
+            if (!status.path("ready").asBoolean()) {
+                AdminClient.Readiness readiness = contacts.best().readiness();
+                notServing = readiness.serves() ? "" : readiness.reasons();
+            }
+        } catch (AdminException | CliException e) {
+            notServing = Contacts.reason(e);
+        }
+        try {
+            chunks = Optional.of(list(contacts.best().get("/chunks").path("nodes"), new TypeReference<>() {}));
+        } catch (AdminException | CliException untold) {
+            chunks = Optional.empty();
+        }
+        return new Facts.Cloud(
+                status.path("mode").asText().equals("production"), contacts.areAllOlder(), notServing,
+                list(status.path("groups"), new TypeReference<>() {}),
+                list(status.path("problems"), new TypeReference<>() {}), chunks);
+    }
+
+    private static <T> List<T> list(JsonNode array, TypeReference<List<T>> type) {
+        return array.isArray() ? JSON.convertValue(array, type) : List.of();
+    }
+
+    private Facts.Node examine(Patient patient) {
+        String id = patient.member().id();
+        boolean cloudRuns = sites.stream().anyMatch(NodeSite::running);
+        int level = contacts.formatLevel(id);
+        String silence;
+        try {
+            Facts.ClockOffset clock = clock(id);
+            Told told = JSON.convertValue(contacts.ask(id, "facts", salt, 0), Told.class);
+            Facts.Measures measures = new Facts.Measures(
+                    told.build(), Optional.of(told.jvm()), told.disks(), told.room(), told.peers(), told.settings());
+            // It runs, even if its process is hidden from this one, as in a container.
+            return new Facts.Node(patient.member(), level, "", measures, Optional.of(clock),
+                    patient.site().map(site -> site.knownToRun().directory(true)));
+        } catch (AdminException | CliException e) {
+            silence = patient.site().filter(site -> !site.running()).isPresent() ? "it does not run" : Contacts.reason(e);
+        }
+        return new Facts.Node(patient.member(), level, silence,
+                patient.site().map(site -> site.measure(salt)).orElse(Facts.Measures.NONE), Optional.empty(),
+                patient.site().map(site -> directory(site, cloudRuns)));
+    }
+
+    /** One node at a time: two that are given the same port would take each other's probe for a program. */
+    private synchronized Facts.Directory directory(NodeSite site, boolean cloudRuns) {
+        return site.directory(cloudRuns);
+    }
+
+    /** The node read its clock somewhere between question and answer. The quickest exchange tells most. */
+    private Facts.ClockOffset clock(String node) {
+        Facts.ClockOffset best = new Facts.ClockOffset(0, Long.MAX_VALUE);
+        for (int i = 0; i < CLOCK_READINGS; i++) {
+            long startNanos = System.nanoTime();
+            long askedMillis = System.currentTimeMillis();
+            long toldMillis = contacts.ask(node, "clock", "", 0).path("epochMillis").asLong();
+            long halfMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) / 2 + 1;
+            if (halfMillis < best.errorMillis()) {
+                best = new Facts.ClockOffset(toldMillis - askedMillis - halfMillis, halfMillis);
+            }
+        }
+        return best;
+    }
+}

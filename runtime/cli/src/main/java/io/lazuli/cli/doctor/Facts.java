@@ -1,0 +1,103 @@
+package io.lazuli.cli.doctor;
+
+import io.lazuli.kernel.config.JvmFacts;
+import io.lazuli.kernel.files.DiskProbe;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * All that was found out, not judged yet. A text that gives a reason or a failure is empty where there is none.
+ *
+ * @param cloud empty if no management API answers
+ * @param silence why none answers; empty also if none was asked
+ */
+record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates) {
+
+    /**
+     * @param older whether every management API that answers is of a version without a diagnosis
+     * @param notServing why requests are not served
+     * @param problems the cloud's own sentences on copies of rows
+     * @param chunks empty if the cloud did not tell
+     */
+    record Cloud(
+            boolean production, boolean older, String notServing, List<Group> groups, List<String> problems,
+            Optional<List<Chunks>> chunks) {}
+
+    /** {@code leader} is null while there is none. */
+    record Group(int group, String leader, List<Replica> replicas) {}
+
+    record Replica(String node, String address, boolean alive, long lagEntries) {}
+
+    /** {@code notWritable} is null if the node did not answer. */
+    record Chunks(String node, boolean answered, String notWritable, long chunks, long missingChunks, long damagedChunks) {}
+
+    /**
+     * @param formatLevel the highest that it understands; 0 if that is not known
+     * @param silence why the node itself told nothing
+     * @param directory of a node of this machine
+     */
+    record Node(
+            Member member, int formatLevel, String silence, Measures measures, Optional<ClockOffset> clock,
+            Optional<Directory> directory) {
+
+        String id() {
+            return member.id();
+        }
+
+        boolean answered() {
+            return silence.isEmpty();
+        }
+    }
+
+    /** A node as the status shows it. The state of one that no status lists is {@code down}. */
+    record Member(String id, String state, Set<String> roles, Map<String, String> endpoints, List<String> warnings) {}
+
+    /**
+     * From the node itself, or in part from its directory.
+     *
+     * @param room earlier free bytes by the path of a disk, the oldest first
+     * @param settings of {@link io.lazuli.kernel.config.AgreedSetting}
+     */
+    record Measures(
+            String build, Optional<JvmFacts> jvm, List<DiskProbe.Disk> disks, Map<String, List<Room>> room, List<Peer> peers,
+            Map<String, String> settings) {
+
+        static final Measures NONE = new Measures("", Optional.empty(), List.of(), Map.of(), List.of(), Map.of());
+    }
+
+    record Room(long ageMillis, long freeBytes) {}
+
+    /** An attempt to connect to a port between nodes. */
+    record Peer(String address, String failure) {}
+
+    /** How far a node's clock is ahead of this machine's, give or take {@code errorMillis}. */
+    record ClockOffset(long aheadMillis, long errorMillis) {}
+
+    /** {@code ports} were tried only if the node does not run. */
+    record Directory(String confFile, boolean running, List<Obstacle> obstacles, List<OwnPort> ports, String lastError) {}
+
+    /** What keeps a node from starting. */
+    record Obstacle(Kind kind, String detail) {
+
+        enum Kind { CONFIGURATION, VARIABLE, MISSING_DISK, UNREADABLE_DATA, OTHER_NODE, FORMAT_LEVEL }
+    }
+
+    /** An attempt to bind a port of a node. */
+    record OwnPort(String name, String host, int port, String failure) {}
+
+    /**
+     * Of a chain, the certificate that ends first.
+     *
+     * @param failure why none could be read
+     * @param distrust why this JDK does not accept the server's chain
+     */
+    record Certificate(
+            String source, String subject, long notBeforeMillis, long notAfterMillis, String failure, String distrust) {
+
+        static Certificate unreadable(String source, String failure) {
+            return new Certificate(source, "", 0, 0, failure, "");
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.lazuli.cli.doctor;
+
+import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
+
+import java.util.Map;
+
+/** From facts to findings. It and all rules are pure: they read no clock, file or network. */
+final class Judge {
+
+    /** Words of a node's own warning, and the check that tells the same with numbers. */
+    private static final Map<String, Check> TOLD_BY_CHECK = Map.of(
+            " fills up: ", Check.DISK_ROOM, " is full: ", Check.DISK_ROOM, " the others'; correct it", Check.CLOCKS);
+
+    private Judge() {}
+
+    static Diagnosis judge(Facts facts) {
+        Diagnosis diagnosis = new Diagnosis();
+        NodeRules.judge(facts, diagnosis);
+        CopyRules.judge(facts, diagnosis);
+        ClockRules.judge(facts, diagnosis);
+        PortRules.judge(facts, diagnosis);
+        AgreementRules.judge(facts, diagnosis);
+        CertificateRules.judge(facts, diagnosis);
+        for (Facts.Node node : facts.nodes()) {
+            DiskRules.judge(node, diagnosis);
+            JvmRules.judge(node, facts.nowMillis(), diagnosis);
+            passOnWarnings(node, diagnosis);
+        }
+        if (facts.cloud().isPresent()) {
+            diagnosis.checked(Check.WARNINGS, "what the nodes warn of by themselves");
+        }
+        return diagnosis;
+    }
+
+    private static void passOnWarnings(Facts.Node node, Diagnosis diagnosis) {
+        for (String warning : node.member().warnings()) {
+            boolean told = diagnosis.findings().stream().anyMatch(finding -> finding.node().equals(node.id())
+                    && TOLD_BY_CHECK.entrySet().stream()
+                            .anyMatch(words -> words.getValue() == finding.check() && warning.contains(words.getKey())));
+            if (!told) {
+                int advice = warning.indexOf("; ");
+                diagnosis.add(WARNING, Check.WARNINGS, node.id(),
+                        node.id() + " warns: " + (advice < 0 ? warning : warning.substring(0, advice)),
+                        "'lazuli status' shows this warning until its cause is gone",
+                        advice < 0 ? "read the log of " + node.id() : warning.substring(advice + 2));
+            }
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package io.lazuli.cli.doctor;
+
+import com.typesafe.config.Config;
+import io.lazuli.cli.doctor.Facts.Obstacle;
+import io.lazuli.cli.local.PortPlan;
+import io.lazuli.kernel.config.AgreedSetting;
+import io.lazuli.kernel.config.JvmFacts;
+import io.lazuli.kernel.files.DataDirectory;
+import io.lazuli.kernel.files.DiskProbe;
+import io.lazuli.kernel.files.FormatLevelFile;
+import io.lazuli.kernel.files.LogFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * What the files of a node of this machine tell, whether it runs or not. Only the probe of the disk writes there.
+ *
+ * @param data empty if its place is not known or not there
+ */
+record NodeSite(String id, ConfFile conf, Optional<Path> data, List<Obstacle> obstacles, boolean running) {
+
+    /** As the launcher sets it. */
+    private static final long DEFAULT_HEAP_BYTES = 512L << 20;
+    private static final Pattern HEAP = Pattern.compile("-Xmx(\\d{1,12})([kKmMgG]?)");
+    private static final Set<String> STORAGE_PORTS = Set.of("raft", "chunk");
+
+    static NodeSite of(ConfFile conf, boolean running) {
+        Path home = DataDirectory.homeOf(conf.path());
+        List<Obstacle> obstacles = new ArrayList<>(conf.obstacles());
+        String id = conf.config().map(config -> config.getString("lazuli.node.id")).orElse("");
+        Optional<Path> data = Optional.empty();
+        try {
+            String named = conf.config().map(config -> config.getString("lazuli.node.data-dir")).orElse("");
+            if (named.isBlank() && conf.isComplete()) {
+                obstacles.add(new Obstacle(Obstacle.Kind.CONFIGURATION, conf.path() + " names no lazuli.node.data-dir"));
+            }
+            // 'lazuli up' starts a node in the directory of its file.
+            data = named.isBlank() ? Optional.of(home).filter(place -> Files.exists(place.resolve("node.id")))
+                    : Optional.of(DataDirectory.locate(conf.path(), home.resolve(named).toString())).filter(Files::exists);
+            if (data.isPresent()) {
+                id = inspect(conf.path(), data.get(), id, obstacles);
+            }
+        } catch (DataDirectory.MissingDiskException e) {
+            obstacles.add(new Obstacle(Obstacle.Kind.MISSING_DISK, e.getMessage().split(": mount ", 2)[0]));
+        } catch (InvalidPathException e) {
+            obstacles.add(new Obstacle(Obstacle.Kind.CONFIGURATION, "lazuli.node.data-dir is no path: " + e.getReason()));
+        } catch (IOException e) {
+            obstacles.add(new Obstacle(Obstacle.Kind.UNREADABLE_DATA, "its data cannot be read: " + DiskProbe.reason(e)));
+        }
+        return new NodeSite(id.isEmpty() ? String.valueOf(home.getFileName()) : id, conf, data, obstacles, running);
+    }
+
+    /** Returns the node's id. */
+    private static String inspect(Path confFile, Path data, String configuredId, List<Obstacle> obstacles) throws IOException {
+        FormatLevelFile.refusal(data).ifPresent(refusal -> obstacles.add(new Obstacle(Obstacle.Kind.FORMAT_LEVEL, refusal)));
+        if (DataDirectory.wasUsed(confFile, data) && !DataDirectory.hasReplicas(data)) {
+            obstacles.add(new Obstacle(Obstacle.Kind.MISSING_DISK, "its data were in " + data + " and are not there"));
+        }
+        Path idFile = data.resolve("node.id");
+        String kept = Files.notExists(idFile) ? configuredId : Files.readString(idFile).strip();
+        if (!configuredId.isEmpty() && !kept.equals(configuredId)) {
+            obstacles.add(new Obstacle(Obstacle.Kind.OTHER_NODE, "the data in " + data + " belong to '" + kept + "'"));
+        }
+        return configuredId.isEmpty() ? kept : configuredId;
+    }
+
+    NodeSite knownToRun() {
+        return new NodeSite(id, conf, data, obstacles, true);
+    }
+
+    /** Empty for a node without the duty {@code edge}. */
+    Optional<String> adminEndpoint() {
+        return Optional.ofNullable(member().endpoints().get("admin")).map(address -> "http://" + address);
+    }
+
+    Optional<String> adminToken() {
+        return conf.config().map(config -> config.getString("lazuli.admin.token")).filter(token -> !token.isBlank());
+    }
+
+    LogFiles logs() {
+        Path home = DataDirectory.homeOf(conf.path());
+        return new LogFiles(data.orElse(home), home);
+    }
+
+    /** For a node that no status lists. */
+    Facts.Member member() {
+        Map<String, String> endpoints = new LinkedHashMap<>();
+        conf.config().ifPresent(config ->
+                ports(config).forEach((name, port) -> endpoints.put(name, config.getString("lazuli.node.host") + ":" + port)));
+        return new Facts.Member(id, "down", conf.config().map(NodeSite::roles).orElse(Set.of()), endpoints, List.of());
+    }
+
+    /** {@code cloudRuns} says that another node of this directory runs, and so holds the gateway port that they share. */
+    Facts.Directory directory(boolean cloudRuns) {
+        List<Facts.OwnPort> ports =
+                conf.config().filter(config -> !running).map(config -> bind(config, cloudRuns)).orElse(List.of());
+        return new Facts.Directory(
+                conf.path().toString(), running, obstacles, ports, running ? "" : conf.redactor().scrub(LastError.in(logs())));
+    }
+
+    /** In the place of those that the node itself would give. */
+    Facts.Measures measure(String salt) {
+        long reserveBytes = conf.config().map(config -> config.getBytes("lazuli.store.reserve")).orElse(0L);
+        return new Facts.Measures(
+                "", running ? Optional.empty() : Optional.of(JvmFacts.ofThisProcess().forNewProcess(heapBytes())),
+                data.map(place -> DiskProbe.await(DiskProbe.start(place, reserveBytes), place)).orElse(List.of()),
+                Map.of(), List.of(),
+                conf.config().filter(config -> conf.isComplete())
+                        .map(config -> AgreedSetting.valuesOf(config, roles(config).contains("edge"), salt)).orElse(Map.of()));
+    }
+
+    private long heapBytes() {
+        return HEAP.matcher(conf.jvmOptions()).results().reduce((earlier, later) -> later).map(heap -> {
+            String unit = heap.group(2).toLowerCase(Locale.ROOT);
+            return Long.parseLong(heap.group(1)) << (unit.isEmpty() ? 0 : 10 * ("kmg".indexOf(unit) + 1));
+        }).orElse(DEFAULT_HEAP_BYTES);
+    }
+
+    private static Set<String> roles(Config config) {
+        return Set.copyOf(config.getStringList("lazuli.node.roles"));
+    }
+
+    /** Those that its duties need. */
+    private static Map<String, Integer> ports(Config config) {
+        Map<String, Integer> ports = new LinkedHashMap<>();
+        for (String name : PortPlan.ports(1, 0).keySet()) {
+            if (name.equals("cluster") || roles(config).contains(STORAGE_PORTS.contains(name) ? "storage" : "edge")) {
+                ports.put(name, config.getInt("lazuli.ports." + name));
+            }
+        }
+        return ports;
+    }
+
+    private static List<Facts.OwnPort> bind(Config config, boolean cloudRuns) {
+        Map<String, Integer> ports = ports(config);
+        int shared = config.getInt("lazuli.ports.shared-gateway");
+        if (cloudRuns) {
+            ports.remove("gateway", shared);
+        }
+        if (config.getInt("lazuli.ports.metrics") != 0) {
+            ports.put("metrics", config.getInt("lazuli.ports.metrics"));
+        }
+        String bindHost = config.getString("lazuli.node.bind-host");
+        String host = bindHost.isEmpty() ? config.getString("lazuli.node.host") : bindHost;
+        // A wrong address would fail for every port alike.
+        String wrongHost = failureToBind(host, 0);
+        if (!wrongHost.isEmpty()) {
+            return List.of(new Facts.OwnPort("cluster", host, ports.get("cluster"), wrongHost));
+        }
+        return ports.entrySet().stream()
+                .map(port -> new Facts.OwnPort(port.getKey(), host, port.getValue(), failureToBind(host, port.getValue())))
+                .toList();
+    }
+
+    private static String failureToBind(String host, int port) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(InetAddress.getByName(host), port), 1);
+            return "";
+        } catch (UnknownHostException e) {
+            return "the name is not known";
+        } catch (IOException | IllegalArgumentException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.lazuli.cli.doctor;
+
+import java.time.Duration;
+import java.util.Locale;
+
+/** Numbers in the sentences of findings. */
+final class Words {
+
+    private Words() {}
+
+    static String count(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    static String span(long millis) {
+        Duration span = Duration.ofMillis(Math.abs(millis));
+        if (span.toSeconds() < 2) {
+            return span.toMillis() + " ms";
+        }
+        if (span.toMinutes() < 2) {
+            return Math.round(span.toMillis() / 1e3) + " s";
+        }
+        if (span.toHours() < 2) {
+            return Math.round(span.toSeconds() / 60.0) + " minutes";
+        }
+        return span.toDays() < 2
+                ? Math.round(span.toMinutes() / 60.0) + " hours" : Math.round(span.toHours() / 24.0) + " days";
+    }
+
+    static String micros(long micros) {
+        return String.format(Locale.ROOT, "%.1f ms", micros / 1e3);
+    }
+}
