@@ -46,6 +46,8 @@ import io.lazuli.cli.context.ContextChoice;
 import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.demo.DemoCommand;
+import io.lazuli.cli.doctor.DoctorCommand;
+import io.lazuli.cli.doctor.SupportBundleCommand;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.top.TopCommand;
@@ -84,6 +86,7 @@ import picocli.CommandLine.Spec;
             TopCommand.class, ContextCommand.class, CompletionCommand.class,
             UsageCommand.class, BillCommand.class, PricesCommand.class, TagCommand.class, BudgetCommand.class,
             BackupCommand.class, RestoreCommand.class,
+            DoctorCommand.class, SupportBundleCommand.class,
             DemoCommand.class, NodeCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
             RehearseCommand.class
         })
