@@ -46,6 +46,7 @@
           <exclude>**/FaultRunIT.java</exclude>
           <exclude>**/GrowAndShrinkIT.java</exclude>
           <exclude>**/NodeExitIT.java</exclude>
+          <exclude>**/RecoverIT.java</exclude>
           <exclude>**/WrongClockIT.java</exclude>
           <!-- The plugin's default, which this list replaces. -->
           <exclude>**/*$*</exclude>

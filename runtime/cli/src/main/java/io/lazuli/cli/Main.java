@@ -23,6 +23,7 @@ import io.lazuli.cli.command.PrepareCommand;
 import io.lazuli.cli.command.PricesCommand;
 import io.lazuli.cli.command.PsCommand;
 import io.lazuli.cli.command.QueueCommand;
+import io.lazuli.cli.command.RecoverCommand;
 import io.lazuli.cli.command.RehearseCommand;
 import io.lazuli.cli.command.RemoveCommand;
 import io.lazuli.cli.command.RestartCommand;
@@ -71,7 +72,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             RunCommand.class, JobsCommand.class, AskCommand.class, EntitiesCommand.class, NewCommand.class, DevCommand.class,
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
             UsageCommand.class, BillCommand.class, PricesCommand.class, TagCommand.class, BudgetCommand.class,
-            DemoCommand.class, NodeCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
+            DemoCommand.class, NodeCommand.class, RecoverCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
             RehearseCommand.class
         })
 public final class Main implements Runnable, GlobalOptions {

@@ -75,6 +75,7 @@ public final class Main implements Callable<Integer> {
             System.setProperty("lazuli.log.dir", data.resolve("log").toString());
             System.setProperty("lazuli.log.format", new SettingsReader(config).oneOf("lazuli.log.format", "text", "json"));
             try (NodeDirectory directory = NodeDirectory.open(data, settings.configuredId())) {
+                directory.requireCloud(settings.cloudName());
                 Joining joining = joining(settings, directory);
                 noteDisk(directory);
                 if (isCrowded(settings, directory)) {

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * node.id   the node's id, written once     members   cluster addresses of the cloud as last seen
  * store/    replicas                        host/     role packages        log/   logs
  * chunks/   bytes of blobs                  clock    what the node knows of time ({@link TimeMemory})
- * format-level  see {@link NodeFormats}
+ * format-level  see {@link NodeFormats}      cloud-name  only after a recovery
  * </pre>
  */
 final class NodeDirectory implements AutoCloseable {
@@ -99,6 +99,20 @@ final class NodeDirectory implements AutoCloseable {
             Files.deleteIfExists(root.resolve("form"));
         } catch (IOException e) {
             LOG.warn("the file 'form' could not be removed from {}; remove it before the next start", root, e);
+        }
+    }
+
+    /** @throws NodeStartException if this was recovered as a cloud of another name; under the old one, old nodes would be let in */
+    void requireCloud(String name) {
+        Path file = root.resolve(DataDirectory.CLOUD_NAME_FILE);
+        try {
+            String required = Files.exists(file) ? Files.readString(file).strip() : name;
+            if (!required.equals(name)) {
+                throw new NodeStartException("the data in " + root + " were recovered as the cloud " + required + ", not " + name
+                        + ": set lazuli.cloud.name = \"" + required + "\" here and on the nodes that you add");
+            }
+        } catch (IOException e) {
+            throw new NodeStartException("cannot read " + file + ": " + e.getMessage());
         }
     }
 

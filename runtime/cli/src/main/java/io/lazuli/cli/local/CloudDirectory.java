@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
 /** The directory that a cloud of this machine lives in: node <i>n</i> has {@code node-n} in it. */
 public final class CloudDirectory {
 
+    /** Where {@code lazuli recover} builds the first node. */
+    public static final String UNFINISHED_RECOVERY = "unfinished-recovery";
+
     private static final Pattern NODE_DIRECTORY = Pattern.compile("node-([1-9][0-9]?)");
 
     private final Path root;
@@ -82,6 +85,10 @@ public final class CloudDirectory {
 
     /** @param nodes how many the cloud will have */
     LocalNode add(int number, Map<String, Integer> ports, int nodes) {
+        if (Files.exists(root.resolve(UNFINISHED_RECOVERY)) && nodeDirectories().isEmpty()) {
+            throw new CliException("a recovery into " + root + " did not finish; run 'lazuli recover' again, or remove "
+                    + root.resolve(UNFINISHED_RECOVERY) + " to begin an empty cloud");
+        }
         Path directory = root.resolve("node-" + number);
         NodeConf.write(directory, "node-" + number, ports, nodes);
         return new LocalNode(directory, NodeConf.read(directory));

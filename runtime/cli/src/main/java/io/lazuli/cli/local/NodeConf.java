@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,9 @@ import java.util.Optional;
 public record NodeConf(
         String id, String dataDirectory, String host, List<String> roles, List<String> join, Map<String, Integer> ports,
         int sharedGatewayPort, Optional<String> adminToken) {
+
+    /** Beside the files of a recovered cloud's nodes, which include it: the cloud's name, accounts and settings. */
+    public static final String CLOUD_FILE = "cloud.conf";
 
     static final String FILE = "node.conf";
     private static final String SHARED_GATEWAY = "lazuli.ports.shared-gateway";
@@ -147,9 +151,24 @@ public record NodeConf(
         text.append("}\n");
         try {
             DurableFiles.createDirectories(directory);
+            if (inheritCloudFile(directory)) {
+                text.append("include required(\"").append(CLOUD_FILE).append("\")\n");
+            }
             DurableFiles.replace(directory.resolve(FILE), text.toString());
         } catch (IOException e) {
             throw new CliException("cannot write " + directory.resolve(FILE) + ": " + e);
         }
+    }
+
+    /** Copies the {@link #CLOUD_FILE} of another node of the cloud; false if none has one. */
+    private static boolean inheritCloudFile(Path directory) throws IOException {
+        Optional<Path> shared = new CloudDirectory(directory.toAbsolutePath().getParent()).nodeDirectories().stream()
+                .map(node -> node.resolve(CLOUD_FILE)).filter(Files::exists).findFirst();
+        if (shared.isPresent()) {
+            Path fresh = Files.copy(shared.get(), directory.resolve(CLOUD_FILE + ".new"),
+                    StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.moveInto(fresh, directory.resolve(CLOUD_FILE));
+        }
+        return shared.isPresent();
     }
 }

@@ -20,6 +20,9 @@ public final class DataDirectory {
     /** Key whose value is the directory of the configuration file: {@code data-dir = ${lazuli.conf-dir}}. */
     public static final String HERE = "lazuli.conf-dir";
 
+    /** In the directory that {@code lazuli recover} has written: the name that its cloud must have. */
+    public static final String CLOUD_NAME_FILE = "cloud-name";
+
     /** How the files begin in which {@code up} named an absolute path. */
     private static final String WRITTEN_WITH_A_PATH =
             "# Written by 'lazuli up' when it added this node; never overwritten, so edit it freely.";

@@ -37,7 +37,7 @@ import org.rocksdb.WriteBatch;
 final class RowStateMachine implements RaftStateMachine, AutoCloseable {
 
     private static final byte VERSION = 1;
-    private static final byte[] APPLIED_KEY = {0};
+    static final byte[] APPLIED_KEY = {0};
     private static final byte WRITERS = 1;
     private static final RowPage NO_ROWS = new RowPage(List.of(), false);
     private static final int MAX_CACHED_WRITERS = 50_000;

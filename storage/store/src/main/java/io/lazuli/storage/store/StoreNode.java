@@ -41,6 +41,7 @@ import org.slf4j.LoggerFactory;
  * dropped-K/              what is left of a replica that is being deleted
  * outdated-K/             {@link OutdatedReplicas}
  * starts                  {@link Starts}
+ * recovered               until the first start of a {@link RecoveredStore}
  * </pre>
  *
  * <p>What was acknowledged survives in these directories; everything in memory is rebuilt from them. A replica whose
@@ -49,9 +50,9 @@ import org.slf4j.LoggerFactory;
 public final class StoreNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreNode.class);
-    private static final String GROUP_DIRECTORY = "group-";
+    static final String GROUP_DIRECTORY = "group-";
     private static final String DROPPED_DIRECTORY = "dropped-";
-    private static final String INITIAL_PEERS = "initial-peers";
+    static final String INITIAL_PEERS = "initial-peers";
     private static final String INCARNATION = "incarnation";
     private static final long TRANSFER_TIMEOUT_MILLIS = 3_000;
 
@@ -124,6 +125,7 @@ public final class StoreNode implements AutoCloseable {
         try {
             started.roomKeeper.look();
             started.outdated.find();
+            RecoveredStore.adopt(directory, started.self);
             for (Path kept : DurableFiles.list(directory)) {
                 String name = kept.getFileName().toString();
                 if (name.startsWith(DROPPED_DIRECTORY)) {

@@ -114,7 +114,7 @@ public final class ContainerDecisions {
                 ? nowTicks + Ticks.PER_MILLI / 2 : Math.max(nowTicks, state.modifiedTicks() + 1);
     }
 
-    private static String etag(long ticks) {
+    public static String etag(long ticks) {
         return "\"0x" + Long.toHexString(ticks).toUpperCase(Locale.ROOT) + "\"";
     }
 }

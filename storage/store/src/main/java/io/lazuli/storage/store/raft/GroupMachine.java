@@ -34,7 +34,7 @@ final class GroupMachine implements StateMachine {
 
     static final long NOT_LEADING = -1;
     static final String STATE_DIRECTORY = "state";
-    private static final String APPLIED_INDEX_FILE = "applied-index";
+    static final String APPLIED_INDEX_FILE = "applied-index";
     /** A run of entries is flushed and answered when it reaches either bound, so that a long replay stays in bounded memory. */
     private static final int MAX_RUN_ENTRIES = 512;
     private static final int MAX_RUN_BYTES = 8 << 20;
@@ -155,7 +155,7 @@ final class GroupMachine implements StateMachine {
         done.run(status);
     }
 
-    private static List<String> filesBelow(Path root, Path directory) throws IOException {
+    static List<String> filesBelow(Path root, Path directory) throws IOException {
         try (Stream<Path> tree = Files.walk(directory)) {
             return tree.filter(Files::isRegularFile).map(file -> root.relativize(file).toString()).sorted().toList();
         }

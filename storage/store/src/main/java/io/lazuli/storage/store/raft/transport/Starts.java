@@ -6,9 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 
@@ -81,6 +83,17 @@ public final class Starts {
         Starts starts = new Starts(file, random, own, outdated, peers);
         starts.write(own, outdated, peers);
         return starts;
+    }
+
+    /** The ids of the store in {@code directory} and of all stores that it has met; none if it keeps no starts. Only reads. */
+    public static Set<Long> storesKnownIn(Path directory) throws IOException {
+        Path file = directory.resolve(FILE);
+        List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+        Set<Long> stores = new HashSet<>();
+        for (int i = 0; i < lines.size(); i++) {
+            stores.add(Long.valueOf(lines.get(i).split(" ")[i == 0 ? 0 : 1]));
+        }
+        return stores;
     }
 
     StoreStart own() {

@@ -1,0 +1,109 @@
+package io.lazuli.node.recover;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigSyntax;
+import com.typesafe.config.ConfigValueFactory;
+import io.lazuli.cli.local.NodeConf;
+import io.lazuli.cli.local.PortPlan;
+import io.lazuli.kernel.files.DataDirectory;
+import io.lazuli.kernel.files.DurableFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+
+/**
+ * The configuration of the recovered node. {@code node.conf} has what is the node's own. {@code cloud.conf} has the rest of an
+ * old node's file, with its variables unresolved, and a new name of the cloud: by that old nodes are refused on every port.
+ *
+ * @param oldFile empty if none was found
+ * @param cloud what all nodes of the new cloud have alike
+ */
+record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<String, Integer> ports) {
+
+    static final String NODE_FILE = "node.conf";
+    static final String NODE_ID = "node-1";
+    static final String CLOUD_NAME = "lazuli.cloud.name";
+
+    private static final List<String> OF_ONE_NODE = List.of("lazuli.node", "lazuli.ports", "lazuli.join", CLOUD_NAME);
+    private static final String SUFFIX = "-recovered-";
+    /** So that the new name has at most 63. */
+    private static final int MAX_OLD_NAME_CHARS = 40;
+
+    static NewConfig of(Optional<Path> oldFile, Optional<Integer> portOffset) throws IOException {
+        try {
+            Config old = oldFile.map(file -> ConfigFactory.parseFile(file.toFile(),
+                    ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF).setAllowMissing(false))).orElse(ConfigFactory.empty());
+            Config known = old.withFallback(ConfigFactory.defaultReferenceUnresolved())
+                    .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
+            String name = newName(known);
+            Config cloud = old;
+            for (String path : OF_ONE_NODE) {
+                cloud = cloud.withoutPath(path);
+            }
+            return new NewConfig(oldFile, name, cloud.withValue(CLOUD_NAME, ConfigValueFactory.fromAnyRef(name)),
+                    portOffset.isPresent() || oldFile.isEmpty() ? PortPlan.ports(1, portOffset.orElse(0)) : ports(oldFile.get(), known));
+        } catch (ConfigException e) {
+            throw new RecoveryException("cannot use the old configuration: " + e.getMessage() + "; --old-config FILE names another");
+        }
+    }
+
+    private static String newName(Config old) {
+        String name;
+        try {
+            name = old.getString(CLOUD_NAME).replaceFirst(SUFFIX + "[0-9a-f]{8}$", "");
+        } catch (ConfigException.NotResolved fromVariable) {
+            name = "lazuli";
+        }
+        return name.substring(0, Math.min(name.length(), MAX_OLD_NAME_CHARS)) + SUFFIX
+                + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+    }
+
+    /** Those of the old node; of a cloud of {@code lazuli up} those of its first node, which clients know. */
+    private static Map<String, Integer> ports(Path file, Config old) throws IOException {
+        boolean ofUp = Files.readString(file, StandardCharsets.ISO_8859_1).startsWith("# Written by 'lazuli up'");
+        String id = ofUp ? old.getString("lazuli.node.id") : NODE_ID;
+        int number = id.matches("node-[1-9][0-9]?") ? Integer.parseInt(id.substring("node-".length())) : 1;
+        Map<String, Integer> ports = PortPlan.ports(1, 0);
+        ports.replaceAll((name, first) -> old.getInt("lazuli.ports." + name) - (PortPlan.ports(number, 0).get(name) - first));
+        return ports;
+    }
+
+    /** Writes {@code node.conf} last. */
+    void write(Path node) throws IOException {
+        Path shared = Files.createFile(
+                node.resolve(NodeConf.CLOUD_FILE), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(shared, "# Written by 'lazuli recover': what all nodes of this cloud have alike. Keep the cloud's name.\n"
+                + cloud.root().render(ConfigRenderOptions.defaults().setOriginComments(false).setComments(false).setJson(false)));
+        DurableFiles.sync(shared);
+        DurableFiles.replace(node.resolve(NODE_FILE), """
+                # Written by 'lazuli recover'; edit it freely, it is never overwritten.
+                include required("%s")
+                lazuli {
+                  node {
+                    id = "%s"
+                    data-dir = ${%s}
+                    # For several machines: this machine's address. The cloud stores it and the ports at the first start.
+                    host = "127.0.0.1"
+                    # Without "compute" no deployment runs on this node.
+                    roles = [storage, compute, edge]
+                  }
+                  ports {
+                %s  }
+                }
+                """.formatted(NodeConf.CLOUD_FILE, NODE_ID, DataDirectory.HERE, ports.entrySet().stream()
+                .map(port -> "    " + port.getKey() + " = " + port.getValue() + "\n").collect(Collectors.joining())));
+    }
+}

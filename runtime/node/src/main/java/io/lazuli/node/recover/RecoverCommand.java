@@ -1,0 +1,77 @@
+package io.lazuli.node.recover;
+
+import io.lazuli.cli.local.PortPlan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The process of {@code lazuli recover}. Exit codes: 0 reported or recovered, 1 refused or failed, 2 wrong arguments. */
+@Command(name = "lazuli recover", sortOptions = false, description = {
+    "Makes a new cloud of one node from the data directories that are left after a majority was lost for good.",
+    "Says first what may be missing. Without --confirm that is all. The old directories are only read."})
+public final class RecoverCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--from", required = true, arity = "1..*", paramLabel = "NODE-DIR",
+            description = "Data directories of stopped nodes. Name all that are left.")
+    private List<Path> from;
+
+    @Option(names = "--to", paramLabel = "DIR", description = "Directory of the new cloud; new or empty.")
+    private Optional<Path> to = Optional.empty();
+
+    @Option(names = "--confirm", description = "Write the new cloud, and accept the loss of what is missing.")
+    private boolean confirm;
+
+    @Option(names = "--old-config", paramLabel = "FILE",
+            description = "Configuration of an old node, for accounts, admin token and settings (default: NODE-DIR/node.conf).")
+    private Optional<Path> oldConfig = Optional.empty();
+
+    @Option(names = "--port-offset", paramLabel = "K",
+            description = "Number to add to every default port of the new cloud (default: the ports of the old one).")
+    private Optional<Integer> portOffset = Optional.empty();
+
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help message and exit.")
+    private boolean help;
+
+    public static void main(String[] arguments) {
+        System.setProperty("logback.configurationFile", "logback-recover.xml");
+        System.exit(commandLine().execute(arguments));
+    }
+
+    static CommandLine commandLine() {
+        return new CommandLine(new RecoverCommand()).setExecutionExceptionHandler((failure, command, parsed) -> {
+            command.getErr().println("lazuli recover: " + (failure instanceof RecoveryException ? failure.getMessage() : failure));
+            return CommandLine.ExitCode.SOFTWARE;
+        });
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (confirm && to.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--confirm needs --to DIR, the directory of the new cloud");
+        }
+        if (portOffset.filter(offset -> offset < 0 || offset > PortPlan.MAX_OFFSET).isPresent()) {
+            throw new ParameterException(spec.commandLine(), "--port-offset must be 0 to " + PortPlan.MAX_OFFSET);
+        }
+        try (OldNodes nodes = OldNodes.open(from)) {
+            NewConfig config = NewConfig.of(oldConfig.or(nodes::configFile), portOffset);
+            if (to.isPresent()) {
+                Workspace.check(to.get(), nodes.directories());
+            }
+            try (Workspace workspace = confirm ? Workspace.in(to.get()) : Workspace.temporary()) {
+                new Recovery(nodes, config, workspace, spec.commandLine().getOut(), System.currentTimeMillis()).run();
+            }
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,131 @@
+package io.lazuli.node.recover;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.files.DataDirectory;
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.storage.chunk.local.RecoveredChunks;
+import io.lazuli.storage.chunk.node.ChunkSettings;
+import io.lazuli.storage.journal.LostJournals;
+import io.lazuli.storage.partition.blob.service.MissingChunks;
+import io.lazuli.storage.partition.directory.DirectoryKind;
+import io.lazuli.storage.partition.directory.DirectoryRepair;
+import io.lazuli.storage.partition.directory.queues.AccountRepair;
+import io.lazuli.storage.store.RecoveredStore;
+import io.lazuli.storage.store.StoreSettings;
+import io.lazuli.storage.store.SurvivingReplica;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The steps of a recovery: chunks, replicas, repairs, and the node's own files. One that only reports takes the same steps in a
+ * temporary directory, so both say the same.
+ *
+ * <p>The new node gets no file {@code clock}. It then knows nothing of time, and destroys nothing by its age for a day.
+ */
+final class Recovery {
+
+    static final String FORMAT_LEVEL_FILE = "format-level";
+    private static final String REPORT_FILE = "recovery-report.txt";
+
+    private final OldNodes nodes;
+    private final NewConfig config;
+    private final Workspace workspace;
+    private final PrintWriter out;
+    private final long nowMillis;
+    private final boolean writes;
+    private final Config defaults = ConfigFactory.defaultReference();
+
+    Recovery(OldNodes nodes, NewConfig config, Workspace workspace, PrintWriter out, long nowMillis) {
+        this.nodes = nodes;
+        this.config = config;
+        this.workspace = workspace;
+        this.out = out;
+        this.nowMillis = nowMillis;
+        this.writes = workspace.target().isPresent();
+    }
+
+    void run() throws IOException {
+        requireUnderstood(nodes.formatLevel());
+        Path node = workspace.node();
+        Optional<Path> newChunks = writes ? Optional.of(node.resolve("chunks")) : Optional.empty();
+        try (Report report = new Report(out, node.resolve(REPORT_FILE));
+                RecoveredChunks chunks = new RecoveredChunks(workspace.scratch(), newChunks, ChunkSettings.of(defaults).local())) {
+            report.sources(nodes.directories());
+            List<SurvivingReplica> replicas = replicas();
+            List<SurvivingReplica> chosen = choose(replicas, report);
+            for (Path directory : nodes.directories()) {
+                chunks.add(directory.resolve("chunks")).forEach(report::unreadable);
+            }
+            int highestGroup = Math.max(
+                    chunks.tally().highestGroup(), replicas.stream().mapToInt(SurvivingReplica::group).max().orElse(0));
+            try (RecoveredStore store =
+                    RecoveredStore.open(node.resolve("store"), StoreSettings.of(defaults), chosen, highestGroup, !writes)) {
+                int level = Math.max(nodes.formatLevel(), store.formatLevel());
+                requireUnderstood(level);
+                report.groups(store.groups(), replicas, chosen);
+                repair(store, chosen, chunks, report);
+                report.consequences(chunks.tally(), config);
+                if (writes) {
+                    store.finish(level);
+                    chunks.finish();
+                    DurableFiles.replace(node.resolve(FORMAT_LEVEL_FILE), level + "\n");
+                }
+            }
+        }
+        if (writes) {
+            DurableFiles.replace(node.resolve(DataDirectory.CLOUD_NAME_FILE), config.cloudName() + "\n");
+            config.write(node);
+            workspace.publish();
+        }
+        out.println(Report.end(workspace.target(), config, REPORT_FILE));
+        out.flush();
+    }
+
+    private static void requireUnderstood(int level) {
+        FormatLevel.UNDERSTOOD.refusal("this program", level).ifPresent(refusal -> {
+            throw new RecoveryException(refusal);
+        });
+    }
+
+    private List<SurvivingReplica> replicas() throws IOException {
+        List<SurvivingReplica> replicas = new ArrayList<>();
+        for (Path directory : nodes.directories()) {
+            replicas.addAll(SurvivingReplica.in(directory.resolve("store")));
+        }
+        return replicas;
+    }
+
+    private static List<SurvivingReplica> choose(List<SurvivingReplica> replicas, Report report) {
+        List<SurvivingReplica> chosen = replicas.stream().collect(Collectors.groupingBy(SurvivingReplica::group)).values().stream()
+                .flatMap(ofGroup -> SurvivingReplica.newest(ofGroup).stream()).toList();
+        if (chosen.isEmpty()) {
+            replicas.forEach(replica -> report.replica(replica, false));
+            throw new RecoveryException("these directories hold no replica that can be read; restore a backup instead");
+        }
+        return chosen;
+    }
+
+    private void repair(RecoveredStore store, List<SurvivingReplica> chosen, RecoveredChunks chunks, Report report) {
+        report.beginItems();
+        AccountRepair.run(store, report::repair);
+        DirectoryRepair.run(store, DirectoryKind.TABLES, nowMillis, report::repair, table -> { });
+        DirectoryRepair.run(store, DirectoryKind.CONTAINERS, nowMillis, report::repair, container ->
+                container.ranges().forEach(range -> MissingChunks.find(store, range, chunks::holds, (blob, missing) ->
+                        report.blob(container.account() + "/" + container.entry().name() + "/" + blob, missing))));
+        Set<Integer> lost = new TreeSet<>();
+        for (int group = 0; group < store.groups(); group++) {
+            lost.add(group);
+        }
+        chosen.forEach(replica -> lost.remove(replica.group()));
+        LostJournals.count(store, lost).forEach(report::journals);
+    }
+}

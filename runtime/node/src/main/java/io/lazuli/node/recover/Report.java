@@ -1,0 +1,146 @@
+package io.lazuli.node.recover;
+
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.storage.chunk.local.RecoveredChunks;
+import io.lazuli.storage.partition.repair.Repair;
+import io.lazuli.storage.store.SurvivingReplica;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** What a recovery says, line by line as it finds it out: to the person, and into a file. Holds only counts. */
+final class Report implements AutoCloseable {
+
+    private final PrintWriter out;
+    private final Path file;
+    private final PrintWriter kept;
+    private long items;
+    private long lackingBlobs;
+    private long missingChunks;
+
+    Report(PrintWriter out, Path file) throws IOException {
+        this.out = out;
+        this.file = file;
+        this.kept = new PrintWriter(Files.newBufferedWriter(file));
+    }
+
+    void sources(List<Path> directories) {
+        say("Reading all rows and chunks in");
+        directories.forEach(directory -> say("  " + directory));
+    }
+
+    void unreadable(Path extent) {
+        say("  " + extent + " cannot be opened; its chunks are passed over");
+    }
+
+    void groups(int groups, List<SurvivingReplica> replicas, List<SurvivingReplica> chosen) {
+        say("\nGroups");
+        for (int number = 0; number < groups; number++) {
+            int group = number;
+            List<SurvivingReplica> found = replicas.stream().filter(replica -> replica.group() == group).toList();
+            Optional<SurvivingReplica> taken = chosen.stream().filter(replica -> replica.group() == group).findFirst();
+            say("  group " + group + ": " + taken.map(replica -> summary(replica, found.size())).orElse(group == 0
+                    ? "NO REPLICA. All names, deployments, bills and accounts of 'lazuli account create' are lost"
+                    : "NO REPLICA. What it held is lost"));
+            found.forEach(replica -> replica(replica, chosen.contains(replica)));
+        }
+        say("""
+                  Of each group the replica with the highest last term and index is taken, with its whole log.
+                  Acknowledged writes behind its last entry are missing; only the lost disks could tell whether there were any.
+                  Its last entries may never have been committed, so writes that no client saw succeed may be there.\
+                """);
+    }
+
+    private static String summary(SurvivingReplica taken, int found) {
+        return "last entry " + taken.last().index() + " of term " + taken.last().term() + "; replicas found: " + found
+                + (taken.voters() == 0 ? "" : " of " + taken.voters());
+    }
+
+    void replica(SurvivingReplica replica, boolean taken) {
+        say("    " + (taken ? "taken   " : "unused  ") + replica.directory() + ": " + (replica.last().index() == 0 ? "no entry"
+                : "entry " + replica.last().index() + " of term " + replica.last().term() + ", "
+                        + (replica.last().index() - replica.base().index()) + " only in the log")
+                + replica.written().map(time -> ", written " + time.truncatedTo(ChronoUnit.SECONDS)).orElse(""));
+        replica.remarks().forEach(remark -> say("            " + remark));
+    }
+
+    void beginItems() {
+        say("\nQueues, tables, containers and blobs that are known to be affected");
+    }
+
+    void repair(Repair repair) {
+        String where = repair.groups().stream().map(String::valueOf).collect(Collectors.joining(", ", " (group ", ")"));
+        item(repair.noun() + " " + repair.account() + "/" + repair.name() + ": " + switch (repair.outcome()) {
+            case EMPTY -> "its content is lost; it will be empty";
+            case INCOMPLETE -> "a part of its content is lost; the rest will be served";
+            case REJOINED -> "was being changed or moved; the newest rows that are left will be served";
+            case ADOPTED -> "was found without its name, and gets this one";
+        } + (repair.groups().isEmpty() ? "" : where));
+    }
+
+    void blob(String name, int chunks) {
+        lackingBlobs++;
+        missingChunks += chunks;
+        item("blob " + name.replaceAll("\\p{Cntrl}", "?") + ": chunks without a copy: " + chunks);
+    }
+
+    void journals(String deployment, int count) {
+        item("deployment " + deployment + ": journals and shards that are lost and will begin empty: " + count);
+    }
+
+    private void item(String line) {
+        items++;
+        say("  " + line);
+    }
+
+    void consequences(RecoveredChunks.Tally chunks, NewConfig config) {
+        if (items == 0) {
+            say("  none");
+        }
+        say("\nChunks");
+        say("  found: " + chunks.chunks() + " with " + chunks.bytes() + " bytes; damaged copies passed over: " + chunks.damagedCopies());
+        say("  without a copy: " + missingChunks + (lackingBlobs == 0 ? "" : "; blobs that cannot be read whole: " + lackingBlobs));
+        say("\nThe new cloud");
+        say(config.oldFile().map(old -> "  Configured accounts, the admin token and other settings are those of " + old + ".")
+                .orElse("  NO CONFIGURATION was found, so it is in development mode, without configured accounts and admin token."
+                        + "\n  Their data are kept. Name an old node's file with --old-config."));
+        say("""
+                  It has another name, so it refuses the old nodes. Never start those again: they would be a second cloud.
+                  Deployments and their schedules START BY THEMSELVES and may repeat work. To look first, take "compute" out of
+                  the roles in its node.conf.\
+                """);
+    }
+
+    /** @param cloud empty if nothing was written */
+    static String end(Optional<Path> cloud, NewConfig config, String reportFile) {
+        return cloud.map(root -> """
+
+                The cloud %s is in %s, with this report in %s.
+                Start it:      lazuli up --data %2$s
+                Make it safe:  lazuli up --data %2$s --nodes 3
+                For several machines, set lazuli.node.host in %s before the first start.\
+                """.formatted(config.cloudName(), root, Path.of(NewConfig.NODE_ID, reportFile),
+                        root.resolve(NewConfig.NODE_ID).resolve(NewConfig.NODE_FILE)))
+                .orElse("\nNothing was written. To make this cloud, repeat the command with --to DIR --confirm.");
+    }
+
+    private void say(String line) {
+        out.println(line);
+        out.flush();
+        kept.println(line);
+    }
+
+    @Override
+    public void close() throws IOException {
+        kept.close();
+        if (kept.checkError()) {
+            throw new IOException("cannot write " + file);
+        }
+        DurableFiles.sync(file);
+    }
+}

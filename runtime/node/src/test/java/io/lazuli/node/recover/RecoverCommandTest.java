@@ -1,0 +1,134 @@
+package io.lazuli.node.recover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.cli.local.CloudDirectory;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.storage.model.ChunkRun;
+import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.partition.blob.BlobRows;
+import io.lazuli.storage.partition.blob.PageWindow;
+import io.lazuli.storage.partition.range.RangeHeader;
+import io.lazuli.storage.partition.range.RangeRows;
+import io.lazuli.storage.store.RecoveredStore;
+import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.StoreSettings;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The old node has group 1 of two, with a container whose only blob names two chunks that are nowhere. */
+class RecoverCommandTest {
+
+    @TempDir
+    private Path root;
+    private Path old;
+    private Path target;
+
+    @BeforeEach
+    void writeOldNode() throws IOException {
+        old = root.resolve("old");
+        target = root.resolve("new");
+        try (RecoveredStore store =
+                RecoveredStore.open(root.resolve("all"), StoreSettings.of(ConfigFactory.defaultReference()), List.of(), 1, false)) {
+            PartitionId range = new PartitionId(1, PartitionKind.BLOB_RANGE, "acme-1/2");
+            PageWindow pages = new PageWindow(1, List.of(new PageWindow.Slice(0, 512, new ChunkRun(1, 1, 1, 2 << 20), 0)));
+            store.write(range, List.of(
+                    new RowOp.Put(RangeRows.headerKey(range.name()),
+                            new RangeHeader(RangeHeader.State.LIVE, new byte[0], new byte[0]).encode()),
+                    new RowOp.Put(BlobRows.pagesKey("disk", 1, 0), pages.encode())));
+            store.finish(FormatLevel.FIRST);
+        }
+        Files.move(root.resolve("all/group-1"), Files.createDirectories(old.resolve("store")).resolve("group-1"));
+        Files.writeString(old.resolve("store/starts"), "1 1 0 7\n");
+        Files.writeString(old.resolve("members"), "127.0.0.1:25520\n");
+    }
+
+    @Test
+    void withoutConfirmationItOnlySaysWhatIsMissing() {
+        String report = recover(0, "--from", old, "--to", target);
+        for (String said : List.of("group 0: NO REPLICA", "container acme/recovered1: was found without its name",
+                "blob acme/recovered1/disk: chunks without a copy: 2", "NO CONFIGURATION", "Nothing was written")) {
+            assertTrue(report.contains(said), report);
+        }
+        assertFalse(Files.exists(target));
+    }
+
+    @Test
+    void theNewCloudHasAnotherNameAndTheOldAccountsWithTheirVariables() throws IOException {
+        Files.writeString(old.resolve("node.conf"), """
+                lazuli { cloud.name = example, mode = production, node.host = "10.0.0.12", join = ["10.0.0.11:25520"] }
+                lazuli.accounts = [{ name = acme, key1 = ${KEY} }]
+                lazuli.admin.token = "from the file"
+                lazuli.admin.token = ${?TOKEN}
+                lazuli.ports.blob = 8000
+                """);
+        Files.createDirectories(target.resolve(CloudDirectory.UNFINISHED_RECOVERY).resolve("node/store/group-1"));
+        recover(0, "--from", old, "--to", target, "--confirm");
+
+        Path node = target.resolve("node-1");
+        Config config = ConfigFactory.parseFile(node.resolve("node.conf").toFile())
+                .withFallback(ConfigFactory.parseMap(Map.of("KEY", "key", "TOKEN", "token", "lazuli.conf-dir", "here"))).resolve();
+        assertTrue(config.getString("lazuli.cloud.name").startsWith("example-recovered-"));
+        assertEquals(config.getString("lazuli.cloud.name") + "\n", Files.readString(node.resolve("cloud-name")));
+        assertEquals("key", config.getConfigList("lazuli.accounts").getFirst().getString("key1"));
+        assertEquals("token", config.getString("lazuli.admin.token"));
+        assertEquals(8000, config.getInt("lazuli.ports.blob"));
+        assertFalse(config.hasPath("lazuli.join"));
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(node.resolve("cloud.conf"))));
+        assertFalse(Files.exists(target.resolve(CloudDirectory.UNFINISHED_RECOVERY)));
+        assertRefused("is not empty", "--from", old, "--to", target, "--confirm");
+    }
+
+    @Test
+    void itRefusesWhatWouldDoHarm() throws IOException {
+        Path other = Files.createDirectories(root.resolve("other/store/group-1")).getParent().getParent();
+        Files.writeString(other.resolve("store/starts"), "2 1 0 7\n");
+        Files.copy(old.resolve("members"), other.resolve("members"));
+        assertRefused("of different clouds", "--from", old, other);
+        assertRefused("no replica that can be read", "--from", other);
+        assertRefused("which is only read", "--from", old, "--to", old.resolve("within"), "--confirm");
+        assertRefused("holds no data of a storage node", "--from", root);
+        assertTrue(recover(2, "--from", old, "--confirm").contains("--confirm needs --to"));
+        try (FileChannel node = FileChannel.open(old.resolve("node.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            assertTrue(node.lock().isValid());
+            assertRefused("a node runs in", "--from", old);
+        }
+
+        Files.writeString(other.resolve("store/starts"), "2 1 0 7\n127.0.0.1:26000 1 1 7\n");
+        recover(0, "--from", old, other);
+        Files.writeString(other.resolve("format-level"), (FormatLevel.UNDERSTOOD.highest() + 1) + "\n");
+        assertRefused("level", "--from", old, other, "--to", target, "--confirm");
+        assertEquals(List.of(), new CloudDirectory(target).nodes());
+    }
+
+    private static void assertRefused(String cause, Object... arguments) {
+        String said = recover(1, arguments);
+        assertTrue(said.contains(cause), said);
+    }
+
+    private static String recover(int status, Object... arguments) {
+        StringWriter said = new StringWriter();
+        PrintWriter out = new PrintWriter(said, true);
+        int ended = RecoverCommand.commandLine().setOut(out).setErr(out)
+                .execute(Stream.of(arguments).map(Object::toString).toArray(String[]::new));
+        assertEquals(status, ended, said::toString);
+        return said.toString();
+    }
+}

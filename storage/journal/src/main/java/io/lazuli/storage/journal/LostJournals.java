@@ -1,0 +1,30 @@
+package io.lazuli.storage.journal;
+
+import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.RecoveredStore;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Finds the journals and shards of deployments whose {@link JournalLocation} is in a group that a recovered store has lost. */
+public final class LostJournals {
+
+    private static final String LOCATIONS = "sha256:/";
+
+    private LostJournals() {}
+
+    /** How many, by deployment. */
+    public static SortedMap<String, Integer> count(RecoveredStore store, Set<Integer> lostGroups) {
+        SortedMap<String, Integer> lost = new TreeMap<>();
+        store.names(0, PartitionKind.JOURNAL, name -> {
+            if (name.startsWith(LOCATIONS)) {
+                String deployment = name.substring(LOCATIONS.length(), name.indexOf('/', LOCATIONS.length()));
+                store.get(new PartitionId(0, PartitionKind.JOURNAL, name), JournalLocation.KEY).map(JournalLocation::decode)
+                        .filter(location -> lostGroups.contains(location.partition().group()))
+                        .ifPresent(location -> lost.merge(deployment, 1, Integer::sum));
+            }
+        });
+        return lost;
+    }
+}

@@ -1,0 +1,230 @@
+package io.lazuli.storage.store;
+
+import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
+import io.lazuli.storage.store.raft.StoredLog;
+import io.lazuli.storage.store.raft.StoredSnapshot;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/**
+ * A new store of one node, made without Raft from replicas that have survived. While it is open its rows can be read and
+ * changed, so that groups of different ages can be made to agree. {@link #finish} makes a directory of it that
+ * {@link StoreNode} starts. Nothing is kept of the former voters, terms and starts. For one thread; everything blocks.
+ */
+public final class RecoveredStore implements AutoCloseable {
+
+    /** There until the first start, which knows the node's address. */
+    private static final String MARK = "recovered";
+    /** So much of a log is applied in one batch. */
+    private static final int MAX_RUN_BYTES = 8 << 20;
+    private static final int PAGE_ROWS = 1_000;
+
+    private record Group(RowDatabase database, RowStateMachine machine) {}
+
+    private final Path directory;
+    private final boolean trial;
+    private final RocksResources resources;
+    /** By number. */
+    private final List<Group> groups = new ArrayList<>();
+    private int runBytes;
+
+    private RecoveredStore(Path directory, StoreSettings settings, boolean trial) {
+        this.directory = directory;
+        this.trial = trial;
+        this.resources = new RocksResources(settings, 0);
+    }
+
+    /**
+     * Has all groups that group 0 knows of, and all up to {@code highestGroup}. Those without a replica are empty.
+     *
+     * @param replicas at most one for each group; they are only read
+     * @param trial true if it will not be finished: then large files are read where they are, and not copied
+     */
+    public static RecoveredStore open(
+            Path directory, StoreSettings settings, List<SurvivingReplica> replicas, int highestGroup, boolean trial)
+            throws IOException {
+        RecoveredStore store = new RecoveredStore(directory, settings, trial);
+        try {
+            store.addGroup(replicas);
+            List<Integer> numbers = new ArrayList<>(List.of(highestGroup));
+            replicas.forEach(replica -> numbers.add(replica.group()));
+            store.scan(GroupRow.PARTITION, new byte[0], null, row -> numbers.add(GroupRow.decode(row).group()));
+            while (store.groups() <= numbers.stream().max(Integer::compare).orElseThrow()) {
+                store.addGroup(replicas);
+            }
+            return store;
+        } catch (IOException | RuntimeException e) {
+            store.close();
+            throw e;
+        }
+    }
+
+    /** Makes the node that starts a finished store the only voter of each group. Does nothing to any other store. */
+    static void adopt(Path directory, RaftPeer self) throws IOException {
+        Path mark = directory.resolve(MARK);
+        if (!Files.exists(mark)) {
+            return;
+        }
+        for (Path home : DurableFiles.list(directory)) {
+            if (home.getFileName().toString().startsWith(StoreNode.GROUP_DIRECTORY)) {
+                StoredSnapshot.nameVoter(home.resolve("raft"), self);
+            }
+        }
+        Files.delete(mark);
+        io.lazuli.kernel.files.DurableFiles.sync(directory);
+    }
+
+    private void addGroup(List<SurvivingReplica> replicas) throws IOException {
+        int number = groups.size();
+        Optional<SurvivingReplica> replica = replicas.stream().filter(one -> one.group() == number).findFirst();
+        Path rows = home(number).resolve("rows");
+        io.lazuli.kernel.files.DurableFiles.createDirectories(rows);
+        Optional<Path> survived = replica.flatMap(SurvivingReplica::rows);
+        if (survived.isPresent()) {
+            copy(survived.get(), rows.resolve("rows-1"));
+            DurableFiles.replace(rows.resolve("current"), "rows-1");
+        }
+        RowDatabase database = RowDatabase.open(rows, resources);
+        Group group = new Group(database, machineOf(database));
+        groups.add(group);
+        if (replica.isPresent() && replica.get().last().index() > replica.get().base().index()) {
+            replay(replica.get(), group.machine);
+        }
+    }
+
+    /** No hard links: they would tie the new store to the blocks of a disk that is not trusted. */
+    private void copy(Path database, Path target) throws IOException {
+        DurableFiles.createDirectory(target);
+        for (Path file : DurableFiles.list(database)) {
+            Path copy = target.resolve(file.getFileName().toString());
+            if (trial && file.toString().endsWith(".sst")) {
+                Files.createSymbolicLink(copy, file.toAbsolutePath());
+            } else if (Files.isRegularFile(file)) {
+                Files.copy(file, copy);
+                copy.toFile().setWritable(true);
+                io.lazuli.kernel.files.DurableFiles.sync(copy);
+            }
+        }
+    }
+
+    private void replay(SurvivingReplica replica, RowStateMachine machine) throws IOException {
+        try (StoredLog log = StoredLog.open(replica.raft())) {
+            StoredLog.Position reached = log.readBehind(replica.base(), (index, entry) -> {
+                runBytes += entry.remaining();
+                machine.apply(index, entry);
+                if (runBytes >= MAX_RUN_BYTES) {
+                    machine.flushApplied();
+                    runBytes = 0;
+                }
+            });
+            machine.flushApplied();
+            if (!reached.equals(replica.last())) {
+                throw new IOException("the log in " + replica.directory() + " reads differently the second time");
+            }
+        }
+    }
+
+    /** How many there are; their numbers begin with 0. */
+    public int groups() {
+        return groups.size();
+    }
+
+    /** The cloud's format level as group 0 remembers it; 0 if it does not. */
+    public int formatLevel() {
+        return get(FormatRow.PARTITION, FormatRow.KEY).map(value -> FormatRow.decode(value).level()).orElse(0);
+    }
+
+    /** Tells the names of a group's partitions that have rows; of ranges the names of their row spaces. */
+    public void names(int group, PartitionKind kind, Consumer<String> reader) {
+        List<String> page = List.of("");
+        while (!page.isEmpty()) {
+            page = groups.get(group).machine.partitions(kind, page.getLast(), PAGE_ROWS);
+            page.forEach(reader);
+        }
+    }
+
+    public Optional<byte[]> get(PartitionId partition, byte[] key) {
+        return Optional.ofNullable(groups.get(partition.group()).machine.get(PartitionPrefix.of(partition), key));
+    }
+
+    /** Tells the rows in order. @param toExclusive null for the partition's end */
+    public void scan(PartitionId partition, byte[] fromInclusive, byte[] toExclusive, Consumer<Row> reader) {
+        RowStateMachine machine = groups.get(partition.group()).machine;
+        for (byte[] from = fromInclusive; from != null; ) {
+            RowPage page = machine.scan(PartitionPrefix.of(partition), RowRange.ascending(from, toExclusive, PAGE_ROWS));
+            page.rows().forEach(reader);
+            from = page.next();
+        }
+    }
+
+    public void write(PartitionId partition, List<RowOp> ops) {
+        PartitionPrefix prefix = PartitionPrefix.of(partition);
+        try (WriteBatch batch = new WriteBatch()) {
+            for (RowOp op : ops) {
+                switch (op) {
+                    case RowOp.Put put -> batch.put(prefix.rowKey(put.key()), put.value());
+                    case RowOp.Delete delete -> batch.delete(prefix.rowKey(delete.key()));
+                    case RowOp.DeleteRange range -> batch.deleteRange(prefix.rowKey(range.fromInclusive()),
+                            range.toExclusive() == null ? prefix.end() : prefix.rowKey(range.toExclusive()));
+                }
+            }
+            groups.get(partition.group()).database.write(batch);
+        } catch (RocksDBException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Makes everything durable. Only {@link #close} may follow. */
+    public void finish(int formatLevel) throws IOException {
+        if (trial) {
+            throw new IllegalStateException("a trial depends on the files that it was made of");
+        }
+        write(Retirement.PARTITION, List.of(new RowOp.DeleteRange(new byte[0], null)));
+        write(FormatRow.PARTITION, List.of(new RowOp.Put(FormatRow.KEY, new FormatRow(formatLevel, Map.of()).encode())));
+        for (int number = 1; number < groups(); number++) {
+            write(GroupRow.PARTITION, List.of(new GroupRow(number, true, List.of()).put()));
+        }
+        for (int number = 0; number < groups(); number++) {
+            finish(groups.get(number), home(number));
+        }
+        DurableFiles.replace(directory.resolve(MARK), "");
+    }
+
+    private static void finish(Group group, Path home) throws IOException {
+        // What was written here counts as one more entry, so that an empty group has an index, too.
+        try (WriteBatch batch = new WriteBatch()) {
+            batch.put(RowStateMachine.APPLIED_KEY, RowStateMachine.encodeIndex(group.machine.appliedIndex() + 1));
+            group.database.write(batch);
+        } catch (RocksDBException e) {
+            throw new IOException(e);
+        }
+        try (RowStateMachine finished = machineOf(group.database)) {
+            StoredSnapshot.writeFirst(home.resolve("raft"), finished);
+        }
+        DurableFiles.replace(home.resolve(StoreNode.INITIAL_PEERS), "");
+    }
+
+    private static RowStateMachine machineOf(RowDatabase database) {
+        return new RowStateMachine(database, (leading, term) -> { });
+    }
+
+    private Path home(int group) {
+        return directory.resolve(StoreNode.GROUP_DIRECTORY + group);
+    }
+
+    @Override
+    public void close() {
+        groups.forEach(group -> group.machine.close());
+        resources.close();
+    }
+}
