@@ -27,6 +27,7 @@ import io.lazuli.cli.command.PrepareCommand;
 import io.lazuli.cli.command.PricesCommand;
 import io.lazuli.cli.command.PsCommand;
 import io.lazuli.cli.command.QueueCommand;
+import io.lazuli.cli.command.RecoverCommand;
 import io.lazuli.cli.command.RehearseCommand;
 import io.lazuli.cli.command.RemoveCommand;
 import io.lazuli.cli.command.RestartCommand;
@@ -85,8 +86,7 @@ import picocli.CommandLine.Spec;
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
             TopCommand.class, ContextCommand.class, CompletionCommand.class,
             UsageCommand.class, BillCommand.class, PricesCommand.class, TagCommand.class, BudgetCommand.class,
-            BackupCommand.class, RestoreCommand.class,
-            DoctorCommand.class, SupportBundleCommand.class,
+            BackupCommand.class, RestoreCommand.class, RecoverCommand.class, DoctorCommand.class, SupportBundleCommand.class,
             DemoCommand.class, NodeCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
             RehearseCommand.class
         })

@@ -91,6 +91,7 @@ public final class Main implements Callable<Integer> {
             System.setProperty("lazuli.log.format", new SettingsReader(config).oneOf("lazuli.log.format", "text", "json"));
             try (NodeDirectory directory = NodeDirectory.open(data, settings.configuredId())) {
                 warnings.forEach(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
+                directory.requireCloud(settings.cloudName());
                 Joining joining = joining(settings, directory);
                 noteDisk(directory);
                 if (isCrowded(settings, directory)) {
