@@ -1,5 +1,6 @@
 package io.lazuli.admin;
 
+import io.lazuli.backup.remote.TransferServer;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.packages.PackageSource;
 
@@ -8,4 +9,4 @@ public record ManagedCloud(
         CloudView view, FabricService fabric, QueueOperations queues, AccountOperations accounts, PartitionView partitions, ChunkView chunks,
         QuotaOperations quotas, BillingOperations billing,
         BlobSettingsOperations blobSettings, NodeOperations nodes, GatewayView gateways, PackageSource packages, EntityOperations entities,
-        DiagnosisOperations diagnosis) {}
+        DiagnosisOperations diagnosis, TransferServer transfers) {}

@@ -66,7 +66,7 @@ abstract class AdminTest {
 
     AdminApi start(AdminSettings settings) throws Exception {
         return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, new ManagedCloud(cloud, cloud, cloud, accounts, accounts, accounts, null, null, accounts, cloud, cloud,
-                new FakePackages(), null, null),
+                new FakePackages(), null, null, null),
                 new MetricsEndpoint(List.of(), () -> CompletableFuture.completedStage("up 1\n"))));
     }
 

@@ -26,6 +26,7 @@ import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.TimeMemory;
+import io.lazuli.node.backup.NodeBackups;
 import io.lazuli.node.billing.LogExpiry;
 import io.lazuli.node.billing.NodeBilling;
 import io.lazuli.node.billing.StoredDocuments;
@@ -204,6 +205,9 @@ final class NodeStart {
                 new HourlyRows(stores.rowStore()), new StoredDocuments(stores.rowStore(), blocking), leadsStore(storeNode), clock);
         started.push(billing);
         billing.start(config, fabric, warnings, new LogExpiry(logContainers, accounts.names(), cloudAccounts.service(), clock));
+        NodeBackups backups = new NodeBackups(config, new NodeBackups.Dependencies(settings.cloudName(), stores, chunks.store(),
+                services, accounts, cloudAccounts.service(), fabric, packages, blocking, clock), warnings);
+        started.push(backups);
         Monitoring monitoring = startMonitoring(system, web);
         storeNode.ifPresent(replicas -> monitoring.watchStorage(system, replicas, chunkNode.orElseThrow(), stores.rowStore()));
         Informants informants = startInformant(system, roster, monitoring);
@@ -235,7 +239,7 @@ final class NodeStart {
                     view, fabric, new AccountQueues(services.queues(), home), all,
                     new TablePartitions(services.tables(), all, stores.leaderBoard()),
                     new StoredChunks(chunks.upkeep()), quotas, billing, new AccountBlobSettings(services.blobs(), all),
-                    new NodeRetirements(view, stores), gateway, packages, entities.operations(), informants),
+                    new NodeRetirements(view, stores), gateway, packages, entities.operations(), informants, backups.server()),
                     monitoring.endpoint(), monitoring.storageRequests(), usage.quotaGate(), usage.storageRequests(), analytics);
             shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
             new ReadyNotice(system, card()).whenServing(view);

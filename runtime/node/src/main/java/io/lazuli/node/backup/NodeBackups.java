@@ -1,0 +1,64 @@
+package io.lazuli.node.backup;
+
+import com.typesafe.config.Config;
+import io.lazuli.backup.api.BackupSource;
+import io.lazuli.backup.api.ItemKind;
+import io.lazuli.backup.remote.TransferServer;
+import io.lazuli.fabric.account.AccountService;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.node.billing.StoredDocuments;
+import io.lazuli.node.packages.StoredPackages;
+import io.lazuli.security.ConfiguredAccounts;
+import io.lazuli.storage.chunk.ChunkStore;
+import io.lazuli.storage.partition.PartitionSettings;
+import io.lazuli.storage.partition.Partitions;
+import io.lazuli.storage.store.RowStore;
+import io.lazuli.storage.store.Stores;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/** Backups and restores on a node: it serves those that run elsewhere, and makes those of its schedule. */
+public final class NodeBackups implements AutoCloseable {
+
+    /** @param blocking for work that may wait */
+    public record Dependencies(String cloud, Stores stores, ChunkStore chunks, Partitions.Services services,
+            ConfiguredAccounts configured, AccountService accounts, FabricService fabric, StoredPackages packages,
+            Executor blocking, Clock clock) {}
+
+    private final TransferServer server;
+    private final Optional<ScheduledBackups> schedule;
+
+    /** @throws io.lazuli.kernel.SettingsException if {@code lazuli.backup} is wrong */
+    public NodeBackups(Config config, Dependencies cloud, NodeWarnings warnings) {
+        RowStore store = cloud.stores().rowStore();
+        Partitions.Services services = cloud.services();
+        AccountTransfer accounts = new AccountTransfer(store, cloud.configured(), cloud.accounts(), services);
+        Map<ItemKind, ItemTransfer> transfers = Map.of(
+                ItemKind.ACCOUNT, accounts,
+                ItemKind.QUEUE, new QueueTransfer(services.queueImport()),
+                ItemKind.TABLE, new TableTransfer(services.tableImport()),
+                ItemKind.CONTAINER, new ContainerTransfer(services.containerImport(), cloud.stores(), cloud.chunks(),
+                        PartitionSettings.of(config), cloud.blocking(), cloud.clock()),
+                ItemKind.DEPLOYMENT, new DeploymentTransfer(store, cloud.stores().leaderBoard(), cloud.fabric(), cloud.packages()),
+                ItemKind.BILLING, new BillingTransfer(store));
+        BackupSource source =
+                new CloudBackupSource(cloud.cloud(), cloud.stores()::checkpoint, accounts::accounts, transfers, cloud.clock());
+        server = new TransferServer(
+                source, new CloudRestoreTarget(transfers, new RestoreProgress(store, cloud.clock())), System::nanoTime);
+        schedule = ScheduleSettings.of(config).map(settings ->
+                new ScheduledBackups(settings, source, new StoredDocuments(store, cloud.blocking()), warnings, cloud.clock()));
+        schedule.ifPresent(ScheduledBackups::start);
+    }
+
+    public TransferServer server() {
+        return server;
+    }
+
+    @Override
+    public void close() {
+        schedule.ifPresent(ScheduledBackups::close);
+    }
+}
