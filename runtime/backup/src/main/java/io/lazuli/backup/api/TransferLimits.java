@@ -15,8 +15,8 @@ public final class TransferLimits {
     public static final int MAX_READ_BYTES = 1 << 20;
     /** A checkpoint that is not renewed for this long is given up. */
     public static final Duration CHECKPOINT_LEASE = Duration.ofMinutes(5);
-    /** How long after its upload a content may be named by entries. */
-    public static final Duration MAX_CONTENT_AGE = Duration.ofMinutes(10);
+    /** How long after its upload a content may be named by entries. A cloud that allows less says that the import is gone. */
+    public static final Duration MAX_CONTENT_AGE = Duration.ofHours(6);
 
     private TransferLimits() {}
 }
