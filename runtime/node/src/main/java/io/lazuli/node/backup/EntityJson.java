@@ -76,7 +76,8 @@ final class EntityJson {
         for (JsonNode property : member(json, "properties", JsonNode::isArray)) {
             properties.put(text(property, "name"), valueOf(property));
         }
-        if (properties.size() > EntityLimits.MAX_PROPERTIES || EntityLimits.sizeOf(key, properties) > EntityLimits.MAX_ENTITY_BYTES
+        if (properties.size() > EntityLimits.MAX_PROPERTIES
+                || EntityLimits.sizeOf(key, properties) > EntityLimits.MAX_ENTITY_BYTES
                 || properties.keySet().stream().anyMatch(name -> name.length() > EntityLimits.MAX_PROPERTY_NAME_CHARS)) {
             throw new IllegalArgumentException("it exceeds the limits of an entity");
         }

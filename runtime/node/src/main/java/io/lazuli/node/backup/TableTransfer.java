@@ -31,8 +31,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tables with their access policies, and their entities ({@link EntityJson}). An item's location is the table's number. A cursor of
- * entries is the rest of the {@link Slice} that is being read.
+ * Tables with their access policies, and their entities ({@link EntityJson}). An item's location is the table's number. A
+ * cursor of entries is the rest of the {@link Slice} that is being read.
  */
 final class TableTransfer implements ItemTransfer {
 
@@ -120,8 +120,8 @@ final class TableTransfer implements ItemTransfer {
         long latestTicks = 0;
         for (Entry entry : entries) {
             StoredEntity entity = EntityJson.entityOf(entry);
-            rows.add(new Row(
-                    RangeRows.entityKey(entity.key().encode()), RangeRows.entityValue(entity.timestampTicks(), entity.properties())));
+            rows.add(new Row(RangeRows.entityKey(entity.key().encode()),
+                    RangeRows.entityValue(entity.timestampTicks(), entity.properties())));
             latestTicks = Math.max(latestTicks, entity.timestampTicks());
         }
         Staged staged = Staged.parse(handle);

@@ -42,8 +42,8 @@ class EntityJsonTest {
             for (int i = random.nextInt(12); i > 0; i--) {
                 properties.put(text(random, 'A'), value(random));
             }
-            StoredEntity entity = new StoredEntity(new EntityKey(text(random, ' '), text(random, ' ')), random.nextLong(MAX_TICKS),
-                    EntityProperties.encode(properties));
+            StoredEntity entity = new StoredEntity(new EntityKey(text(random, ' '), text(random, ' ')),
+                    random.nextLong(MAX_TICKS), EntityProperties.encode(properties));
 
             StoredEntity back = read(JSON.writeValueAsString(EntityJson.entryOf(entity).value()));
 
@@ -61,7 +61,8 @@ class EntityJsonTest {
     @Test
     void entryThatIsNoEntityIsRefusedWithItsKey() {
         for (String broken : List.of(DOCUMENTED.replace("Edm.Int32", "Edm.Decimal"), DOCUMENTED.replace(":7", ":7.5"),
-                DOCUMENTED.replace("\"p\"", "\"p\\u0000\""), DOCUMENTED.replace("2026-", "x"), DOCUMENTED.replace("993", "x"), "{}")) {
+                DOCUMENTED.replace("\"p\"", "\"p\\u0000\""), DOCUMENTED.replace("2026-", "x"),
+                DOCUMENTED.replace("993", "x"), "{}")) {
             BackupException refusal = assertThrows(BackupException.class, () -> read(broken), broken);
             assertEquals(BackupException.Reason.FAILED, refusal.reason());
             assertTrue(refusal.getMessage().contains("p/r"), refusal.getMessage());
@@ -78,9 +79,11 @@ class EntityJsonTest {
             case INT32 -> new EdmValue.OfInt32(random.nextInt());
             case INT64 -> new EdmValue.OfInt64(random.nextLong());
             case DOUBLE -> new EdmValue.OfDouble(random.nextBoolean()
-                    ? ODD_DOUBLES[random.nextInt(ODD_DOUBLES.length)] : Math.scalb(random.nextGaussian(), random.nextInt(-1070, 1020)));
+                    ? ODD_DOUBLES[random.nextInt(ODD_DOUBLES.length)]
+                    : Math.scalb(random.nextGaussian(), random.nextInt(-1070, 1020)));
             case BOOLEAN -> new EdmValue.OfBoolean(random.nextBoolean());
-            case DATE_TIME -> new EdmValue.OfDateTime(random.nextBoolean() ? random.nextLong(MAX_TICKS) : random.nextInt(2) * MAX_TICKS);
+            case DATE_TIME -> new EdmValue.OfDateTime(
+                    random.nextBoolean() ? random.nextLong(MAX_TICKS) : random.nextInt(2) * MAX_TICKS);
             case GUID -> new EdmValue.OfGuid(new UUID(random.nextLong(), random.nextLong()));
             case BINARY -> {
                 byte[] bytes = new byte[random.nextInt(9)];

@@ -161,7 +161,8 @@ public final class Partitions {
         PartitionedQueueService queueService =
                 new PartitionedQueueService(reads, queues, accounts, caller, requestTimeout, settings.maxRoutes());
         RangeImport tableImport = new RangeImport(DirectoryKind.TABLES, system, reads, tables, caller, requestTimeout, clock);
-        RangeImport containerImport = new RangeImport(DirectoryKind.CONTAINERS, system, reads, blobs, caller, requestTimeout, clock);
+        RangeImport containerImport =
+                new RangeImport(DirectoryKind.CONTAINERS, system, reads, blobs, caller, requestTimeout, clock);
         AbandonedImports.schedule(system, List.of(tableImport, containerImport), () -> leadsDirectories(leaders, self), clock);
         return new Services(
                 queueService,

@@ -35,8 +35,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A table is written to while its ranges split, move between three groups and merge. Then group 0 is frozen after each of the
- * commits, and the other groups after later ones. An export that is whole has each PartitionKey of one moment, and nothing older
- * than what was acknowledged when group 0 was frozen. {@code -Dlazuli.seed} repeats the choices, but not the timing of the actors.
+ * commits, and the other groups after later ones. An export that is whole has each PartitionKey of one moment, and nothing
+ * older than what was acknowledged when group 0 was frozen. {@code -Dlazuli.seed} repeats the choices, but not the timing of
+ * the actors.
  */
 class RangeExportPropertyTest {
 

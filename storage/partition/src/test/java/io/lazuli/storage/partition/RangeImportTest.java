@@ -222,7 +222,8 @@ class RangeImportTest {
         ContainerState state = now(here.blobs().changeContainer(
                 account, "pictures", new ContainerCommand.Create(Map.of(), ContainerState.PublicAccess.NONE)));
         BlobDraft draft = new BlobDraft(BlobHeaders.NONE, Map.of(), null, null, null, false);
-        now(here.blobs().change(account, "pictures", new BlobCommand.PutAppendBlob("b", draft, BlobConditions.NONE, AccountRules.NONE)));
+        now(here.blobs().change(account, "pictures",
+                new BlobCommand.PutAppendBlob("b", draft, BlobConditions.NONE, AccountRules.NONE)));
         return state;
     }
 
@@ -251,7 +252,8 @@ class RangeImportTest {
     }
 
     private static List<RangeRow> ranges(DirectoryKind kind, Staged staged) {
-        return now(new TableDirectoryReader(kind, STORE, directory -> { }).ranges(kind.directoryOf(staged.account()), staged.number()));
+        return now(new TableDirectoryReader(kind, STORE, directory -> { })
+                .ranges(kind.directoryOf(staged.account()), staged.number()));
     }
 
     /** Of all that has ranges. */

@@ -56,7 +56,8 @@ final class ImportPlan {
         if (!request.replace()) {
             return TablePlan.refuse(kind.alreadyExists());
         }
-        return entry.state() == State.DELETED ? closedIfDeleted(entry, swap(appear, current.get())) : replace(appear, current.get());
+        TableEntry old = current.get();
+        return entry.state() == State.DELETED ? closedIfDeleted(entry, swap(appear, old)) : replace(appear, old);
     }
 
     private static TableEntry entryOf(FinishImport request) {
@@ -85,7 +86,8 @@ final class ImportPlan {
             return close(begin, old, swap(appear, old));
         }
         TablePlan refusal = TablePlan.refuse(StorageErrorCode.CONTAINER_HOLDS_IMMUTABLE_BLOBS);
-        return search(old, close(begin, old, search(old, swap(appear, old), giveUp(replacing).answering(refusal.reply()))), refusal);
+        TablePlan whenClosed = search(old, swap(appear, old), giveUp(replacing).answering(refusal.reply()));
+        return search(old, close(begin, old, whenClosed), refusal);
     }
 
     /** What was about to be replaced serves again. */

@@ -111,7 +111,8 @@ final class ServingDirectory {
             case TableDirectoryRequest.DescribeRanges describe -> watch.describe(describe);
             case TableDirectoryRequest.Resume resume -> resume.replyTo().tell(new TableDirectoryReply.Done());
             case TableDirectoryRequest.OfTable misplaced
-                    when TableOperation.isOfContainer(misplaced, incarnation.kind()) != (incarnation.kind() == DirectoryKind.CONTAINERS) ->
+                    when TableOperation.isOfContainer(misplaced, incarnation.kind())
+                            != (incarnation.kind() == DirectoryKind.CONTAINERS) ->
                     refuse(misplaced, StorageErrorCode.INVALID_INPUT);
             case TableDirectoryRequest.RestoreContainer restore when isInUse(TableOperation.deletedKey(restore)) ->
                     refuseBusy(restore);

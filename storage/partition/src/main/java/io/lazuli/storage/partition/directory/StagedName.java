@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of an entry while it is imported: {@code ~name/version~millis~random}, in lower case. No name that a client gives has a
- * tilde. Each import has a name of its own, so a request that comes late cannot touch a later import.
+ * The name of an entry while it is imported: {@code ~name/version~millis~random}, in lower case. No name that a client gives
+ * has a tilde. Each import has a name of its own, so a request that comes late cannot touch a later import.
  */
 public final class StagedName {
 

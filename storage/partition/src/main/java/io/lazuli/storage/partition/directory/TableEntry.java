@@ -20,8 +20,8 @@ public record TableEntry(State state, String name, long number, List<AccessPolic
     static final char BEFORE_VERSION = '\0';
 
     /**
-     * Where a table or container stands. A name can be used again once its entry is gone; the number behind it is then another. CLOSING, DELETED
-     * and REOPENING are of containers alone.
+     * Where a table or container stands. A name can be used again once its entry is gone; the number behind it is then
+     * another. CLOSING, DELETED and REOPENING are of containers alone.
      *
      * <pre>
      * (none) --create--> CREATING --first range initialized--> LIVE --delete--> DELETING --all ranges destroyed--> (none)
@@ -37,8 +37,8 @@ public record TableEntry(State state, String name, long number, List<AccessPolic
      *
      * <p>DELETED is beside the entries that have a name: {@link #key}.
      *
-     * <p>An import has a {@link StagedName} and becomes STAGED in the place of LIVE. What it replaces is REPLACING while its ranges
-     * close ({@link ImportPlan}).
+     * <p>An import has a {@link StagedName} and becomes STAGED in the place of LIVE. What it replaces is REPLACING while
+     * its ranges close ({@link ImportPlan}).
      */
     public enum State {
         CREATING(1),

@@ -20,7 +20,8 @@ final class ImportedRows {
 
     /** The lowest and the highest key without its tag. A range that serves both serves all. */
     static List<byte[]> outerKeys(RangeRequest.Import request) {
-        List<byte[]> keys = request.rows().stream().map(row -> RangeRows.keyOf(row.key())).sorted(Arrays::compareUnsigned).toList();
+        List<byte[]> keys =
+                request.rows().stream().map(row -> RangeRows.keyOf(row.key())).sorted(Arrays::compareUnsigned).toList();
         return keys.isEmpty() ? keys : List.of(keys.getFirst(), keys.getLast());
     }
 

@@ -10,9 +10,9 @@ import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * What the front ends ({@link Write} of tables, {@link Change} of blobs) and the account's directory (all others) ask of a range. {@code entityId} is the text
- * of its partition id. What the directory asks is idempotent, because it asks again after a crash. An empty key is the table's
- * start as {@code low} and its end as {@code high}.
+ * What the front ends ({@link Write} of tables, {@link Change} of blobs) and the account's directory (all others) ask of a
+ * range. {@code entityId} is the text of its partition id. What the directory asks is idempotent, because it asks again after a
+ * crash. An empty key is the table's start as {@code low} and its end as {@code high}.
  */
 public sealed interface RangeRequest extends RangeCommand, WireMessage, Bounceable, DataGrowth, PartitionRequest {
 
@@ -67,8 +67,8 @@ public sealed interface RangeRequest extends RangeCommand, WireMessage, Bounceab
     record FindSplitKey(String entityId, ActorRef<RangeReply> replyTo) implements RangeRequest {}
 
     /**
-     * Gives {@code [at, high)} to {@code upper}, a new range of the same group that serves from then on, in one commit. Answers Done,
-     * also if that was done before.
+     * Gives {@code [at, high)} to {@code upper}, a new range of the same group that serves from then on, in one commit. Answers
+     * Done, also if that was done before.
      */
     record Split(String entityId, byte[] at, String upper, ActorRef<RangeReply> replyTo) implements RangeRequest {}
 
@@ -79,10 +79,11 @@ public sealed interface RangeRequest extends RangeCommand, WireMessage, Bounceab
     record Extend(String entityId, byte[] high, String absorbed, ActorRef<RangeReply> replyTo) implements RangeRequest {}
 
     /**
-     * Copies its rows to {@code target}, a new range of another group, while it goes on serving; then ceases to serve for good and lets
-     * the target serve. Answers Done at the end, also if that was done before. Answers Failed if it has given up: it serves on, and the
-     * target will never serve, a later move needs another one. After any other answer, and after none, nobody knows: ask again, and
-     * leave the target alone until then. For a moment at the end neither of them serves: look up the way anew until one does.
+     * Copies its rows to {@code target}, a new range of another group, while it goes on serving; then ceases to serve for good
+     * and lets the target serve. Answers Done at the end, also if that was done before. Answers Failed if it has given up: it
+     * serves on, and the target will never serve, a later move needs another one. After any other answer, and after none,
+     * nobody knows: ask again, and leave the target alone until then. For a moment at the end neither of them serves: look up
+     * the way anew until one does.
      */
     record Move(String entityId, String target, ActorRef<RangeReply> replyTo) implements RangeRequest {}
 

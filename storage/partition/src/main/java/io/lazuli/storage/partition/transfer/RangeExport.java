@@ -23,9 +23,9 @@ import java.util.Optional;
  * other group at a later moment of its own. Ranges may have split, merged and moved in between, so the headers of the ranges say
  * where rows are, and the directory's map is only a hint.
  *
- * <p>A header that is LIVE, CLOSED or RETIRED stands beside all rows between its bounds, as they were at its group's moment. One
- * that is MOVED stands beside the rows of the hand-over. These lack nothing that was acknowledged before group 0 was frozen if the
- * map still names that range, because writers find the target only through the map. Keys without such a header are in no
+ * <p>A header that is LIVE, CLOSED or RETIRED stands beside all rows between its bounds, as they were at its group's moment.
+ * One that is MOVED stands beside the rows of the hand-over. These lack nothing that was acknowledged before group 0 was frozen
+ * if the map still names that range, because writers find the target only through the map. Keys without such a header are in no
  * checkpoint: their range went from a later one to an earlier one, or was deleted.
  *
  * <p>Keeps nothing. The methods block, and throw what the store fails with.

@@ -129,8 +129,8 @@ public final class RangeImport {
     }
 
     /**
-     * Puts rows, over those with the same keys. They may be of any span, in any order and of any number, and those of one blob may
-     * come in several calls. All are durable at the end; a call that fails may have put some.
+     * Puts rows, over those with the same keys. They may be of any span, in any order and of any number, and those of one blob
+     * may come in several calls. All are durable at the end; a call that fails may have put some.
      *
      * @param rows keys with their tags
      * @param latestTicks the largest Timestamp, version, ETag or content id in them. The ranges give only larger ones afterwards

@@ -52,6 +52,8 @@ class TableDirectoryRowsTest {
                 .add("table", TableDirectoryRows.tableValue(ENTRY))
                 .add("table creating", TableDirectoryRows.tableValue(ENTRY.in(TableEntry.State.CREATING)))
                 .add("table deleting", TableDirectoryRows.tableValue(ENTRY.in(TableEntry.State.DELETING)))
+                .add("table staged", TableDirectoryRows.tableValue(ENTRY.in(TableEntry.State.STAGED)))
+                .add("table replacing", TableDirectoryRows.tableValue(ENTRY.in(TableEntry.State.REPLACING)))
                 .add("work key", DirectoryRows.workKey("orders"))
                 .add("work", DirectoryRows.workValue())
                 .add("range key", range.key())
