@@ -69,7 +69,8 @@ class CommandLineTest {
     void psSaysHowAStoppedDeploymentIsStarted() {
         admin.answers("GET /instances", 200, "{\"instances\":[]}");
         admin.answers("GET /deployments", 200, """
-                {"deployments":[{"name":"mail","stopped":true,"missingSettings":["main.settings.key"]},{"name":"shop","stopped":true}]}""");
+                {"deployments":[{"name":"mail","stopped":true,"missingSettings":["main.settings.key"]},
+                {"name":"shop","stopped":true}]}""");
         assertEquals(0, lazuli("ps"));
         assertEquals(List.of("mail is stopped and lacks secret settings. After 'lazuli set mail main.settings.key=VALUE', "
                 + "'lazuli start mail' starts it.", "shop is stopped. 'lazuli start shop' starts it."), out().lines().toList());

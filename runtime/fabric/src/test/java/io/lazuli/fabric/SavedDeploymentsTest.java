@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class SavedDeploymentsTest {
 
     private static final RoleSpec WORKER = Samples.role("worker", 2);
-    private static final RoleSpec MIGRATION = new RoleSpec("migrate", RoleKind.JOB, "sample.Job", Isolation.SERVICE, 16, 0, Map.of(), 0,
+    private static final RoleSpec MIGRATION = new RoleSpec(
+            "migrate", RoleKind.JOB, "sample.Job", Isolation.SERVICE, 16, 0, Map.of(), 0,
             new RoleOptions(List.of(), "", 0, 0, List.of(), true, 0, 1, new JobOptions("", "UTC", 0, false, 0)));
 
     private DeploymentState state = DeploymentState.absent("shop");

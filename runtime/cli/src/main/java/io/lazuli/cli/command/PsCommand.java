@@ -57,7 +57,8 @@ public final class PsCommand extends CloudCommand {
             return Stream.of(admin.get(deploymentPath(name)));
         }
         try {
-            return json ? Stream.empty() : StreamSupport.stream(admin.get("/deployments").path("deployments").spliterator(), false);
+            return json ? Stream.empty()
+                    : StreamSupport.stream(admin.get("/deployments").path("deployments").spliterator(), false);
         } catch (AdminException e) {
             return Stream.empty();
         }

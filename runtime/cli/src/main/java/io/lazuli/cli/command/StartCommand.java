@@ -44,7 +44,7 @@ public final class StartCommand extends CloudCommand {
         String name = deployment.path("name").asText();
         StringBuilder missing = new StringBuilder();
         deployment.path("missingSettings").forEach(key -> missing.append(' ').append(key.asText()).append("=VALUE"));
-        return name + " is stopped" + (missing.isEmpty() ? ". " : " and lacks secret settings. After 'lazuli set " + name + missing + "', ")
-                + "'lazuli start " + name + "' starts it.";
+        String first = missing.isEmpty() ? ". " : " and lacks secret settings. After 'lazuli set " + name + missing + "', ";
+        return name + " is stopped" + first + "'lazuli start " + name + "' starts it.";
     }
 }

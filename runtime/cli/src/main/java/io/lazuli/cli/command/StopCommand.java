@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code lazuli stop}. */
-@Command(name = "stop", description = "Stops the instances and schedules of deployments. Counts, settings, routes and state stay.")
+@Command(name = "stop", description = "Stops the instances and schedules of deployments. Their settings and state stay.")
 public final class StopCommand extends CloudCommand {
 
     /** More than a role may take to stop. */

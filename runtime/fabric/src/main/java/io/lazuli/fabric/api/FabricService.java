@@ -69,7 +69,7 @@ public interface FabricService {
     /** Notes that an instance has ended its node; one that has ended two runs nowhere until it is restarted. */
     CompletionStage<Void> noteExit(ExitCall call);
 
-    /** Ends the deployment; its name is free again when all its instances have stopped. The first removal decides on its state. */
+    /** Ends the deployment; its name is free when all its instances have stopped. The first removal decides on its state. */
     CompletionStage<StoredState.Fate> remove(String name, StoredState.Disposal disposal);
 
     /** Desired instances with what is known of them, and those that are still stopping, in the order of their keys. */
@@ -121,8 +121,8 @@ public interface FabricService {
             String lastError, int version, boolean staged) {
 
         public InstanceInfo(
-                InstanceKey key, Optional<String> node, Optional<Long> pid, InstancePhase phase, int restartCount, long sinceMillis,
-                String lastError) {
+                InstanceKey key, Optional<String> node, Optional<Long> pid, InstancePhase phase, int restartCount,
+                long sinceMillis, String lastError) {
             this(key, node, pid, phase, restartCount, sinceMillis, lastError, 0, false);
         }
 

@@ -38,19 +38,22 @@ record AccountProperties(
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
     AccountProperties {
-        Stream.of(queueService, tableService, blobService, quota).forEach(part -> Objects.requireNonNull(part, "a part is missing"));
+        Stream.of(queueService, tableService, blobService, quota)
+                .forEach(part -> Objects.requireNonNull(part, "a part is missing"));
     }
 
     /** Blocks. */
     static AccountProperties read(RowStore store, String account) {
         return new AccountProperties(
                 read(store, new PartitionId(0, PartitionKind.ACCOUNT, account)),
-                read(store, DirectoryKind.TABLES.directoryOf(account)), read(store, DirectoryKind.CONTAINERS.directoryOf(account)),
+                read(store, DirectoryKind.TABLES.directoryOf(account)),
+                read(store, DirectoryKind.CONTAINERS.directoryOf(account)),
                 Blocking.await(new StoredQuotas(store).read(account)));
     }
 
     private static ServiceProperties read(RowStore store, PartitionId directory) {
-        return ServiceValues.propertiesOf(Blocking.await(store.get(directory, DirectoryRows.propertiesKey(), ReadPoint.latest())));
+        return ServiceValues.propertiesOf(
+                Blocking.await(store.get(directory, DirectoryRows.propertiesKey(), ReadPoint.latest())));
     }
 
     static AccountProperties of(Item item) {

@@ -75,7 +75,8 @@ public final class AccountTransfer implements ItemTransfer {
             return true;
         }
         Account account = book.accounts().get(name);
-        return account != null ? account.phase() == Account.Phase.ACTIVE : AccountName.isValid(name) && holdsAnything(frozen, name);
+        return account != null ? account.phase() == Account.Phase.ACTIVE
+                : AccountName.isValid(name) && holdsAnything(frozen, name);
     }
 
     /** The directories of a deleted account stay, but they are empty. */

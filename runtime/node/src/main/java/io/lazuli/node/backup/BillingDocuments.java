@@ -107,13 +107,16 @@ record BillingDocuments(StoredDocuments documents) {
 
     /** Keeps the counts of deployments that a budget has stopped here, and webhooks that the backup has left out. */
     private static ObjectNode budgets(Item item, JsonNode present) {
-        ObjectNode book = item.properties().path(BUDGETS) instanceof ObjectNode saved ? saved.deepCopy() : JSON.createObjectNode();
+        ObjectNode book = item.properties().path(BUDGETS) instanceof ObjectNode saved
+                ? saved.deepCopy() : JSON.createObjectNode();
         ObjectNode budgets = book.withObjectProperty(BUDGETS);
         ObjectNode stopped = book.withObjectProperty("stopped");
-        present.path("stopped").properties().forEach(deployment -> stopped.putIfAbsent(deployment.getKey(), deployment.getValue()));
+        present.path("stopped").properties()
+                .forEach(deployment -> stopped.putIfAbsent(deployment.getKey(), deployment.getValue()));
         for (JsonNode name : item.properties().path("budgetsWithWebhook")) {
             String kept = present.path(BUDGETS).path(name.asText()).path("budget").path(WEBHOOK).asText();
-            budgets.required(name.asText()).withObjectProperty("budget").put(WEBHOOK, item.secrets().path(name.asText()).asText(kept));
+            budgets.required(name.asText()).withObjectProperty("budget")
+                    .put(WEBHOOK, item.secrets().path(name.asText()).asText(kept));
         }
         return book;
     }

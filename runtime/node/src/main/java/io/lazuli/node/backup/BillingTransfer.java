@@ -62,7 +62,8 @@ public final class BillingTransfer implements ItemTransfer {
             UsageTotals.Page page =
                     new UsageTotals(rows.store(), rows.groups()).page(HexFormat.of().parseHex(cursor.substring(USAGE.length())));
             return new Page<>(
-                    page.totals().entrySet().stream().map(total -> entry(UsageCounter.ofKey(total.getKey()), total.getValue())).toList(),
+                    page.totals().entrySet().stream()
+                            .map(total -> entry(UsageCounter.ofKey(total.getKey()), total.getValue())).toList(),
                     page.next().map(key -> USAGE + HexFormat.of().formatHex(key)).orElse(""));
         }
         BillingDocuments documents = new BillingDocuments(rows.store());
@@ -105,7 +106,8 @@ public final class BillingTransfer implements ItemTransfer {
                 counters.add(new RowOp.Put(counter.key(), Counters.value(Long.parseLong(text(json, "amount")))));
             } else if (BillingDocuments.isPart(text(json, "part"))) {
                 Blocking.await(attempt.notes().below(PART_NOTES).commit(List.of(new RowOp.Put(
-                        text(json, "part").getBytes(StandardCharsets.UTF_8), text(json, "text").getBytes(StandardCharsets.UTF_8)))));
+                        text(json, "part").getBytes(StandardCharsets.UTF_8),
+                        text(json, "text").getBytes(StandardCharsets.UTF_8)))));
             } else {
                 throw new BackupException(Reason.FAILED, "the billing has no entry '" + entry.key() + "'");
             }

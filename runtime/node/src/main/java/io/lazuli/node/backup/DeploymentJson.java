@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 /** A deployment's item. Settings that look secret are only named in its properties; their values are in its secrets. */
 final class DeploymentJson {
 
-    private static final Pattern SETTING = Pattern.compile("[^.]+\\." + Pattern.quote(Overrides.SETTINGS) + "(.*)", Pattern.DOTALL);
+    private static final Pattern SETTING =
+            Pattern.compile("[^.]+\\." + Pattern.quote(Overrides.SETTINGS) + "(.*)", Pattern.DOTALL);
 
     private DeploymentJson() {}
 

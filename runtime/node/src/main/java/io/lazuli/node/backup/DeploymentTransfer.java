@@ -79,13 +79,13 @@ public final class DeploymentTransfer implements ItemTransfer {
     @Override
     public boolean isWhole(FrozenRows rows, String account) {
         FabricRows frozen = new FabricRows(rows.store());
-        return frozen.deploymentNames().stream().map(frozen::deployment).allMatch(state -> SavedDeployments.of(state)
-                .map(then -> status(state.name()).saved().filter(now -> isSameCode(then, now)).isPresent()).orElse(true));
+        return frozen.deploymentNames().stream().map(frozen::deployment)
+                .allMatch(state -> SavedDeployments.of(state).map(then -> hasSameCodeNow(state.name(), then)).orElse(true));
     }
 
-    private static boolean isSameCode(SavedDeployment one, SavedDeployment other) {
-        return one.createdAtMillis() == other.createdAtMillis()
-                && one.current().packageDigest().equals(other.current().packageDigest());
+    private boolean hasSameCodeNow(String name, SavedDeployment then) {
+        return status(name).saved().filter(now -> now.createdAtMillis() == then.createdAtMillis()
+                && now.current().packageDigest().equals(then.current().packageDigest())).isPresent();
     }
 
     @Override
@@ -112,11 +112,12 @@ public final class DeploymentTransfer implements ItemTransfer {
     /** An earlier version's package may have been collected since, and then the restore drops that version. */
     private List<Entry> packagesOf(String name, SavedDeployment saved) {
         String current = saved.current().packageDigest();
-        Entry last = packages.entry(current).orElseThrow(() -> status(name).saved().filter(now -> isSameCode(saved, now)).isEmpty()
+        Entry last = packages.entry(current).orElseThrow(() -> !hasSameCodeNow(name, saved)
                 ? PackageContents.collected(current)
                 : new BackupException(Reason.FAILED, "the package of deployment '" + name + "' is not stored; deploy it again"));
-        return Stream.concat(saved.versions().stream().map(HistoryEntry::packageDigest).distinct()
-                .filter(digest -> !digest.equals(current)).flatMap(digest -> packages.entry(digest).stream()), Stream.of(last)).toList();
+        Stream<Entry> earlier = saved.versions().stream().map(HistoryEntry::packageDigest).distinct()
+                .filter(digest -> !digest.equals(current)).flatMap(digest -> packages.entry(digest).stream());
+        return Stream.concat(earlier, Stream.of(last)).toList();
     }
 
     @Override
@@ -162,8 +163,8 @@ public final class DeploymentTransfer implements ItemTransfer {
         if (groups.isEmpty()) {
             throw new BackupException(Reason.BUSY, "no group of the store is known to have room");
         }
-        new JournalImport(store, parsed.name(), attempt.notes()).write(
-                JournalJson.batches(entries.stream().filter(entry -> !PackageContents.isPackage(entry)).toList()), groups, random);
+        List<Entry> ofJournals = entries.stream().filter(entry -> !PackageContents.isPackage(entry)).toList();
+        new JournalImport(store, parsed.name(), attempt.notes()).write(JournalJson.batches(ofJournals), groups, random);
     }
 
     @Override
@@ -195,7 +196,12 @@ public final class DeploymentTransfer implements ItemTransfer {
 
     private void create(String name, String requestId, SavedDeployment saved) {
         packages.keep(saved.current().packageDigest());
-        FabricCalls.await(fabric.restores().restore(name, requestId, saved));
+        try {
+            FabricCalls.await(fabric.restores().restore(name, requestId, saved));
+        } catch (BackupException e) {
+            // The controller may not have heard yet that the name is free. The next call sees whether it is.
+            throw e.reason() == Reason.EXISTS ? new BackupException(Reason.BUSY, e.getMessage(), e) : e;
+        }
         LOG.info("deployment '{}' is restored and stopped; settings that it lacks: {}", name, saved.missingSettings());
     }
 

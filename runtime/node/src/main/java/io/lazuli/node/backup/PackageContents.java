@@ -38,7 +38,8 @@ record PackageContents(StoredPackages packages) {
     /** Empty if it is not stored. */
     Optional<Entry> entry(String digest) {
         try {
-            ObjectNode json = JsonNodeFactory.instance.objectNode().put("type", "package").put("package", digest).put("content", 0);
+            ObjectNode json = JsonNodeFactory.instance.objectNode()
+                    .put("type", "package").put("package", digest).put("content", 0);
             Content content = new Content(ID_PREFIX + digest, packages.lengthBytes(digest));
             return Optional.of(new Entry("package/" + digest, json, List.of(content)));
         } catch (NoSuchFileException e) {

@@ -2,6 +2,7 @@ package io.lazuli.node.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -52,6 +53,7 @@ final class FabricCloud {
     static final RestoreOptions KEEP = new RestoreOptions("test", Instant.EPOCH, false);
     static final RestoreOptions REPLACE = new RestoreOptions("test", Instant.EPOCH, true);
 
+    private static final int MAX_TRIES = 1_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     final StorageStack stack;
@@ -114,8 +116,22 @@ final class FabricCloud {
 
     void restore(ItemTransfer transfer, Item item, List<Entry> entries, RestoreOptions options) {
         String handle = fill(transfer, item, entries);
+        for (int tries = 1; !finishes(() -> transfer.finish(handle, item, options)); tries++) {
+            assertTrue(tries < MAX_TRIES, "the cloud stays busy");
+        }
         transfer.finish(handle, item, options);
-        transfer.finish(handle, item, options);
+    }
+
+    private static boolean finishes(Runnable finish) {
+        try {
+            finish.run();
+            return true;
+        } catch (BackupException e) {
+            if (e.reason() != Reason.BUSY) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     static Item renamed(Item item, String name) {

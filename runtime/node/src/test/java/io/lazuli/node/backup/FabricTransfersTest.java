@@ -189,7 +189,8 @@ class FabricTransfersTest {
 
         await(cloud.fabric.updates().set("mail-2", new UpdateService.Change(
                 "set", new Overrides(Map.of("main.settings.password", "new"), true), Set.of(), false, UpdatePolicy.DEFAULT)));
-        cloud.stack.kit.createTestProbe().awaitAssert(Duration.ofMinutes(2), () -> await(cloud.fabric.setStopped("mail-2", false)));
+        cloud.stack.kit.createTestProbe()
+                .awaitAssert(Duration.ofMinutes(2), () -> await(cloud.fabric.setStopped("mail-2", false)));
 
         assertEquals("new", cloud.item(deployments, "", "mail-2").secrets().at("/2/main.settings.password").asText());
     }
@@ -243,7 +244,8 @@ class FabricTransfersTest {
         Item empty = cloud.item(transfer, "", "billing");
         assertFalse(transfer.exists(empty));
         billing.tag(Owner.account("photos"), List.of("team=web"));
-        budgets.set("all", none -> new Budget(Scope.ALL, BigDecimal.TEN, "USD", List.of(), "https://hooks.invalid/hunter2", false));
+        budgets.set("all", none ->
+                new Budget(Scope.ALL, BigDecimal.TEN, "USD", List.of(), "https://hooks.invalid/hunter2", false));
         String part = "charges/2020-01/" + new UUID(1, 2);
         await(documents.update(part, none -> "{}"));
         await(documents.update("charges/2020-01", none -> part));
@@ -279,7 +281,8 @@ class FabricTransfersTest {
     }
 
     private static void deploy(String name) throws IOException {
-        await(cloud.fabric.deploy(name, jar(1_200_000), Map.of("main", 2), Map.of("main", Map.of("password", "hunter2", "size", "2"))));
+        await(cloud.fabric.deploy(name, jar(1_200_000), Map.of("main", 2),
+                Map.of("main", Map.of("password", "hunter2", "size", "2"))));
     }
 
     private static RoleJournal journal(String deployment, String persistenceId) {

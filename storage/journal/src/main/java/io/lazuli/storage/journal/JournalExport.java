@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 public final class JournalExport {
 
     private static final int PAGE_ROWS = 1_000;
-    private static final SnapshotRows.Selection ALL = new SnapshotRows.Selection(0, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
+    private static final SnapshotRows.Selection ALL =
+            new SnapshotRows.Selection(0, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
 
     /**
      * A persistence id or a shard of a deployment.

@@ -117,7 +117,8 @@ public final class JournalImport {
             if (!isAt(noted, found)) {
                 return deleteData(noted);
             }
-            return publishedToo ? unpublish(noted).thenCompose(done -> deleteData(noted)) : CompletableFuture.completedFuture(null);
+            return publishedToo ? unpublish(noted).thenCompose(done -> deleteData(noted))
+                    : CompletableFuture.completedFuture(null);
         }, executor);
     }
 
