@@ -29,7 +29,8 @@ final class DiskRules {
 
     static void judge(Facts.Node node, Diagnosis diagnosis) {
         if (node.measures().disks().isEmpty()) {
-            diagnosis.unchecked(node.id(), node.silence(), Check.DISK_SPEED, Check.DISK_ROOM);
+            diagnosis.unchecked(node.id(), node.directory().isPresent() ? "its data directory was not found" : node.silence(),
+                    Check.DISK_SPEED, Check.DISK_ROOM);
         }
         for (Disk disk : node.measures().disks()) {
             String name = "the disk of " + node.id() + " (" + disk.path() + ")";

@@ -41,6 +41,7 @@ class CommandLineIT {
             rulesForAgesAreSetShownAndCleared(cloud, files);
             rolesAreDeployedScaledRestartedAndRemoved(cloud, files);
             BillingSteps.theRequestsOfAllNodesAreLogged(cloud);
+            DoctorSteps.everyNodeIsExaminedThroughOneOfThem(cloud, files);
             wrongUseIsRefusedInOneLine(cloud);
             aRunningCloudIsLeftAloneAndAKilledNodeStartsAgain(cloud);
             downStopsItWholeAndUpFindsTheDataAgain(cloud);
