@@ -4,24 +4,39 @@ import io.lazuli.backup.api.BackupException;
 import io.lazuli.backup.api.BackupSource;
 import io.lazuli.backup.api.RestoreTarget;
 import io.lazuli.backup.destination.Destination;
+import io.lazuli.backup.work.Throttle;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * The backups in one destination. Calls block and fail with {@link BackupException}. Several processes may use a destination at a
- * time. An interrupt of the calling thread ends a run: it gives up its lock and its checkpoint, and fails with the flag still set.
- * The caller closes the destination. Jackson can print all results as they are.
+ * time. An interrupt of the calling thread ends a run: it gives up its lock and its checkpoint, and fails with the flag still
+ * set. The caller closes the destination. Jackson can print all results as they are.
  */
 public final class Repository {
 
-    public Repository(Destination destination) {}
+    private final Destination destination;
+    private final Tuning tuning;
+
+    public Repository(Destination destination) {
+        this(destination, Tuning.standard());
+    }
+
+    Repository(Destination destination, Tuning tuning) {
+        this.destination = destination;
+        this.tuning = tuning;
+    }
 
     /** Adds a generation. What the destination has, also from an interrupted backup, is not sent again. Removes nothing. */
     public BackupResult backup(BackupSource source, BackupRequest request, Consumer<Progress> progress) {
-        throw new UnsupportedOperationException();
+        return new BackupRun(context(request.rateBytesPerSecond(), progress), source, request).run();
     }
 
     public GenerationList list() {
-        throw new UnsupportedOperationException();
+        Manifests manifests = Manifests.read(destination);
+        return new GenerationList(
+                manifests.readable().stream().map(Manifests.Found::generation).toList(),
+                List.copyOf(manifests.unreadable().values()));
     }
 
     /**
@@ -31,17 +46,20 @@ public final class Repository {
      * @param rateBytesPerSecond 0 for no bound
      */
     public VerifyResult verify(long rateBytesPerSecond, Consumer<Progress> progress) {
-        throw new UnsupportedOperationException();
+        return new Verification(context(rateBytesPerSecond, progress)).run();
     }
 
     /**
-     * Keeps the newest generations of each cloud and selection, and removes what none of them needs. Does not wait for other runs:
-     * see {@link PruneResult#deferred()}.
+     * Keeps the newest generations of each cloud and selection, and removes what none of them needs. Does not wait for other
+     * runs: see {@link PruneResult#deferred()}.
      *
      * @param keep 1 or more
      */
     public PruneResult prune(int keep, Consumer<Progress> progress) {
-        throw new UnsupportedOperationException();
+        if (keep < 1) {
+            throw new BackupException(BackupException.Reason.FAILED, "at least 1 generation must be kept, not " + keep);
+        }
+        return new Removal(context(0, progress), keep).run();
     }
 
     /**
@@ -50,6 +68,11 @@ public final class Repository {
      * @throws BackupException with {@code EXISTS}, before anything is written, if items exist and may not be replaced
      */
     public RestoreResult restore(RestoreTarget target, RestoreRequest request, Consumer<Progress> progress) {
-        throw new UnsupportedOperationException();
+        return RestoreRun.run(context(request.rateBytesPerSecond(), progress), target, request);
+    }
+
+    private RunContext context(long rateBytesPerSecond, Consumer<Progress> progress) {
+        return new RunContext(
+                destination, tuning, new Throttle(tuning.ticker(), rateBytesPerSecond), new Reporter(progress, tuning.ticker()));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * there is one. Without {@code accounts} and {@code items} all of it is restored.
  *
  * @param generation an id
- * @param cloud needed if generations of several clouds fit
+ * @param cloud needed if the destination has generations of several clouds
  * @param at only generations whose interval ended at or before this time
  * @param accounts only these, without deployments and billing
  * @param as a new name for the only account. It gets new keys

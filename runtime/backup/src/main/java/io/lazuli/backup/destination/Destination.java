@@ -1,7 +1,7 @@
 package io.lazuli.backup.destination;
 
 import io.lazuli.backup.api.BackupException;
-import java.nio.file.Path;
+import io.lazuli.backup.work.Ticker;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,10 @@ public interface Destination extends AutoCloseable {
      * @param accountKey Base64; used for a URL without a signature
      */
     static Destination of(String text, Optional<String> accountKey) {
-        throw new UnsupportedOperationException();
+        if (ContainerAddress.resemblesOne(text)) {
+            return new ContainerDestination(ContainerAddress.parse(text), accountKey, Ticker.system());
+        }
+        return FolderDestination.of(text);
     }
 
     /** Creates the folder or the container if it is missing. */

@@ -1,5 +1,6 @@
 package io.lazuli.cli.blob;
 
+import io.lazuli.backup.destination.AccountSignature;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
 import java.io.ByteArrayInputStream;

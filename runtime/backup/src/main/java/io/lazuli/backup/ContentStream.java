@@ -1,0 +1,79 @@
+package io.lazuli.backup;
+
+import io.lazuli.backup.api.Content;
+import io.lazuli.backup.pack.Catalog;
+import io.lazuli.backup.pack.DamageException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Objects;
+import java.util.function.IntConsumer;
+
+/**
+ * The bytes of a content, one part in memory. No byte of a part is given out before its checksum is right. One reader at a time.
+ */
+final class ContentStream extends InputStream {
+
+    private final Catalog catalog;
+    private final Content content;
+    private final IntConsumer onBytes;
+    private byte[] part = new byte[0];
+    private int position;
+    private long nextPart;
+    private volatile RuntimeException failure;
+
+    /** @param onBytes is told of bytes before they are given out, and may wait */
+    ContentStream(Catalog catalog, Content content, IntConsumer onBytes) {
+        this.catalog = catalog;
+        this.content = content;
+        this.onBytes = onBytes;
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+        Objects.checkFromIndexSize(offset, length, into.length);
+        if (length == 0) {
+            return 0;
+        }
+        if (position == part.length && nextPart == Pieces.parts(content)) {
+            return -1;
+        }
+        try {
+            if (position == part.length) {
+                loadPart();
+            }
+            int count = Math.min(length, part.length - position);
+            onBytes.accept(count);
+            System.arraycopy(part, position, into, offset, count);
+            position += count;
+            return count;
+        } catch (RuntimeException e) {
+            failure = e;
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Throws what made reading fail. The reader only saw an {@link IOException}, and may have made something else of it. */
+    void check() {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private void loadPart() {
+        String piece = Pieces.part(content, nextPart);
+        part = new byte[0];
+        position = 0;
+        byte[] bytes = catalog.read(piece);
+        if (bytes.length != Pieces.partBytes(content, nextPart)) {
+            throw new DamageException(piece + " does not have the length that its entry names");
+        }
+        part = bytes;
+        nextPart++;
+    }
+}

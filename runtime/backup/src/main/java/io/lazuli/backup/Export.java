@@ -1,0 +1,179 @@
+package io.lazuli.backup;
+
+import io.lazuli.backup.api.BackupException;
+import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.backup.api.Checkpoint;
+import io.lazuli.backup.api.Content;
+import io.lazuli.backup.api.Entry;
+import io.lazuli.backup.api.Item;
+import io.lazuli.backup.api.ItemKind;
+import io.lazuli.backup.api.Page;
+import io.lazuli.backup.api.TransferJson;
+import io.lazuli.backup.work.Workers;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Reads one checkpoint and turns it into pieces. Several items, and several parts of contents, are read at a time. */
+final class Export implements AutoCloseable {
+
+    private static final int PARALLEL_ITEMS = 4;
+    private static final int MAX_WAITING_ITEMS = 64;
+    private static final int PARALLEL_PARTS = 8;
+
+    private final RunContext context;
+    private final Checkpoint checkpoint;
+    private final PieceSink sink;
+    private final Optional<SecretBox> box;
+    private final LongAdder readBytes;
+    private final Workers itemReaders = new Workers(PARALLEL_ITEMS);
+    private final Workers partReaders = new Workers(PARALLEL_PARTS);
+    private final Map<ItemKind, Totals> totals = new EnumMap<>(ItemKind.class);
+    private final Map<ItemKind, List<String>> lists = new EnumMap<>(ItemKind.class);
+
+    Export(RunContext context, Checkpoint checkpoint, PieceSink sink, Optional<SecretBox> box, LongAdder readBytes) {
+        this.context = context;
+        this.checkpoint = checkpoint;
+        this.sink = sink;
+        this.box = box;
+        this.readBytes = readBytes;
+    }
+
+    /** Returns when the sink has all pieces that the manifest names. */
+    Manifest run(String run, Checkpoint.Info info, List<String> selection) {
+        List<String> accounts = selection.isEmpty() ? info.accounts() : selection;
+        for (ItemKind kind : ItemKind.values()) {
+            if (kind.hasAccount() || selection.isEmpty()) {
+                exportKind(kind, kind.hasAccount() ? accounts : List.of(""));
+            }
+        }
+        partReaders.awaitAll();
+        return new Manifest(Manifest.FORMAT, Manifest.VERSION, run, info.cloud(), info.from().toString(), info.to().toString(),
+                selection, accounts, box.isPresent() ? Generation.Secrets.ENCRYPTED : Generation.Secrets.OMITTED,
+                box.map(SecretBox::encryption).orElse(null), totals, lists);
+    }
+
+    @Override
+    public void close() {
+        itemReaders.close();
+        partReaders.close();
+    }
+
+    private void exportKind(ItemKind kind, List<String> accounts) {
+        StretchCutter list = cutter(Pieces::items);
+        totals.put(kind, Totals.NONE);
+        Workers.InOrder<StoredItem> items = itemReaders.inOrder(MAX_WAITING_ITEMS, stored -> {
+            list.add(StoredItem.keyOf(stored.item()), TransferJson.bytes(stored.toJson()));
+            totals.merge(kind, stored.totals(), Totals::plus);
+        });
+        for (String account : accounts) {
+            forEach(cursor -> checkpoint.items(kind, account, cursor), (Item item) -> items.add(() -> exportItem(item)));
+        }
+        items.finish();
+        lists.put(kind, list.finish());
+    }
+
+    private StoredItem exportItem(Item item) {
+        ItemReader reader = new ItemReader(item);
+        forEach(cursor -> checkpoint.entries(item, cursor), reader::add);
+        boolean hasSecrets = !item.secrets().isEmpty();
+        return new StoredItem(new Item(item.kind(), item.account(), item.name(), item.properties(), TransferJson.object(), ""),
+                hasSecrets, hasSecrets && box.isPresent() ? box.get().encrypt(item) : "", reader.stretches.finish(),
+                reader.hasContents, new Totals(1, reader.entries, reader.bytes));
+    }
+
+    private <T> void forEach(Function<String, Page<T>> listing, Consumer<T> consumer) {
+        String next = "";
+        do {
+            partReaders.check();
+            String cursor = next;
+            Page<T> page = context.tuning().retry().get(() -> listing.apply(cursor));
+            page.values().forEach(consumer);
+            next = page.next();
+        } while (!next.isEmpty());
+    }
+
+    private StretchCutter cutter(Function<String, String> naming) {
+        return new StretchCutter(context.tuning().stretchBytes(),
+                (sha256, lines) -> sink.addStretch(naming.apply(sha256), lines));
+    }
+
+    /** Takes the entries of one item. */
+    private final class ItemReader {
+
+        private final ItemKind kind;
+        private final String activity;
+        private final StretchCutter stretches = cutter(Pieces::entries);
+        private final Set<String> contentsOfKey = new HashSet<>();
+        private String key;
+        private boolean hasContents;
+        private long entries;
+        private long bytes;
+
+        ItemReader(Item item) {
+            kind = item.kind();
+            activity = StoredItem.describe(item);
+        }
+
+        void add(Entry entry) {
+            byte[] json = TransferJson.bytes(TransferJson.toJson(entry));
+            stretches.add(entry.key(), json);
+            entries++;
+            bytes += json.length;
+            count(json.length);
+            if (!entry.key().equals(key) || contentsOfKey.size() > Pieces.MAX_SHARED_CONTENTS) {
+                key = entry.key();
+                contentsOfKey.clear();
+            }
+            for (Content content : entry.contents()) {
+                if (contentsOfKey.add(content.id())) {
+                    hasContents = true;
+                    bytes += content.lengthBytes();
+                    addParts(content);
+                }
+            }
+        }
+
+        private void addParts(Content content) {
+            for (long next = 0; next < Pieces.parts(content); next++) {
+                long part = next;
+                String piece = Pieces.part(content, part);
+                if (sink.needs(piece)) {
+                    partReaders.run(() -> sink.add(piece, readPart(content, part)));
+                } else {
+                    context.reporter().advance(activity, Pieces.partBytes(content, part));
+                }
+            }
+        }
+
+        private byte[] readPart(Content content, long part) {
+            byte[] whole = new byte[Pieces.partBytes(content, part)];
+            int filled = 0;
+            while (filled < whole.length) {
+                long offset = part * Pieces.PART_BYTES + filled;
+                byte[] read = context.tuning().retry().get(() -> checkpoint.read(kind, content, offset));
+                if (read.length == 0) {
+                    throw new BackupException(Reason.FAILED, activity + ": content " + content.id() + " ends at byte " + offset
+                            + " of " + content.lengthBytes());
+                }
+                int taken = Math.min(read.length, whole.length - filled);
+                System.arraycopy(read, 0, whole, filled, taken);
+                filled += taken;
+                count(taken);
+            }
+            return whole;
+        }
+
+        private void count(int lengthBytes) {
+            readBytes.add(lengthBytes);
+            context.reporter().advance(activity, lengthBytes);
+            context.throttle().pay(lengthBytes);
+        }
+    }
+}

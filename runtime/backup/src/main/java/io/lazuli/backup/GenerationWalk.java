@@ -1,0 +1,92 @@
+package io.lazuli.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.backup.api.Content;
+import io.lazuli.backup.api.ItemKind;
+import io.lazuli.backup.api.TransferJson;
+import io.lazuli.backup.pack.Catalog;
+import io.lazuli.backup.pack.DamageException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+
+/** Goes through all pieces that generations name. A stretch that was found whole once is not read again. For one thread. */
+final class GenerationWalk {
+
+    private final Catalog catalog;
+    private final BiPredicate<String, List<Catalog.Copy>> isPresent;
+    /** By the row of the stretch's first copy. */
+    private final BitSet wholeStretches = new BitSet();
+    private Consumer<String> onLost;
+    private long lostPieces;
+
+    /** @param isPresent is asked at least once about each piece that has copies */
+    GenerationWalk(Catalog catalog, BiPredicate<String, List<Catalog.Copy>> isPresent) {
+        this.catalog = catalog;
+        this.isPresent = isPresent;
+    }
+
+    /**
+     * @param onLost is told the name of each piece that is missing or damaged
+     * @return whether the generation is whole
+     */
+    boolean walk(Manifest manifest, Consumer<String> onLost) {
+        this.onLost = onLost;
+        long lostBefore = lostPieces;
+        for (ItemKind kind : ItemKind.values()) {
+            manifest.listsOf(kind).forEach(list -> stretch(list, this::item));
+        }
+        return lostPieces == lostBefore;
+    }
+
+    private void item(JsonNode json) {
+        StoredItem stored = StoredItem.of(json);
+        for (String sha256 : stored.entries()) {
+            if (stored.hasContents()) {
+                stretch(Pieces.entries(sha256), this::entry);
+            } else {
+                visit(Pieces.entries(sha256));
+            }
+        }
+    }
+
+    private void entry(JsonNode json) {
+        for (Content content : TransferJson.entry(json).contents()) {
+            for (long part = 0; part < Pieces.parts(content); part++) {
+                visit(Pieces.part(content, part));
+            }
+        }
+    }
+
+    private void stretch(String piece, Consumer<JsonNode> lines) {
+        if (!visit(piece)) {
+            return;
+        }
+        int row = catalog.copies(piece).getFirst().row();
+        if (wholeStretches.get(row)) {
+            return;
+        }
+        long lostBefore = lostPieces;
+        try {
+            Pieces.forEachLine(catalog, piece, line -> lines.accept(line.json()));
+        } catch (DamageException e) {
+            lose(piece);
+        }
+        wholeStretches.set(row, lostPieces == lostBefore);
+    }
+
+    private boolean visit(String piece) {
+        List<Catalog.Copy> copies = catalog.copies(piece);
+        boolean present = !copies.isEmpty() && isPresent.test(piece, copies);
+        if (!present) {
+            lose(piece);
+        }
+        return present;
+    }
+
+    private void lose(String piece) {
+        lostPieces++;
+        onLost.accept(piece);
+    }
+}

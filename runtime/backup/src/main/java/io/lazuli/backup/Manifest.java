@@ -1,0 +1,44 @@
+package io.lazuli.backup;
+
+import io.lazuli.backup.api.ItemKind;
+import io.lazuli.backup.pack.Sha256;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The file that makes a generation, as its JSON has it. See {@link Generation} for the fields that both have.
+ *
+ * @param run the run that wrote it
+ * @param encryption null if secrets were left out
+ * @param items for each kind the SHA-256 of each stretch of its list of items
+ */
+record Manifest(String format, int version, String run, String cloud, String from, String to, List<String> selection,
+        List<String> accounts, Generation.Secrets secrets, SecretBox.Encryption encryption, Map<ItemKind, Totals> totals,
+        Map<ItemKind, List<String>> items) {
+
+    static final String FORMAT = "lazuli-backup";
+    static final int VERSION = 1;
+
+    /** Names the backups of one cloud and selection, which replace each other: 16 hex digits. */
+    static String seriesOf(String cloud, List<String> selection) {
+        return Sha256.of(cloud + "\n" + String.join("\n", selection)).substring(0, 16);
+    }
+
+    String series() {
+        return seriesOf(cloud, selection);
+    }
+
+    Instant end() {
+        return Instant.parse(to);
+    }
+
+    /** The names of the pieces that list the items of this kind. */
+    List<String> listsOf(ItemKind kind) {
+        return items.getOrDefault(kind, List.of()).stream().map(Pieces::items).toList();
+    }
+
+    Generation describe(String id) {
+        return new Generation(id, cloud, from, to, selection, accounts, secrets, totals);
+    }
+}

@@ -1,0 +1,242 @@
+package io.lazuli.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.backup.api.BackupException;
+import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.backup.api.Item;
+import io.lazuli.backup.api.ItemKind;
+import io.lazuli.backup.api.RestoreOptions;
+import io.lazuli.backup.api.RestoreTarget;
+import io.lazuli.backup.api.RestoreTarget.State;
+import io.lazuli.backup.api.TransferJson;
+import io.lazuli.backup.pack.Catalog;
+import io.lazuli.backup.pack.DamageException;
+import io.lazuli.backup.pack.Sha256;
+import io.lazuli.backup.work.Interrupts;
+import io.lazuli.backup.work.Retry;
+import io.lazuli.backup.work.Workers;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+
+/** One restore. It first asks the cloud about every item, and writes only if nothing stands in the way. */
+final class RestoreRun {
+
+    static final int MAX_TRIES_OF_AN_ITEM = 5;
+    private static final int PARALLEL_QUESTIONS = 8;
+    private static final int PARALLEL_ITEMS = 4;
+    private static final int PARALLEL_UPLOADS = 8;
+
+    private record Answer(StoredItem stored, Item item, State state) {}
+
+    private final RunContext context;
+    private final Retry retry;
+    private final RestoreTarget target;
+    private final RestoreRequest request;
+    private final Manifests.Found generation;
+    private final Optional<String> newName;
+    private final Optional<SecretBox> box;
+    private final Catalog catalog;
+    private final Selection selection;
+    private final String id;
+    private final Semaphore uploadPlaces = new Semaphore(PARALLEL_UPLOADS, true);
+
+    /** By an item's place in the selection. */
+    private final BitSet toRestore = new BitSet();
+    private final Examples conflicts = new Examples();
+    private final Examples needingPassphrase = new Examples();
+    private final Examples damaged = new Examples();
+    private final Map<ItemKind, Totals> restored = new EnumMap<>(ItemKind.class);
+    private final List<String> keptAccounts = new ArrayList<>();
+    private final List<String> withoutSecrets = new ArrayList<>();
+    private final List<String> deployments = new ArrayList<>();
+    private int surveyedItems;
+    private int passedItems;
+    private long skippedItems;
+    private long totalBytes;
+
+    private RestoreRun(RunContext context, RestoreTarget target, RestoreRequest request) {
+        this.context = context;
+        this.retry = context.tuning().retry();
+        this.target = target;
+        this.request = request;
+        this.generation = GenerationChoice.of(Manifests.read(context.destination()), request);
+        this.newName = request.as().filter(name -> !request.accounts().contains(name));
+        SecretBox.Encryption encryption = generation.manifest().encryption();
+        this.box = request.passphrase().filter(given -> encryption != null && !request.withoutSecrets())
+                .map(passphrase -> SecretBox.open(passphrase, encryption));
+        this.catalog = Catalog.load(context.destination());
+        this.selection = new Selection(catalog, generation, request);
+        String identity = selection.identity() + " " + newName.map(name -> "as " + name).orElse("secrets " + box.isPresent());
+        this.id = generation.id() + "-" + Sha256.of(identity).substring(0, 16);
+    }
+
+    static RestoreResult run(RunContext context, RestoreTarget target, RestoreRequest request) {
+        if (request.as().isPresent() && request.accounts().size() != 1) {
+            throw new BackupException(Reason.FAILED, "a new name can be given to exactly one account: name that account");
+        }
+        Manifests.requireAny(context.destination());
+        RunLock lock = new RunLock(context, RunLock.Purpose.RESTORE);
+        try (lock) {
+            return new RestoreRun(context, target, request).run();
+        } catch (DamageException e) {
+            throw new BackupException(
+                    Reason.FAILED, "the backup is damaged: " + e.getMessage() + "; see 'lazuli backup verify'", e);
+        }
+    }
+
+    private RestoreResult run() {
+        survey();
+        context.reporter().begin(totalBytes);
+        try (Workers workers = new Workers(PARALLEL_ITEMS)) {
+            for (ItemKind kind : ItemKind.values()) {
+                selection.forEach(kind, stored -> {
+                    if (toRestore.get(passedItems++)) {
+                        workers.run(() -> restore(stored));
+                    }
+                });
+                workers.awaitAll();
+            }
+        }
+        if (!damaged.isEmpty()) {
+            throw new DamageException("all was restored except " + damaged);
+        }
+        retry.run(() -> target.end(new RestoreOptions(id, generation.manifest().end(), request.replace())));
+        return new RestoreResult(generation.generation(), restored, skippedItems, keptAccounts.stream().sorted().toList(),
+                withoutSecrets.stream().sorted().toList(), deployments.stream().sorted().toList());
+    }
+
+    private void survey() {
+        try (Workers workers = new Workers(PARALLEL_QUESTIONS)) {
+            Workers.InOrder<Answer> answers = workers.inOrder(PARALLEL_QUESTIONS, this::decide);
+            for (ItemKind kind : ItemKind.values()) {
+                selection.forEach(kind, stored -> answers.add(() -> {
+                    Item item = open(stored);
+                    return new Answer(stored, item, stateOf(item));
+                }));
+            }
+            answers.finish();
+        }
+        if (surveyedItems == 0) {
+            throw new BackupException(Reason.FAILED, "generation " + generation.id() + " holds nothing of what was asked for");
+        }
+        if (!needingPassphrase.isEmpty()) {
+            throw new BackupException(Reason.FAILED, "the keys and secrets of " + needingPassphrase
+                    + " are encrypted: give the passphrase, or ask for a restore without secrets");
+        }
+        if (!conflicts.isEmpty()) {
+            throw new BackupException(Reason.EXISTS, "nothing was restored, because the cloud has " + conflicts);
+        }
+    }
+
+    private void decide(Answer answer) {
+        Item item = answer.item();
+        int place = surveyedItems++;
+        context.reporter().advance("looking for " + StoredItem.describe(item), 0);
+        if (answer.state() == State.RESTORED) {
+            skippedItems++;
+            noteRestored(answer.stored(), item);
+        } else if (answer.state() == State.ABSENT || optionsOf(item).replace()) {
+            toRestore.set(place);
+            totalBytes += answer.stored().totals().bytes();
+            if (!answer.stored().encryptedSecrets().isEmpty() && box.isEmpty() && !request.withoutSecrets() && !isRenamed(item)) {
+                needingPassphrase.add(StoredItem.describe(item));
+            }
+        } else if (item.kind() == ItemKind.ACCOUNT) {
+            noteKept(item);
+        } else {
+            conflicts.add(StoredItem.describe(item));
+        }
+    }
+
+    /** Damage to one item does not keep the others from being restored. */
+    private void restore(StoredItem stored) {
+        Item item = open(stored);
+        try {
+            fillUntilItAppears(stored, item);
+            noteRestored(stored, item);
+            synchronized (this) {
+                restored.merge(item.kind(), stored.totals(), Totals::plus);
+            }
+        } catch (DamageException e) {
+            damaged.add(StoredItem.describe(item) + " (" + e.getMessage() + ")");
+        } catch (BackupException e) {
+            if (e.reason() != Reason.EXISTS || item.kind() != ItemKind.ACCOUNT) {
+                throw new BackupException(e.reason(), StoredItem.describe(item) + ": " + e.getMessage(), e);
+            }
+            noteKept(item);
+        }
+    }
+
+    private void fillUntilItAppears(StoredItem stored, Item item) {
+        for (int tries = 1; ; tries++) {
+            try {
+                fill(stored, item);
+                return;
+            } catch (BackupException e) {
+                // The answer to a finish that succeeded may have been lost.
+                if ((e.reason() == Reason.GONE || e.reason() == Reason.EXISTS) && stateOf(item) == State.RESTORED) {
+                    return;
+                }
+                if (e.reason() != Reason.GONE || tries == MAX_TRIES_OF_AN_ITEM) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void fill(StoredItem stored, Item item) {
+        RestoreOptions options = optionsOf(item);
+        String handle = retry.get(() -> target.begin(item, options));
+        try (ItemImport entries = new ItemImport(context, catalog, target, handle, StoredItem.describe(item), uploadPlaces)) {
+            entries.run(stored);
+            retry.run(() -> target.finish(handle, item, options));
+        } catch (RuntimeException e) {
+            Interrupts.cleanUp(() -> target.abort(handle));
+            throw e;
+        }
+    }
+
+    private State stateOf(Item item) {
+        return retry.get(() -> target.state(item, optionsOf(item)));
+    }
+
+    /** The account of a single item is never replaced. */
+    private RestoreOptions optionsOf(Item item) {
+        boolean isProtected = item.kind() == ItemKind.ACCOUNT && selection.isOfSingleItems();
+        return new RestoreOptions(id, generation.manifest().end(), request.replace() && !isProtected);
+    }
+
+    /** As the cloud gets it. */
+    private Item open(StoredItem stored) {
+        Item item = stored.item();
+        if (isRenamed(item)) {
+            String name = item.kind() == ItemKind.ACCOUNT ? newName.orElseThrow() : item.name();
+            return new Item(item.kind(), newName.orElseThrow(), name, item.properties(), TransferJson.object(), "");
+        }
+        boolean canDecrypt = box.isPresent() && !stored.encryptedSecrets().isEmpty();
+        ObjectNode secrets = canDecrypt ? box.get().decrypt(stored) : TransferJson.object();
+        return new Item(item.kind(), item.account(), item.name(), item.properties(), secrets, "");
+    }
+
+    private boolean isRenamed(Item item) {
+        return newName.isPresent() && item.kind().hasAccount();
+    }
+
+    private synchronized void noteKept(Item account) {
+        keptAccounts.add(account.name());
+    }
+
+    private synchronized void noteRestored(StoredItem stored, Item item) {
+        if (stored.hasSecrets() && item.secrets().isEmpty()) {
+            withoutSecrets.add(StoredItem.describe(item));
+        }
+        if (item.kind() == ItemKind.DEPLOYMENT) {
+            deployments.add(item.name());
+        }
+    }
+}

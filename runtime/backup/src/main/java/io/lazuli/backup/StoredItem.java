@@ -1,0 +1,52 @@
+package io.lazuli.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.backup.api.Item;
+import io.lazuli.backup.api.ItemKind;
+import io.lazuli.backup.api.TransferJson;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A line of a generation's list of items.
+ *
+ * @param item without secrets and location
+ * @param encryptedSecrets empty if the item has no secrets, or if they were left out
+ * @param entries the SHA-256 of each stretch of its entries
+ * @param hasContents whether any entry names a content
+ */
+record StoredItem(Item item, boolean hasSecrets, String encryptedSecrets, List<String> entries, boolean hasContents,
+        Totals totals) {
+
+    static StoredItem of(JsonNode json) {
+        return new StoredItem(TransferJson.item(json), json.path("hasSecrets").asBoolean(),
+                json.path("encryptedSecrets").asText(""), TransferJson.list(json.path("entries"), JsonNode::asText),
+                json.path("hasContents").asBoolean(true),
+                new Totals(1, json.path("entryCount").asLong(), json.path("bytes").asLong()));
+    }
+
+    ObjectNode toJson() {
+        ObjectNode json = TransferJson.toJson(item).put("hasSecrets", hasSecrets);
+        if (!encryptedSecrets.isEmpty()) {
+            json.put("encryptedSecrets", encryptedSecrets);
+        }
+        entries.forEach(json.putArray("entries")::add);
+        return json.put("hasContents", hasContents).put("entryCount", totals.entries()).put("bytes", totals.bytes());
+    }
+
+    /** Unique in a generation, such as {@code TABLE/shop/orders}. */
+    static String keyOf(Item item) {
+        return item.kind() + "/" + item.account() + "/" + item.name();
+    }
+
+    /** For a person, such as {@code table shop/orders}. */
+    static String describe(Item item) {
+        boolean isInAccount = item.kind().hasAccount() && item.kind() != ItemKind.ACCOUNT;
+        return describe(item.kind(), isInAccount ? item.account() + "/" + item.name() : item.name());
+    }
+
+    static String describe(ItemKind kind, String name) {
+        return kind.name().toLowerCase(Locale.ROOT) + " " + name;
+    }
+}

@@ -1,0 +1,204 @@
+package io.lazuli.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.backup.RestoreRequest.ItemName;
+import io.lazuli.backup.api.BackupException;
+import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.backup.api.Content;
+import io.lazuli.backup.api.ItemKind;
+import io.lazuli.backup.api.TransferLimits;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class RestoreTest extends RepositoryFixture {
+
+    private final Wish wish = new Wish();
+    private final MemoryCloud target = empty();
+
+    @Test
+    void nothingIsWrittenIfAnItemExistsUnlessItMayBeReplaced() {
+        backup();
+        target.put(ItemKind.DEPLOYMENT, "", "web", List.of());
+        Map<String, String> before = target.data();
+
+        assertEquals(Reason.EXISTS, assertRefused("deployment web", () -> wish.into(target)).reason());
+        assertEquals(before, target.data());
+
+        wish.replace = true;
+        assertEquals(List.of("web"), wish.into(target).deployments());
+        assertEquals(cloud.data(), target.data());
+    }
+
+    @Test
+    void anAccountThatExistsIsKeptAndFilled() {
+        backup();
+        target.put(ItemKind.ACCOUNT, "shop", "shop", List.of());
+        Map<String, String> expected = cloud.data();
+        expected.putAll(target.data());
+
+        assertEquals(List.of("shop"), wish.into(target).keptAccounts());
+        assertEquals(expected, target.data());
+    }
+
+    @Test
+    void oneTableComesBackAloneAndNeverReplacesItsAccount() {
+        backup();
+        wish.items = List.of(new ItemName(ItemKind.TABLE, "oRDERS"));
+        assertEquals(Set.of("ACCOUNT/shop/shop", "TABLE/shop/Orders"), wish.data().keySet());
+
+        target.put(ItemKind.ACCOUNT, "shop", "shop", List.of());
+        target.put(ItemKind.TABLE, "shop", "Orders", List.of());
+        wish.replace = true;
+        wish.passphrase = null;
+
+        assertEquals(List.of("shop"), wish.into(target).keptAccounts());
+        assertEquals(cloud.data().get("TABLE/shop/Orders"), target.data().get("TABLE/shop/Orders"));
+    }
+
+    @Test
+    void aSelectionMustMatchExactlyOneThing() {
+        backup();
+        wish.items = List.of(new ItemName(ItemKind.QUEUE, "jobs"));
+        assertRefused("in shop, wiki", wish::data);
+        wish.accounts = List.of("wiki");
+        assertEquals(Set.of("ACCOUNT/wiki/wiki", "QUEUE/wiki/jobs"), wish.data().keySet());
+        wish.items = List.of(new ItemName(ItemKind.CONTAINER, "photos"));
+        assertRefused("holds no container 'photos' in wiki", wish::data);
+        wish.items = List.of(new ItemName(ItemKind.DEPLOYMENT, "web"));
+        assertEquals(Set.of("DEPLOYMENT//web"), wish.data().keySet());
+        wish.accounts = List.of("blog");
+        assertRefused("no generation holds the account blog", wish::data);
+    }
+
+    @Test
+    void aRenamedAccountGetsNoKeysAndNeedsNoPassphrase() {
+        backup();
+        wish.as = "copy";
+        assertRefused("exactly one account", wish::data);
+        wish.accounts = List.of("wiki");
+        wish.passphrase = null;
+
+        assertEquals(List.of("account copy"), wish.into(target).withoutSecrets());
+        assertEquals(Set.of("ACCOUNT/copy/copy", "QUEUE/copy/jobs"), target.data().keySet());
+        assertTrue(target.items.get("ACCOUNT/copy/copy").item().secrets().isEmpty());
+    }
+
+    @Test
+    void encryptedSecretsNeedTheirPassphraseOrAnExplicitWish() {
+        backup();
+        wish.passphrase = "tea";
+        assertRefused("passphrase is not the one", () -> wish.into(target));
+        wish.passphrase = null;
+        assertRefused("give the passphrase", () -> wish.into(target));
+        assertEquals(Map.of(), target.data());
+
+        wish.passphrase = "cafe\u0301 au lait";
+        assertEquals(cloud.data(), wish.data());
+        wish.passphrase = null;
+        wish.withoutSecrets = true;
+        assertEquals(3, wish.into(target).withoutSecrets().size());
+    }
+
+    @Test
+    void theGenerationIsChosenByTimeAndNeverSilentlyOfAnotherCloud() {
+        Generation first = backup().generation();
+        Generation second = backup().generation();
+        Generation part = backup("wiki").generation();
+        assertEquals(second, wish.into(empty()).generation());
+        wish.accounts = List.of("wiki");
+        assertEquals(part, wish.into(empty()).generation());
+        wish.at = Instant.parse(first.to());
+        assertEquals(first, wish.into(empty()).generation());
+        wish.at = wish.at.minusMillis(1);
+        assertRefused("the oldest ended at " + first.to(), wish::data);
+
+        wish.at = null;
+        Generation other = backup(filled("other"), destination).generation();
+        assertRefused("several clouds (home, other)", wish::data);
+        wish.cloudName = "home";
+        assertEquals(part, wish.into(empty()).generation());
+        assertNotEquals(cloud.data(), restored(destination, other.id()));
+    }
+
+    @Test
+    void aRestoreThatFailedGoesOnWithWhatIsNotFinished() {
+        backup();
+        target.before = call -> {
+            if (call.equals("finish photos")) {
+                throw new BackupException(Reason.FAILED, "the disk is full");
+            }
+        };
+        assertRefused("container shop/photos: the disk is full", () -> wish.into(target));
+        assertEquals(Set.of(), target.begun.keySet());
+        target.before = call -> { };
+
+        assertEquals(5, wish.into(target).skippedItems());
+        assertEquals(cloud.data(), target.data());
+        assertEquals(Reason.EXISTS, assertRefused("queue shop/jobs", () -> wish.into(target)).reason());
+    }
+
+    @Test
+    void busyCallsAreRepeatedAndALostItemIsBegunAgain() {
+        cloud.put(ItemKind.TABLE, "shop", "Orders", rows("order", TransferLimits.MAX_BATCH_ENTRIES + 1));
+        backup();
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        target.before = call -> {
+            if (seen.add(call)) {
+                throw new BackupException(call.startsWith("finish") ? Reason.GONE : Reason.BUSY, "a node was killed");
+            }
+        };
+
+        wish.into(target);
+
+        assertEquals(cloud.data(), target.data());
+    }
+
+    @Test
+    void aContentIsSharedOnlyAmongEntriesWithOneKey() {
+        Content shared = cloud.content(bytes(BLOB_BYTES));
+        setPhotos(List.of(blob("a", shared), blob("a", shared, shared), blob("copy", shared)));
+        backup("shop");
+
+        wish.into(target);
+
+        assertEquals(BLOB_BYTES, cloud.readBytes.get());
+        assertEquals(2 * BLOB_BYTES, target.uploadedBytes.get());
+    }
+
+    @Test
+    void aContentThatHasBecomeTooOldIsUploadedAgain() {
+        backup("shop");
+        AtomicBoolean hasPaused = new AtomicBoolean();
+        target.before = call -> {
+            if (call.equals("write") && target.uploadedBytes.get() > 0 && !hasPaused.getAndSet(true)) {
+                ticker.sleep(TransferLimits.MAX_CONTENT_AGE);
+                throw new BackupException(Reason.BUSY, "no answer");
+            }
+        };
+
+        wish.into(target);
+
+        assertEquals(2L * photos().size() * BLOB_BYTES, target.uploadedBytes.get());
+        assertEquals(cloud.data().get("CONTAINER/shop/photos"), target.data().get("CONTAINER/shop/photos"));
+    }
+
+    @Test
+    void theRateIsKept() {
+        backup();
+        long startNanos = ticker.nanos();
+        wish.rateBytesPerSecond = 10_000;
+
+        wish.into(target);
+
+        assertTrue(ticker.hasPassed(Duration.ofSeconds(target.uploadedBytes.get() / wish.rateBytesPerSecond - 1), startNanos));
+    }
+}
