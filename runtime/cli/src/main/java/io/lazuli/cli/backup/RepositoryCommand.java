@@ -30,7 +30,8 @@ abstract class RepositoryCommand extends CloudCommand {
             try (Destination destination = Destination.of(place, SecretText.of(keyFile, "LAZULI_BACKUP_KEY"))) {
                 return work.apply(new Repository(destination));
             } catch (BackupException e) {
-                throw new CliException(e.getMessage());
+                boolean exists = e.reason() == BackupException.Reason.EXISTS;
+                throw new CliException(e.getMessage() + (exists ? "; --replace overwrites what exists" : ""));
             } finally {
                 console().clearProgress();
             }
