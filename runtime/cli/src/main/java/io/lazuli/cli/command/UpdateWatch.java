@@ -146,8 +146,14 @@ final class UpdateWatch {
                 default -> name + " is being removed";
             });
         }
-        tell(running);
-        printUrls(console, get(CloudCommand.deploymentPath(name)).path("roles"));
+        JsonNode deployment = get(CloudCommand.deploymentPath(name));
+        if (deployment.path("stopped").asBoolean()) {
+            tell(name + " has version " + current);
+            console.print(StartCommand.textOfStopped(deployment));
+        } else {
+            tell(running);
+            printUrls(console, deployment.path("roles"));
+        }
         if (history.path("staged").asInt() != 0) {
             console.print("Version " + history.path("staged").asInt() + " is staged. 'lazuli swap " + name + "' makes it live.");
             printUrls(console, history.path("stagedRoles"));
