@@ -81,7 +81,7 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
     /** What keeps a node from starting. */
     record Obstacle(Kind kind, String detail) {
 
-        enum Kind { CONFIGURATION, VARIABLE, MISSING_DISK, UNREADABLE_DATA, OTHER_NODE, FORMAT_LEVEL }
+        enum Kind { CONFIGURATION, VARIABLE, NO_DATA, MISSING_DISK, UNREADABLE_DATA, OTHER_NODE, FORMAT_LEVEL }
     }
 
     /** An attempt to bind a port of a node. */

@@ -105,12 +105,15 @@ final class NodeRules {
             String remedy = switch (obstacle.kind()) {
                 case CONFIGURATION -> "correct the file or its permissions; 'lazuli up' restores a lost one if it can";
                 case VARIABLE -> "set it where the node is started, and for 'lazuli doctor' too";
+                case NO_DATA -> "nothing, if the node is new; otherwise mount the disk before you start it";
                 case MISSING_DISK -> "mount the disk, or correct lazuli.node.data-dir";
                 case UNREADABLE_DATA -> "run as the user of the node; if that is the case, look after permissions and disk";
                 case OTHER_NODE -> "correct lazuli.node.id or lazuli.node.data-dir";
                 case FORMAT_LEVEL -> "start it with the version of Lazuli that wrote these data, or a newer one";
             };
-            if (obstacle.kind() != Facts.Obstacle.Kind.VARIABLE) {
+            if (obstacle.kind() == Facts.Obstacle.Kind.NO_DATA) {
+                diagnosis.add(WARNING, Check.START, id, id + ": " + obstacle.detail(), "it starts without data", remedy);
+            } else if (obstacle.kind() != Facts.Obstacle.Kind.VARIABLE) {
                 diagnosis.add(FAILURE, Check.START, id, id + ": " + obstacle.detail(), stops, remedy);
             } else if (directory.running()) {
                 diagnosis.unchecked(id, obstacle.detail(), Check.START);

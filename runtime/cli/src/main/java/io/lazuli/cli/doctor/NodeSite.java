@@ -53,6 +53,8 @@ record NodeSite(String id, ConfFile conf, Optional<Path> data, List<Obstacle> ob
                     : Optional.of(DataDirectory.locate(conf.path(), home.resolve(named).toString())).filter(Files::exists);
             if (data.isPresent()) {
                 id = inspect(conf.path(), data.get(), id, obstacles);
+            } else if (!named.isBlank()) {
+                obstacles.add(new Obstacle(Obstacle.Kind.NO_DATA, "its data directory " + named + " does not exist"));
             }
         } catch (DataDirectory.MissingDiskException e) {
             obstacles.add(new Obstacle(Obstacle.Kind.MISSING_DISK, e.getMessage().split(": mount ", 2)[0]));

@@ -29,12 +29,13 @@ public final class Redactor {
     private static final int MIN_SEARCHED_LENGTH = 8;
     private static final Set<String> HARMLESS_VARIABLES = Set.of("PWD", "OLDPWD");
     private static final Pattern SHOWN_VARIABLES = Pattern.compile("(LAZULI|_?JAVA|JDK|LC|MALLOC)_.*|LANG|TZ|PATH");
+    private static final Pattern BEFORE_OPTION = Pattern.compile("(?m)(?<=\\s)(?=[\"']?-[DX])|^");
     /** The first group of each stays. */
     private static final List<Pattern> LOOKS = Stream.of(
-            "(?i)((?:sig|signature|key[12]?|password|pwd|secret|token)(?:=|%3D|%253D)[\"']?)[^\\s&;\"']+",
+            "(?i)((?:sig|signature|key[12]?|password|pwd|secret|token)(?:=|%3D|%253D)[\"']?)[^\\s&;\"']+(?<!\\\\)",
             "(?i)((?:signature|key[12]?|password|secret|token)\\\\?\" ?: ?\\\\?\")[^\"\\\\]+",
             "(Bearer |Basic (?=[A-Za-z0-9+/=]{12})|SharedKey(?:Lite)? [a-z0-9]{1,24}:)[^\\s\"']+",
-            "(://)[^/\\s@\"]{1,500}(?=@)",
+            "(?<!pekko)(://)[^/\\s@\"]{1,500}(?=@)",
             "(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)[A-Za-z0-9+/=\\s\\\\]+",
             "(?<![A-Za-z0-9+/])()[A-Za-z0-9+/]{86}==").map(Pattern::compile).toList();
 
@@ -91,9 +92,9 @@ public final class Redactor {
                 .collect(Collectors.joining());
     }
 
-    /** Options of a JVM. After one with a secret name the rest of its line is hidden up to the next option. */
+    /** Options of a JVM. The value of one with a secret name is hidden up to the next option or the end of its line. */
     public String options(String text) {
-        return scrub(Pattern.compile("(?m)(?<=\\s)(?=[\"']?-[DX])|^").splitAsStream(text).map(option -> {
+        return scrub(BEFORE_OPTION.splitAsStream(text).map(option -> {
             int equals = option.indexOf('=');
             return equals > 0 && Secrets.isSecret(option.substring(0, equals), "")
                     ? option.substring(0, equals + 1) + HIDDEN + option.substring(option.stripTrailing().length()) : option;

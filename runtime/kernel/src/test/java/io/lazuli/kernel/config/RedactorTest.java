@@ -41,7 +41,7 @@ class RedactorTest {
                 "made S3CRET" + Base64.getEncoder().encodeToString(new byte[64]).substring(6))) {
             assertFalse(redactor.scrub(line).contains("S3CRET"), line);
         }
-        String harmless = "10000000 requests of shop in /home/somebody at http://host:10000/shop?comp=list";
+        String harmless = "10000000 requests of shop in /home/somebody at http://host:10000/shop?comp=list, pekko://cloud@host";
         assertEquals(harmless, redactor.scrub(harmless));
     }
 
