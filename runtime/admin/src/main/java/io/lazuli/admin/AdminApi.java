@@ -3,6 +3,7 @@ package io.lazuli.admin;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
@@ -11,6 +12,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,13 +37,15 @@ public final class AdminApi {
     private final AdminSettings settings;
     private final AdminAccess access;
     private final CloudView cloud;
+    private final TransferRoutes transfers;
     private HttpServer server;
     private int requests;
 
-    private AdminApi(AdminSettings settings, CloudView cloud) {
+    private AdminApi(AdminSettings settings, ManagedCloud cloud) {
         this.settings = settings;
         this.access = new AdminAccess(settings.token());
-        this.cloud = cloud;
+        this.cloud = cloud.view();
+        this.transfers = new TransferRoutes(cloud.transfers());
     }
 
     /**
@@ -53,7 +57,7 @@ public final class AdminApi {
     public static CompletionStage<AdminApi> start(
             Vertx vertx, AdminSettings settings, String host, int port, ManagedCloud cloud, MetricsEndpoint metrics) {
         AdminAccess.checkBinding(settings, host);
-        AdminApi api = new AdminApi(settings, cloud.view());
+        AdminApi api = new AdminApi(settings, cloud);
         Router router = api.router(vertx, cloud);
         // Before all others: it has a token and a limit of its own.
         router.route(MetricsEndpoint.PATH).order(-1).handler(context -> metrics.handle(context.request()));
@@ -76,7 +80,8 @@ public final class AdminApi {
 
     /** Accepts nothing more, lets the requests that are under way end for at most {@code stop-timeout}, then closes. */
     public CompletionStage<Void> stop() {
-        return server.shutdown(settings.stopTimeoutMillis(), TimeUnit.MILLISECONDS).toCompletionStage();
+        return server.shutdown(settings.stopTimeoutMillis(), TimeUnit.MILLISECONDS)
+                .onComplete(closed -> transfers.stop()).toCompletionStage();
     }
 
     private Router router(Vertx vertx, ManagedCloud managed) {
@@ -117,6 +122,8 @@ public final class AdminApi {
         routes(router, "/deployments/:name/history", Map.of(HttpMethod.GET, updates::history));
         routes(router, "/deployments/:name/diff", Map.of(HttpMethod.GET, updates::diff));
         routes(router, "/packages/:digest/name", Map.of(HttpMethod.GET, updates::packageName));
+        routes(router, "/deployments/:name/start", Map.of(HttpMethod.POST, deployments::start));
+        routes(router, "/deployments/:name/stop", Map.of(HttpMethod.POST, deployments::stop));
         routes(router, "/deployments/:name/scale", Map.of(HttpMethod.POST, deployments::scale));
         routes(router, "/deployments/:name/instances/:role/:index/restart", Map.of(HttpMethod.POST, deployments::restart));
         routes(router, "/deployments/:name/logs", Map.of(HttpMethod.GET, deployments::log));
@@ -130,12 +137,18 @@ public final class AdminApi {
         routes(router, "/instances", Map.of(HttpMethod.GET, deployments::instances));
         router.put(BASE + "/packages/:digest").handler(context -> serve(context, packages::put, 2 * settings.uploadTimeoutMillis()));
         routes(router, "/packages/:digest", Map.of(HttpMethod.GET, packages::find), "PUT");
-        routes(router, "/queues", Map.of(HttpMethod.GET, queues::list));
-        routes(router, "/queues/:queue", Map.of(HttpMethod.PUT, queues::create, HttpMethod.DELETE, queues::delete));
-        routes(router, "/queues/:queue/messages", Map.of(HttpMethod.POST, queues::put));
-        routes(router, "/queues/:queue/receive", Map.of(HttpMethod.POST, queues::receive));
-        routes(router, "/queues/:queue/peek", Map.of(HttpMethod.GET, queues::peek));
-        routes(router, "/queues/:queue/requeue", Map.of(HttpMethod.POST, queues::requeue));
+        routes(router, "/packages/:digest/settings", Map.of(HttpMethod.GET, packages::settings));
+        routes(router, "/own-account", Map.of(HttpMethod.GET, queues::account));
+        for (String path : List.of("/queues", "/accounts/:account/queues")) {
+            AccountOperations known = managed.accounts();
+            routes(router, path, Map.of(HttpMethod.GET, queues.inAccount(known, QueueRoutes::list)::apply));
+            routes(router, path + "/:queue", Map.of(HttpMethod.PUT, queues.inAccount(known, QueueRoutes::create)::apply,
+                    HttpMethod.DELETE, queues.inAccount(known, QueueRoutes::delete)::apply));
+            routes(router, path + "/:queue/messages", Map.of(HttpMethod.POST, queues.inAccount(known, QueueRoutes::put)::apply));
+            routes(router, path + "/:queue/receive", Map.of(HttpMethod.POST, queues.inAccount(known, QueueRoutes::receive)::apply));
+            routes(router, path + "/:queue/peek", Map.of(HttpMethod.GET, queues.inAccount(known, QueueRoutes::peek)::apply));
+            routes(router, path + "/:queue/requeue", Map.of(HttpMethod.POST, queues.inAccount(known, QueueRoutes::requeue)::apply));
+        }
         routes(router, "/accounts", Map.of(HttpMethod.GET, accounts::list));
         routes(router, "/accounts/:account", Map.of(HttpMethod.PUT, accounts::create, HttpMethod.DELETE, accounts::delete));
         routes(router, "/accounts/:account/blob-settings", Map.of(
@@ -156,6 +169,8 @@ public final class AdminApi {
         routes(router, "/diagnosis/:node/:topic", Map.of(HttpMethod.GET, diagnosis::ask));
         routes(router, "/stopping", Map.of(HttpMethod.POST, nodes::stopping));
         billingRoutes(router, new BillingRoutes(managed.billing(), managed.fabric(), managed.accounts()));
+        router.put(BASE + "/transfer/:operation").handler(context -> transfers.serve(context)
+                .onSuccess(bytes -> send(context, bytes)).onFailure(failure -> fail(context, failure)));
         routes(router, "/chunks", Map.of(HttpMethod.GET, chunks::list));
         routes(router, "/partitions", Map.of(HttpMethod.GET, partitions::list));
         router.errorHandler(400, context -> fail(context, AdminErrors.invalid("the request is malformed; check how its path and query are encoded")));
@@ -224,6 +239,13 @@ public final class AdminApi {
 
     private static void fail(RoutingContext context, Throwable failure) {
         send(context, AdminErrors.answer(failure));
+    }
+
+    private static void send(RoutingContext context, Buffer bytes) {
+        if (!context.response().closed()) {
+            context.response().putHeader(HttpHeaders.CONTENT_TYPE, "application/octet-stream")
+                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-store").end(bytes);
+        }
     }
 
     private static void send(RoutingContext context, Answer answer) {

@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.JobService;
+import io.lazuli.fabric.api.RestoreService;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.gateway.feed.CloudRequestLog;
@@ -135,6 +136,16 @@ final class FakeCloud implements CloudView, FabricService, QueueOperations, Node
     }
 
     @Override
+    public RestoreService restores() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Void> setStopped(String name, boolean stopped) {
+        return answer((stopped ? "stop " : "start ") + name, null);
+    }
+
+    @Override
     public CompletionStage<Void> restart(InstanceKey instance) {
         return answer("restart " + instance, null);
     }
@@ -159,6 +170,17 @@ final class FakeCloud implements CloudView, FabricService, QueueOperations, Node
     @Override
     public CompletionStage<LogText> readLog(InstanceKey instance, long offset, int maxBytes) {
         return answer("log " + instance + " " + offset + " " + maxBytes, new LogText(instance, 12, "hello\n"));
+    }
+
+    @Override
+    public String account() {
+        return "own";
+    }
+
+    @Override
+    public QueueOperations of(String account) {
+        calls.add("in " + account);
+        return this;
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,17 @@ class CommandLineTest {
         List<String> lines = out().lines().toList();
         assertTrue(lines.get(1).matches("wc/counter/0 +Failed +- +- +0 +[0-9]+d +" + reason), lines.get(1));
         assertTrue(lines.get(2).endsWith(reason.substring(0, 79) + "…"), lines.get(2));
+    }
+
+    @Test
+    void psSaysHowAStoppedDeploymentIsStarted() {
+        admin.answers("GET /instances", 200, "{\"instances\":[]}");
+        admin.answers("GET /deployments", 200, """
+                {"deployments":[{"name":"mail","stopped":true,"missingSettings":["main.settings.key"]},
+                {"name":"shop","stopped":true}]}""");
+        assertEquals(0, lazuli("ps"));
+        assertEquals(List.of("mail is stopped and lacks secret settings. After 'lazuli set mail main.settings.key=VALUE', "
+                + "'lazuli start mail' starts it.", "shop is stopped. 'lazuli start shop' starts it."), out().lines().toList());
     }
 
     @Test
@@ -276,13 +288,13 @@ class CommandLineTest {
 
     @Test
     void anEndpointThatIsNoUrlIsRefusedInOneLine() {
-        assertEquals(1, run("ps", "--endpoint", "localhost:10080"));
-        assertTrue(err().startsWith("lazuli: 'localhost:10080' is not the URL"), err());
+        assertEquals(1, run("ps", "--endpoint", "localhost:port"));
+        assertTrue(err().startsWith("lazuli: 'localhost:port' is not the URL"), err());
     }
 
     @Test
     void theListOfCommandsHasWholeSentences() {
-        assertEquals(0, new CommandLine(new Main(null)).getSubcommands().values().stream()
+        assertEquals(0, new CommandLine(new Main(null, Map.of())).getSubcommands().values().stream()
                 .map(command -> command.getCommandSpec().usageMessage())
                 .filter(help -> !help.hidden() && !help.description()[0].endsWith("."))
                 .count());

@@ -1,5 +1,6 @@
 package io.lazuli.kernel.files;
 
+import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -19,6 +20,9 @@ public final class DataDirectory {
 
     /** Key whose value is the directory of the configuration file: {@code data-dir = ${lazuli.conf-dir}}. */
     public static final String HERE = "lazuli.conf-dir";
+
+    /** In the directory that {@code lazuli recover} has written: the name that its cloud must have. */
+    public static final String CLOUD_NAME_FILE = "cloud-name";
 
     /** How the files begin in which {@code up} named an absolute path. */
     private static final String WRITTEN_WITH_A_PATH =
@@ -109,7 +113,7 @@ public final class DataDirectory {
         if (!named.getFileName().equals(home.getFileName()) || !Files.exists(confFile)) {
             return false;
         }
-        String text = Files.readString(confFile);
+        String text = TextEncoding.decode(Files.readAllBytes(confFile));
         String quoted = named.toString().replace("\\", "\\\\").replace("\"", "\\\"");
         return text.startsWith(WRITTEN_WITH_A_PATH) && text.contains("    data-dir = \"" + quoted + "\"\n");
     }

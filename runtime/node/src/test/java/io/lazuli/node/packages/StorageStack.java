@@ -41,13 +41,14 @@ public final class StorageStack implements AutoCloseable {
 
     static final String HOST = "127.0.0.1";
     /** Nothing is given up because the machine is slow. */
-    static final Config CONFIG = ConfigFactory.parseString("""
+    public static final Config CONFIG = ConfigFactory.parseString("""
             pekko.actor.provider = cluster
             pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
             pekko.remote.artery.advanced.maximum-frame-size = 4 MiB
             pekko.cluster { jmx.enabled = off, gossip-interval = 200ms, leader-actions-interval = 200ms }
             pekko.cluster.failure-detector.acceptable-heartbeat-pause = 60s
             pekko.coordinated-shutdown.run-by-actor-system-terminate = off
+            pekko.persistence { journal.plugin = lazuli.journal.events, snapshot-store.plugin = lazuli.journal.snapshots }
             lazuli.host.package-sweep-interval = 100ms
             lazuli.store { request-timeout = 50s, max-groups = 1 }
             lazuli.partition { request-timeout = 50s, blob-upkeep.interval = 200ms }
@@ -59,7 +60,7 @@ public final class StorageStack implements AutoCloseable {
     public final QueueService queues;
     public Optional<StoreNode> replicas = Optional.empty();
     public Optional<ChunkNode> chunkNode = Optional.empty();
-    final Chunks chunks;
+    public final Chunks chunks;
     final BlobService blobs;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 

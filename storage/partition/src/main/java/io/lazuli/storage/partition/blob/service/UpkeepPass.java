@@ -57,6 +57,7 @@ final class UpkeepPass {
     private final Needs needs;
     private final UpkeepSettings settings;
     private final RunFilters filters;
+    private final HeldSweeps sweeps;
     private final BooleanSupplier stopped;
     private final long startedMillis;
     /** What ended by then may be destroyed. */
@@ -73,11 +74,14 @@ final class UpkeepPass {
     /** Of the account that is being looked at. */
     private List<LifecycleRule> lifecycle = List.of();
     private AccountRules accountRules = AccountRules.NONE;
+    /** Of the container that is being looked at, from before its first row was read: it is then only read. */
+    private boolean staged;
 
-    UpkeepPass(Needs needs, UpkeepSettings settings, RunFilters filters, BooleanSupplier stopped) {
+    UpkeepPass(Needs needs, UpkeepSettings settings, RunFilters filters, HeldSweeps sweeps, BooleanSupplier stopped) {
         this.needs = needs;
         this.settings = settings;
         this.filters = filters;
+        this.sweeps = sweeps;
         this.names = new ContainerNames(needs.directory);
         this.stopped = stopped;
         this.startedMillis = needs.clock.epochMillis();
@@ -122,7 +126,10 @@ final class UpkeepPass {
     }
 
     private CompletionStage<Void> attempt(Container container) {
-        return container(container).exceptionallyCompose(error -> {
+        return needs.numbers.isStaged(container.account, container.number).thenCompose(found -> {
+            staged = found;
+            return container(container);
+        }).exceptionallyCompose(error -> {
             if (container.tries == MAX_TRIES_OF_CONTAINER) {
                 return CompletableFuture.failedStage(error);
             }
@@ -146,11 +153,13 @@ final class UpkeepPass {
 
     private CompletionStage<Void> container(Container container) {
         ContainerRanges ranges = needs.numbers.ranges(container.account, container.number);
-        CompletionStage<String> named = lifecycle.isEmpty() ? CompletableFuture.completedStage(null) : names.of(container.account, container.number);
-        return named.thenCompose(name -> {
-            List<LifecycleRule> rules = name == null ? List.of() : lifecycle;
+        CompletionStage<ContainerNames.Named> named =
+                lifecycle.isEmpty() ? CompletableFuture.completedStage(null) : names.named(container.account, container.number);
+        return named.thenCompose(found -> {
+            List<LifecycleRule> rules = found == null ? List.of() : lifecycle;
             BlobWalk walk = new BlobWalk(filters::add, settledMillis, startedMillis,
-                    state -> rules.isEmpty() ? Optional.empty() : LifecycleRules.due(rules, name, state, settledMillis));
+                    state -> rules.isEmpty() ? Optional.empty()
+                            : LifecycleRules.due(rules, found.name(), found.pauses(), state, settledMillis));
             return pages(container, ranges, walk, BlobRows.from(""));
         }).thenAccept(done -> containers++);
     }
@@ -162,7 +171,7 @@ final class UpkeepPass {
             if (page.next() == null) {
                 ended.addAll(walk.end());
             }
-            return each(ranges, ended, page.served()).thenCompose(done -> page.next() == null
+            return each(ranges, ended, page.served() && !staged).thenCompose(done -> page.next() == null
                     ? CompletableFuture.completedStage(null)
                     : pause(page.rows().size()).thenComposeAsync(over -> pages(container, ranges, walk, page.next()), needs.working));
         });
@@ -282,7 +291,12 @@ final class UpkeepPass {
         if (kept == null) {
             return CompletableFuture.completedStage(report(true, -1, -1, 0, null));
         }
-        return needs.chunks.sweep(kept, settledMillis - needs.garbageGraceMillis).thenApply((SweepReport swept) ->
+        return sweeps.permit(new HeldSweeps.Sweep(kept, settledMillis - needs.garbageGraceMillis)).thenCompose(permitted ->
+                permitted.map(this::sweep).orElseGet(() -> CompletableFuture.completedStage(report(true, -1, -1, 0, null))));
+    }
+
+    private CompletionStage<UpkeepReport> sweep(HeldSweeps.Sweep sweep) {
+        return needs.chunks.sweep(sweep.kept(), sweep.begunBeforeMillis()).thenApply((SweepReport swept) ->
                 report(true, swept.droppedChunks(), swept.droppedBytes(), swept.silent().size(), null));
     }
 
