@@ -44,8 +44,8 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
 
     static NewConfig of(Optional<Path> oldFile, Optional<Integer> portOffset) throws IOException {
         try {
-            Config old = oldFile.map(file -> ConfigFactory.parseFile(file.toFile(),
-                    ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF).setAllowMissing(false))).orElse(ConfigFactory.empty());
+            ConfigParseOptions hocon = ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF).setAllowMissing(false);
+            Config old = oldFile.map(file -> ConfigFactory.parseFile(file.toFile(), hocon)).orElse(ConfigFactory.empty());
             Config known = old.withFallback(ConfigFactory.defaultReferenceUnresolved())
                     .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
             String name = newName(known);
@@ -53,10 +53,13 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
             for (String path : OF_ONE_NODE) {
                 cloud = cloud.withoutPath(path);
             }
-            return new NewConfig(oldFile, name, cloud.withValue(CLOUD_NAME, ConfigValueFactory.fromAnyRef(name)),
-                    portOffset.isPresent() || oldFile.isEmpty() ? PortPlan.ports(1, portOffset.orElse(0)) : ports(oldFile.get(), known));
+            Map<String, Integer> ports = portOffset.isPresent() || oldFile.isEmpty()
+                    ? PortPlan.ports(1, portOffset.orElse(0))
+                    : ports(oldFile.get(), known);
+            return new NewConfig(oldFile, name, cloud.withValue(CLOUD_NAME, ConfigValueFactory.fromAnyRef(name)), ports);
         } catch (ConfigException e) {
-            throw new RecoveryException("cannot use the old configuration: " + e.getMessage() + "; --old-config FILE names another");
+            throw new RecoveryException(
+                    "cannot use the old configuration: " + e.getMessage() + "; --old-config FILE names another");
         }
     }
 
@@ -83,9 +86,9 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
 
     /** Writes {@code node.conf} last. */
     void write(Path node) throws IOException {
-        Path shared = Files.createFile(
-                node.resolve(NodeConf.CLOUD_FILE), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(shared, "# Written by 'lazuli recover': what all nodes of this cloud have alike. Keep the cloud's name.\n"
+        Path shared = Files.createFile(node.resolve(NodeConf.CLOUD_FILE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(shared, "# Written by 'lazuli recover': what all nodes have alike. Keep the cloud's name.\n"
                 + cloud.root().render(ConfigRenderOptions.defaults().setOriginComments(false).setComments(false).setJson(false)));
         DurableFiles.sync(shared);
         DurableFiles.replace(node.resolve(NODE_FILE), """

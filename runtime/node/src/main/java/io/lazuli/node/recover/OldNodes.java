@@ -70,7 +70,8 @@ final class OldNodes implements AutoCloseable {
             throw new RecoveryException(named + " may not be read; run this as the user of the node");
         }
         if (!Files.isDirectory(directory.resolve("store")) && !Files.isDirectory(directory.resolve("chunks"))) {
-            throw new RecoveryException(named + " holds no data of a storage node; " + (Files.exists(directory.resolve("cloud.lock"))
+            boolean isCloud = Files.exists(directory.resolve("cloud.lock"));
+            throw new RecoveryException(named + " holds no data of a storage node; " + (isCloud
                     ? "name the directories of the nodes in it, such as " + named.resolve("node-1")
                     : "name the directory that was a node's lazuli.node.data-dir"));
         }

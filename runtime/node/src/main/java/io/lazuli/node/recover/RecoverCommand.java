@@ -14,7 +14,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The process of {@code lazuli recover}. Exit codes: 0 reported or recovered, 1 refused or failed, 2 wrong arguments. */
-@Command(name = "lazuli recover", sortOptions = false, description = {
+@Command(name = "lazuli recover", mixinStandardHelpOptions = true, sortOptions = false, description = {
     "Makes a new cloud of one node from the data directories that are left after a majority was lost for good.",
     "Says first what may be missing. Without --confirm that is all. The old directories are only read."})
 public final class RecoverCommand implements Callable<Integer> {
@@ -40,9 +40,6 @@ public final class RecoverCommand implements Callable<Integer> {
             description = "Number to add to every default port of the new cloud (default: the ports of the old one).")
     private Optional<Integer> portOffset = Optional.empty();
 
-    @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help message and exit.")
-    private boolean help;
-
     public static void main(String[] arguments) {
         System.setProperty("logback.configurationFile", "logback-recover.xml");
         System.exit(commandLine().execute(arguments));
@@ -50,7 +47,8 @@ public final class RecoverCommand implements Callable<Integer> {
 
     static CommandLine commandLine() {
         return new CommandLine(new RecoverCommand()).setExecutionExceptionHandler((failure, command, parsed) -> {
-            command.getErr().println("lazuli recover: " + (failure instanceof RecoveryException ? failure.getMessage() : failure));
+            String cause = failure instanceof RecoveryException ? failure.getMessage() : failure.toString();
+            command.getErr().println("lazuli recover: " + cause);
             return CommandLine.ExitCode.SOFTWARE;
         });
     }

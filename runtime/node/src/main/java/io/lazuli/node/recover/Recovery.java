@@ -58,7 +58,8 @@ final class Recovery {
         Path node = workspace.node();
         Optional<Path> newChunks = writes ? Optional.of(node.resolve("chunks")) : Optional.empty();
         try (Report report = new Report(out, node.resolve(REPORT_FILE));
-                RecoveredChunks chunks = new RecoveredChunks(workspace.scratch(), newChunks, ChunkSettings.of(defaults).local())) {
+                RecoveredChunks chunks =
+                        new RecoveredChunks(workspace.scratch(), newChunks, ChunkSettings.of(defaults).local())) {
             report.sources(nodes.directories());
             List<SurvivingReplica> replicas = replicas();
             List<SurvivingReplica> chosen = choose(replicas, report);
@@ -105,8 +106,8 @@ final class Recovery {
     }
 
     private static List<SurvivingReplica> choose(List<SurvivingReplica> replicas, Report report) {
-        List<SurvivingReplica> chosen = replicas.stream().collect(Collectors.groupingBy(SurvivingReplica::group)).values().stream()
-                .flatMap(ofGroup -> SurvivingReplica.newest(ofGroup).stream()).toList();
+        List<SurvivingReplica> chosen = replicas.stream().collect(Collectors.groupingBy(SurvivingReplica::group)).values()
+                .stream().flatMap(ofGroup -> SurvivingReplica.newest(ofGroup).stream()).toList();
         if (chosen.isEmpty()) {
             replicas.forEach(replica -> report.replica(replica, false));
             throw new RecoveryException("these directories hold no replica that can be read; restore a backup instead");

@@ -103,8 +103,10 @@ final class Report implements AutoCloseable {
             say("  none");
         }
         say("\nChunks");
-        say("  found: " + chunks.chunks() + " with " + chunks.bytes() + " bytes; damaged copies passed over: " + chunks.damagedCopies());
-        say("  without a copy: " + missingChunks + (lackingBlobs == 0 ? "" : "; blobs that cannot be read whole: " + lackingBlobs));
+        say("  found: " + chunks.chunks() + " with " + chunks.bytes()
+                + " bytes; damaged copies passed over: " + chunks.damagedCopies());
+        say("  without a copy: " + missingChunks
+                + (lackingBlobs == 0 ? "" : "; blobs that cannot be read whole: " + lackingBlobs));
         say("\nThe new cloud");
         say(config.oldFile().map(old -> "  Configured accounts, the admin token and other settings are those of " + old + ".")
                 .orElse("  NO CONFIGURATION was found, so it is in development mode, without configured accounts and admin token."

@@ -46,7 +46,8 @@ class RecoverCommandTest {
         old = root.resolve("old");
         target = root.resolve("new");
         try (RecoveredStore store =
-                RecoveredStore.open(root.resolve("all"), StoreSettings.of(ConfigFactory.defaultReference()), List.of(), 1, false)) {
+                RecoveredStore.open(
+                        root.resolve("all"), StoreSettings.of(ConfigFactory.defaultReference()), List.of(), 1, false)) {
             PartitionId range = new PartitionId(1, PartitionKind.BLOB_RANGE, "acme-1/2");
             PageWindow pages = new PageWindow(1, List.of(new PageWindow.Slice(0, 512, new ChunkRun(1, 1, 1, 2 << 20), 0)));
             store.write(range, List.of(
@@ -84,7 +85,7 @@ class RecoverCommandTest {
 
         Path node = target.resolve("node-1");
         Config config = ConfigFactory.parseFile(node.resolve("node.conf").toFile())
-                .withFallback(ConfigFactory.parseMap(Map.of("KEY", "key", "TOKEN", "token", "lazuli.conf-dir", "here"))).resolve();
+                .withFallback(ConfigFactory.parseMap(Map.of("KEY", "key", "TOKEN", "token", "lazuli.conf-dir", "."))).resolve();
         assertTrue(config.getString("lazuli.cloud.name").startsWith("example-recovered-"));
         assertEquals(config.getString("lazuli.cloud.name") + "\n", Files.readString(node.resolve("cloud-name")));
         assertEquals("key", config.getConfigList("lazuli.accounts").getFirst().getString("key1"));

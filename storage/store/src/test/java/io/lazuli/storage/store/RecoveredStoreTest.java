@@ -59,8 +59,8 @@ class RecoveredStoreTest {
     void itServesTheWholeLogAtAnyAddressAndGivesItToNewVoters() throws Exception {
         Map<Path, String> before = contents(old);
         try (TestCloud cloud = new TestCloud(root, "lazuli.store.max-groups = 1")) {
-            try (RecoveredStore store =
-                    RecoveredStore.open(cloud.directory(1), TestSettings.defaults(), SurvivingReplica.in(old.resolve("node-1")), 1, false)) {
+            try (RecoveredStore store = RecoveredStore.open(
+                    cloud.directory(1), TestSettings.defaults(), SurvivingReplica.in(old.resolve("node-1")), 1, false)) {
                 store.finish(FormatLevel.UNDERSTOOD.highest());
             }
             assertEquals(before, contents(old));
@@ -112,7 +112,8 @@ class RecoveredStoreTest {
     }
 
     private SurvivingReplica replica(long appliedIndex, Position last) {
-        return new SurvivingReplica(0, root, Optional.empty(), new Position(0, appliedIndex), last, 3, Optional.empty(), List.of());
+        return new SurvivingReplica(
+                0, root, Optional.empty(), new Position(0, appliedIndex), last, 3, Optional.empty(), List.of());
     }
 
     private static void write(TestCloud.Node node, String key) throws Exception {

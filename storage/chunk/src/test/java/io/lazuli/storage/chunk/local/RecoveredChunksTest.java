@@ -31,7 +31,8 @@ class RecoveredChunksTest {
         TestChunks.flip(TestChunks.extents(root.resolve("a")).getFirst(), 5_000);
         TestChunks.flip(TestChunks.extents(root.resolve("b")).getFirst(), 5_000);
 
-        try (RecoveredChunks chunks = new RecoveredChunks(root.resolve("scratch"), Optional.of(root.resolve("new")), SMALL_EXTENTS)) {
+        try (RecoveredChunks chunks =
+                new RecoveredChunks(root.resolve("scratch"), Optional.of(root.resolve("new")), SMALL_EXTENTS)) {
             chunks.add(root.resolve("a"));
             chunks.add(root.resolve("b"));
             chunks.finish();
@@ -56,6 +57,7 @@ class RecoveredChunksTest {
     }
 
     private DiskChunks open(String node) throws IOException {
-        return new DiskChunks(root.resolve(node), TestChunks.settings(8 << 20), new ManualClock(TestChunks.BEGAN_MILLIS), () -> 1L << 40);
+        return new DiskChunks(
+                root.resolve(node), TestChunks.settings(8 << 20), new ManualClock(TestChunks.BEGAN_MILLIS), () -> 1L << 40);
     }
 }

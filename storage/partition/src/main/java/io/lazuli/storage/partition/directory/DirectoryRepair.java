@@ -55,7 +55,8 @@ public final class DirectoryRepair {
             PartitionId any = new PartitionId(group, kind.range(), name + "/0");
             rowSpaces.computeIfAbsent(RangeName.of(any).account(), account -> new ArrayList<>()).add(any);
         }));
-        rowSpaces.forEach((account, spaces) -> new DirectoryRepair(store, kind, account, repairs).repair(spaces, nowMillis, served));
+        rowSpaces.forEach((account, spaces) ->
+                new DirectoryRepair(store, kind, account, repairs).repair(spaces, nowMillis, served));
     }
 
     private void repair(List<PartitionId> rowSpaces, long nowMillis, Consumer<Served> served) {

@@ -34,7 +34,7 @@ final class RangeCover {
     /** Parts that follow each other from the first key to the last. */
     static List<Part> of(List<SurvivingRange> ranges) {
         List<SurvivingRange> waiting = new ArrayList<>(ranges.stream().filter(range -> !range.isGone())
-                .sorted(Comparator.<SurvivingRange, byte[]>comparing(range -> range.header().low(), Arrays::compareUnsigned).reversed())
+                .sorted((one, other) -> Arrays.compareUnsigned(other.header().low(), one.header().low()))
                 .toList());
         TreeSet<byte[]> bounds = new TreeSet<>(Arrays::compareUnsigned);
         bounds.add(new byte[0]);

@@ -69,7 +69,8 @@ public record SurvivingRange(PartitionId partition, RangeHeader header, RangeSiz
         RangeSize[] sum = {new RangeSize(0, 0, size.latestTicks())};
         for (byte tag : TAGS) {
             store.scan(partition, RangeRows.rowKey(tag, part.low()), RangeRows.rowEnd(tag, part.high()), row ->
-                    sum[0] = sum[0].plus(new RangeSize(tag == RangeRows.INDEX ? 1 : 0, row.key().length + row.value().length, 0)));
+                    sum[0] = sum[0].plus(
+                            new RangeSize(tag == RangeRows.INDEX ? 1 : 0, row.key().length + row.value().length, 0)));
         }
         return sum[0];
     }

@@ -126,7 +126,8 @@ class DirectoryRepairTest {
         store.write(DIRECTORY, List.of(TableDirectoryRows.putRange(1, new RangeRow(low.getBytes(UTF_8), range))));
     }
 
-    private PartitionId range(int group, long table, long number, State state, String low, String high, long ticks, String... keys) {
+    private PartitionId range(
+            int group, long table, long number, State state, String low, String high, long ticks, String... keys) {
         PartitionId id = id(group, table, number);
         for (String key : keys) {
             store.write(id, List.of(new RowOp.Put(RangeRows.entityKey(key.getBytes(UTF_8)), new byte[1])));

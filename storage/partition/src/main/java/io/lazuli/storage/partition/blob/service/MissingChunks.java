@@ -31,7 +31,8 @@ public final class MissingChunks {
     /** @param lacking is told a blob's name, and how many chunks it lacks with its snapshots, versions and uncommitted blocks */
     public static void find(RecoveredStore store, SurvivingRange range, Predicate<ChunkId> held, ObjIntConsumer<String> lacking) {
         MissingChunks search = new MissingChunks(held, lacking);
-        store.scan(range.partition(), RangeRows.entityKey(range.header().low()), RangeRows.entityEnd(range.header().high()), row -> {
+        byte[] from = RangeRows.entityKey(range.header().low());
+        store.scan(range.partition(), from, RangeRows.entityEnd(range.header().high()), row -> {
             search.turnTo(BlobRows.nameOf(row.key()));
             search.walk.page(List.of(row));
         });
