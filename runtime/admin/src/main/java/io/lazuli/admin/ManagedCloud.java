@@ -1,5 +1,6 @@
 package io.lazuli.admin;
 
+import io.lazuli.backup.remote.TransferServer;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.packages.PackageSource;
 
@@ -7,4 +8,5 @@ import io.lazuli.host.packages.PackageSource;
 public record ManagedCloud(
         CloudView view, FabricService fabric, QueueOperations queues, AccountOperations accounts, PartitionView partitions, ChunkView chunks,
         QuotaOperations quotas, BillingOperations billing,
-        BlobSettingsOperations blobSettings, NodeOperations nodes, GatewayView gateways, PackageSource packages, EntityOperations entities) {}
+        BlobSettingsOperations blobSettings, NodeOperations nodes, GatewayView gateways, PackageSource packages, EntityOperations entities,
+        DiagnosisOperations diagnosis, TransferServer transfers) {}

@@ -1,6 +1,8 @@
 package io.lazuli.cli;
 
 import io.lazuli.cli.admin.Endpoint;
+import io.lazuli.cli.backup.BackupCommand;
+import io.lazuli.cli.backup.RestoreCommand;
 import io.lazuli.cli.blob.BlobCommand;
 import io.lazuli.cli.command.AccountCommand;
 import io.lazuli.cli.command.AskCommand;
@@ -25,6 +27,7 @@ import io.lazuli.cli.command.PrepareCommand;
 import io.lazuli.cli.command.PricesCommand;
 import io.lazuli.cli.command.PsCommand;
 import io.lazuli.cli.command.QueueCommand;
+import io.lazuli.cli.command.RecoverCommand;
 import io.lazuli.cli.command.RehearseCommand;
 import io.lazuli.cli.command.RemoveCommand;
 import io.lazuli.cli.command.RestartCommand;
@@ -33,7 +36,9 @@ import io.lazuli.cli.command.RollbackCommand;
 import io.lazuli.cli.command.RunCommand;
 import io.lazuli.cli.command.ScaleCommand;
 import io.lazuli.cli.command.SetCommand;
+import io.lazuli.cli.command.StartCommand;
 import io.lazuli.cli.command.StatusCommand;
+import io.lazuli.cli.command.StopCommand;
 import io.lazuli.cli.command.SwapCommand;
 import io.lazuli.cli.command.TagCommand;
 import io.lazuli.cli.command.UpCommand;
@@ -42,6 +47,8 @@ import io.lazuli.cli.context.ContextChoice;
 import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.demo.DemoCommand;
+import io.lazuli.cli.doctor.DoctorCommand;
+import io.lazuli.cli.doctor.SupportBundleCommand;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.top.TopCommand;
@@ -74,10 +81,12 @@ import picocli.CommandLine.Spec;
         subcommands = {
             UpCommand.class, DownCommand.class, StatusCommand.class, DeployCommand.class, PsCommand.class, ScaleCommand.class,
             SetCommand.class, DiffCommand.class, SwapCommand.class, ResumeCommand.class, RollbackCommand.class, HistoryCommand.class,
+            StartCommand.class, StopCommand.class,
             RunCommand.class, JobsCommand.class, AskCommand.class, EntitiesCommand.class, NewCommand.class, DevCommand.class,
             RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
             TopCommand.class, ContextCommand.class, CompletionCommand.class,
             UsageCommand.class, BillCommand.class, PricesCommand.class, TagCommand.class, BudgetCommand.class,
+            BackupCommand.class, RestoreCommand.class, RecoverCommand.class, DoctorCommand.class, SupportBundleCommand.class,
             DemoCommand.class, NodeCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
             RehearseCommand.class
         })

@@ -38,16 +38,28 @@ final class StoredAccountData implements AccountData {
     private final QueueService queues;
     private final TableService tables;
     private final BlobService blobs;
+    /** Each ends the unfinished imports of one kind in an account. */
+    private final List<Function<String, CompletionStage<Void>>> imports;
 
     StoredAccountData(Partitions.Services services) {
-        this.queues = services.queues();
-        this.tables = services.tables();
-        this.blobs = services.blobs();
+        this(services.queues(), services.tables(), services.blobs(),
+                List.of(services.queueImport()::abortAll,
+                        services.tableImport()::abortAll, services.containerImport()::abortAll));
+    }
+
+    StoredAccountData(QueueService queues, TableService tables, BlobService blobs,
+            List<Function<String, CompletionStage<Void>>> imports) {
+        this.queues = queues;
+        this.tables = tables;
+        this.blobs = blobs;
+        this.imports = imports;
     }
 
     @Override
     public CompletionStage<Void> purge(String account) {
         return demandNothingImmutable(account)
+                .thenCompose(done -> CompletableFuture.allOf(imports.stream()
+                        .map(ofKind -> ofKind.apply(account).toCompletableFuture()).toArray(CompletableFuture[]::new)))
                 .thenCompose(done -> deleteFrom("", marker -> queuePage(account, marker), queue -> queues.deleteQueue(account, queue)))
                 .thenCompose(done -> deleteFrom("", from -> tablePage(account, from), table -> tables.deleteTable(account, table)))
                 .thenCompose(done -> deleteFrom(null, from -> containerPage(account, from), container -> deleteContainer(account, container)))
