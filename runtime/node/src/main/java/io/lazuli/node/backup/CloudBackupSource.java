@@ -14,6 +14,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.storage.store.RowCheckpoint;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -46,7 +47,7 @@ final class CloudBackupSource implements BackupSource {
                 Instant to = Instant.ofEpochMilli(Math.max(fromMillis, clock.epochMillis()));
                 FrozenRows rows = new FrozenRows(taken.rows(), taken.groups(), fromMillis);
                 List<String> names = accounts.apply(rows);
-                names.forEach(account -> requireWhole(rows, account));
+                requireWhole(rows, names);
                 return new Frozen(taken, rows, new Checkpoint.Info(cloud, Instant.ofEpochMilli(fromMillis), to, names));
             } catch (RuntimeException e) {
                 taken.close();
@@ -55,10 +56,11 @@ final class CloudBackupSource implements BackupSource {
         });
     }
 
-    private void requireWhole(FrozenRows rows, String account) {
+    private void requireWhole(FrozenRows rows, List<String> names) {
         transfers.forEach((kind, transfer) -> {
-            if (kind.hasAccount() && !transfer.isWhole(rows, account)) {
-                throw new BackupException(Reason.BUSY, "data of the account " + account + " move between nodes");
+            if (!(kind.hasAccount() ? names : List.of("")).stream().allMatch(account -> transfer.isWhole(rows, account))) {
+                throw new BackupException(Reason.BUSY,
+                        "a " + kind.name().toLowerCase(Locale.ROOT) + " was moved or deleted while the checkpoints were taken");
             }
         });
     }
