@@ -6,14 +6,16 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import io.lazuli.cli.doctor.Facts.Obstacle;
 import io.lazuli.cli.local.PortPlan;
+import io.lazuli.kernel.config.ConfigFile;
+import io.lazuli.kernel.config.ConfigWarnings;
 import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.config.Secrets;
+import io.lazuli.kernel.config.TextEncoding;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DiskProbe;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -36,6 +38,7 @@ import java.util.regex.Pattern;
 record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, String jvmOptions, Redactor redactor) {
 
     private static final int MAX_UNSET_VARIABLES = 100;
+    private static final String IN_WHOLE_DEFAULTS = "lazuli.cloud.name";
     private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
     private static final Pattern VARIABLE = Pattern.compile("(?m)^([A-Za-z_][A-Za-z0-9_]*)=[\"']?(.*?)[\"']?\\s*$");
     private static final Pattern PROPERTY = Pattern.compile("(?m)(?:^|\\s)-D(lazuli\\.[\\w.-]*\\w)=\"?([^\\s\"]*)");
@@ -54,17 +57,19 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
         List<Obstacle> obstacles = new ArrayList<>();
         String problem;
         try {
-            String text = new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
-            if (text.replace("\0", "").isBlank()) {
+            if (TextEncoding.decode(Files.readAllBytes(path)).replace("\0", "").isBlank()) {
                 problem = path + " is empty";
-            } else if (text.indexOf('\0') >= 0) {
-                problem = path + " holds NUL bytes; if it was saved as UTF-16, save it as UTF-8";
             } else {
-                Config config = resolve(ConfigFactory.parseMap(properties)
-                        .withFallback(ConfigFactory.parseFile(path.toFile()))
-                        .withFallback(ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(path).toString())))
-                        .withFallback(defaults), variables, obstacles);
+                Config file = ConfigFile.parse(path);
+                Config reference = ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(path).toString()))
+                        .withFallback(defaults);
+                Config config = resolve(
+                        ConfigFactory.parseMap(properties).withFallback(file).withFallback(reference), variables, obstacles);
                 requireTypes(config);
+                if (defaults.hasPath(IN_WHOLE_DEFAULTS)) {
+                    ConfigWarnings.of(file, config.withOnlyPath("lazuli"), reference.resolve())
+                            .forEach(warning -> obstacles.add(new Obstacle(Obstacle.Kind.IGNORED_SETTING, warning)));
+                }
                 return new ConfFile(path, Optional.of(config), obstacles, options, new Redactor(config, variables, List.of()));
             }
         } catch (NoSuchFileException e) {
@@ -74,7 +79,7 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
         } catch (ConfigException e) {
             problem = e.getMessage();
         }
-        List<String> secrets = secretWords(textOf(path).replace("\0", "") + "\n" + options.replaceAll("\\s+", "\n"));
+        List<String> secrets = secretWords(textOf(path) + "\n" + options.replaceAll("\\s+", "\n"));
         Redactor redactor = new Redactor(ConfigFactory.empty(), variables, secrets);
         obstacles.add(new Obstacle(Obstacle.Kind.CONFIGURATION, redactor.scrub(problem)));
         return new ConfFile(path, Optional.empty(), obstacles, options, redactor);
@@ -98,7 +103,8 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
                 urls.add(jar.toUri().toURL());
             }
             try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), null)) {
-                return ConfigFactory.parseResources(loader, "reference.conf").withFallback(fallback);
+                return ConfigFactory.parseResources(loader, "lazuli-pekko.conf").withOnlyPath("lazuli")
+                        .withFallback(ConfigFactory.parseResources(loader, "reference.conf")).withFallback(fallback);
             }
         } catch (IOException e) {
             return fallback;
@@ -107,7 +113,7 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
 
     /** False if a variable is not set, so that some values are not what the node has. */
     boolean isComplete() {
-        return config.isPresent() && obstacles.isEmpty();
+        return config.isPresent() && obstacles.stream().noneMatch(obstacle -> obstacle.kind() == Obstacle.Kind.VARIABLE);
     }
 
     private static Config resolve(Config unresolved, Map<String, String> given, List<Obstacle> obstacles) {
@@ -150,7 +156,7 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
 
     private static String textOf(Path file) {
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return TextEncoding.decode(Files.readAllBytes(file));
         } catch (IOException none) {
             return "";
         }

@@ -23,7 +23,9 @@ abstract class ExaminingCommand extends CloudCommand {
     private List<String> certificates = new ArrayList<>();
 
     final Examination examination() {
-        List<String> endpoints = options().endpoints();
+        // Who names a node of this machine does not mean the cloud of a context that is merely the current one.
+        boolean local = !confFiles.isEmpty() && options().context().filter(context -> !context.named()).isPresent();
+        List<String> endpoints = local ? List.of() : options().endpoints();
         List<Path> files = confFiles.stream().map(file -> file.toAbsolutePath().normalize()).distinct().toList();
         if (files.isEmpty() && (endpoints.isEmpty() || options().givenData().isPresent())) {
             files = NodeSites.confFilesIn(options().data());
@@ -37,7 +39,7 @@ abstract class ExaminingCommand extends CloudCommand {
         endpoints.forEach(endpoint -> tokens.put(endpoint, options().token()));
         // At the port of a node that does not run, another cloud may answer.
         sites.stream().filter(NodeSite::running).forEach(site -> site.adminEndpoint()
-                .ifPresent(endpoint -> tokens.putIfAbsent(endpoint, site.adminToken().or(options()::token))));
+                .ifPresent(endpoint -> tokens.putIfAbsent(endpoint, site.adminToken().or(options()::givenToken))));
         return new Examination(Contacts.ask(tokens), sites,
                 Stream.concat(endpoints.stream().filter(CertificateProbe::isHttps), certificates.stream()).distinct().toList());
     }

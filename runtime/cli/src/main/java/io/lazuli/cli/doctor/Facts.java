@@ -78,10 +78,10 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
     /** {@code ports} were tried only if the node does not run. */
     record Directory(String confFile, boolean running, List<Obstacle> obstacles, List<OwnPort> ports, String lastError) {}
 
-    /** What keeps a node from starting. */
+    /** What keeps a node from starting, or from starting as it was meant to. */
     record Obstacle(Kind kind, String detail) {
 
-        enum Kind { CONFIGURATION, VARIABLE, NO_DATA, MISSING_DISK, UNREADABLE_DATA, OTHER_NODE, FORMAT_LEVEL }
+        enum Kind { CONFIGURATION, VARIABLE, IGNORED_SETTING, NO_DATA, MISSING_DISK, UNREADABLE_DATA, OTHER_NODE, FORMAT_LEVEL }
     }
 
     /** An attempt to bind a port of a node. */

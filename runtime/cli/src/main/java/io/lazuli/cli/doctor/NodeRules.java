@@ -13,6 +13,8 @@ final class NodeRules {
     /** Nodes that understand this format level answer the doctor. */
     private static final int FIRST_ANSWERING_LEVEL = 7;
 
+    private record Verdict(Finding.Severity severity, String consequence, String remedy) {}
+
     private NodeRules() {}
 
     static void judge(Facts facts, Diagnosis diagnosis) {
@@ -100,30 +102,36 @@ final class NodeRules {
 
     private static void start(String id, Facts.Directory directory, Diagnosis diagnosis) {
         diagnosis.checked(Check.START, directory.confFile());
-        String stops = directory.running() ? "it does not start again after its next stop" : "it does not start";
         for (Facts.Obstacle obstacle : directory.obstacles()) {
-            String remedy = switch (obstacle.kind()) {
-                case CONFIGURATION -> "correct the file or its permissions; 'lazuli up' restores a lost one if it can";
-                case VARIABLE -> "set it where the node is started, and for 'lazuli doctor' too";
-                case NO_DATA -> "nothing, if the node is new; otherwise mount the disk before you start it";
-                case MISSING_DISK -> "mount the disk, or correct lazuli.node.data-dir";
-                case UNREADABLE_DATA -> "run as the user of the node; if that is the case, look after permissions and disk";
-                case OTHER_NODE -> "correct lazuli.node.id or lazuli.node.data-dir";
-                case FORMAT_LEVEL -> "start it with the version of Lazuli that wrote these data, or a newer one";
-            };
-            if (obstacle.kind() == Facts.Obstacle.Kind.NO_DATA) {
-                diagnosis.add(WARNING, Check.START, id, id + ": " + obstacle.detail(), "it starts without data", remedy);
-            } else if (obstacle.kind() != Facts.Obstacle.Kind.VARIABLE) {
-                diagnosis.add(FAILURE, Check.START, id, id + ": " + obstacle.detail(), stops, remedy);
-            } else if (directory.running()) {
+            if (obstacle.kind() == Facts.Obstacle.Kind.VARIABLE && directory.running()) {
                 diagnosis.unchecked(id, obstacle.detail(), Check.START);
             } else {
-                diagnosis.add(WARNING, Check.START, id, id + ": " + obstacle.detail(), "it does not start from here", remedy);
+                Verdict verdict = verdict(obstacle.kind(), directory.running());
+                diagnosis.add(verdict.severity(), Check.START, id, id + ": " + obstacle.detail(), verdict.consequence(),
+                        verdict.remedy());
             }
         }
         if (!directory.running() && !directory.lastError().isEmpty()) {
             diagnosis.add(NOTE, Check.START, id, "the last error of " + id + ": " + directory.lastError(),
                     "this may be why it does not run", "read the lines before it in that log");
         }
+    }
+
+    private static Verdict verdict(Facts.Obstacle.Kind kind, boolean running) {
+        String stops = running ? "it does not start again after its next stop" : "it does not start";
+        return switch (kind) {
+            case CONFIGURATION ->
+                new Verdict(FAILURE, stops, "correct the file or its permissions; 'lazuli up' restores a lost one if it can");
+            case VARIABLE ->
+                new Verdict(WARNING, "it does not start from here", "set it where the node is started, and for the doctor too");
+            case IGNORED_SETTING -> new Verdict(WARNING, "the node does not run as it was meant to", "correct the file");
+            case NO_DATA ->
+                new Verdict(WARNING, "it starts without data", "nothing, if the node is new; otherwise mount its disk first");
+            case MISSING_DISK -> new Verdict(FAILURE, stops, "mount the disk, or correct lazuli.node.data-dir");
+            case UNREADABLE_DATA ->
+                new Verdict(FAILURE, stops, "run as the user of the node; if you do, look after permissions and disk");
+            case OTHER_NODE -> new Verdict(FAILURE, stops, "correct lazuli.node.id or lazuli.node.data-dir");
+            case FORMAT_LEVEL -> new Verdict(FAILURE, stops, "start it with the version of Lazuli that wrote these data");
+        };
     }
 }

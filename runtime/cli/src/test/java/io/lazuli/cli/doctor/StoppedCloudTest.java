@@ -87,7 +87,7 @@ class StoppedCloudTest {
         assertFound("node-4", "start", "$NOT_SET_FOR_THE_DOCTOR");
         assertFound("node-5", "start", "does not exist");
         assertFound("node-5", "start", "there is no configuration file (log/console.log)");
-        assertFound("node-6", "start", "UTF-16");
+        assertFound("node-6", "ports", "port " + taken.getLocalPort());
         assertFound("node-7", "start", "new does not exist");
         assertTrue(out.toString(UTF_8).matches("(?s).*(node-3: fsync p99|a write has not ended).*"), out.toString(UTF_8));
         assertFalse(out.toString(UTF_8).contains(TOKEN));
