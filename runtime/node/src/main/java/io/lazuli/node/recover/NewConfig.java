@@ -3,13 +3,12 @@ package io.lazuli.node.recover;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
-import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.cli.local.NodeConf;
 import io.lazuli.cli.local.PortPlan;
+import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
@@ -43,9 +42,11 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
     private static final int MAX_OLD_NAME_CHARS = 40;
 
     static NewConfig of(Optional<Path> oldFile, Optional<Integer> portOffset) throws IOException {
+        if (oldFile.isPresent() && !Files.isRegularFile(oldFile.get())) {
+            throw new RecoveryException("there is no configuration file " + oldFile.get());
+        }
         try {
-            ConfigParseOptions hocon = ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF).setAllowMissing(false);
-            Config old = oldFile.map(file -> ConfigFactory.parseFile(file.toFile(), hocon)).orElse(ConfigFactory.empty());
+            Config old = oldFile.map(ConfigFile::parse).orElse(ConfigFactory.empty());
             Config known = old.withFallback(ConfigFactory.defaultReferenceUnresolved())
                     .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
             String name = newName(known);

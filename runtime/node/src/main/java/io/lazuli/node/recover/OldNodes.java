@@ -2,8 +2,8 @@ package io.lazuli.node.recover;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.storage.store.raft.transport.Starts;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -141,7 +141,7 @@ final class OldNodes implements AutoCloseable {
     /** Empty unless a file in the directory has it in plain words. */
     private static Optional<String> cloudName(Path directory) {
         try {
-            Config config = ConfigFactory.parseFile(directory.resolve(NewConfig.NODE_FILE).toFile());
+            Config config = ConfigFile.parse(directory.resolve(NewConfig.NODE_FILE));
             return Optional.of(config.getString(NewConfig.CLOUD_NAME));
         } catch (ConfigException notThere) {
             return Optional.empty();

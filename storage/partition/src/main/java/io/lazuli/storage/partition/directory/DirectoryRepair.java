@@ -101,7 +101,7 @@ public final class DirectoryRepair {
         List<RangeCover.Part> parts = RangeCover.of(found);
         Repair.Outcome outcome = found.isEmpty() ? Repair.Outcome.EMPTY
                 : parts.stream().allMatch(RangeCover.Part::isWhole) ? Repair.Outcome.REJOINED : Repair.Outcome.INCOMPLETE;
-        if (entry.state() != State.CREATING) {
+        if (entry.state() != State.CREATING && !entry.isStaged()) {
             tell(entry, outcome, disagreeing.stream().map(range -> range.partition().group()).toList());
         }
         return rebuild(entry, found, parts);

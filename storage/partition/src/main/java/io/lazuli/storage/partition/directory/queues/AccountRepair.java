@@ -59,6 +59,9 @@ public final class AccountRepair {
                 row -> repair(DirectoryRows.nameOf(row.key()), AccountRows.entryOf(row.value())));
         store.scan(account, DirectoryRows.workBegin(), DirectoryRows.workEnd(),
                 row -> AccountRows.leftOf(DirectoryRows.nameOf(row.key())).ifPresent(unnamed::remove));
+        // The directory destroys what unfinished imports have filled, so that must not get a name.
+        store.scan(account, ImportRow.key(""), ImportRow.first(1).toExclusive(), row -> Optional.of(ImportRow.of(row.value()))
+                .filter(found -> !found.finished()).ifPresent(found -> unnamed.remove(found.partition())));
         for (SurvivingQueue queue : unnamed.stream().map(this::queue).filter(SurvivingQueue::hasRows).toList()) {
             // The directory has seen an older one deleted or moved. If a queue is missing, this may be what it moved from.
             if (queue.number() >= counter || missesQueue) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,9 +72,11 @@ class AccountRepairTest {
     }
 
     @Test
-    void whatALostQueueMayHaveMovedFromIsKept() {
+    void whatALostQueueMayHaveMovedFromIsKeptButNoUnfinishedImport() {
         enter("moved", live(queue(2, 3)));
         serving(1, 2);
+        ImportRow unfinished = new ImportRow(serving(1, 4).partition(), 1, 0, false, Optional.empty());
+        store.write(ACCOUNT, List.of(new RowOp.Put(ImportRow.key("imported"), unfinished.value())));
         assertEquals(List.of("moved EMPTY", "recovered2 ADOPTED"), repair());
     }
 
