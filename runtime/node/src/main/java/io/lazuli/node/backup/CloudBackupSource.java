@@ -23,13 +23,13 @@ import java.util.function.Supplier;
 /** This cloud as the source of backups. */
 final class CloudBackupSource implements BackupSource {
 
-    private final String cloud;
+    private final Supplier<String> cloud;
     private final Supplier<CompletionStage<RowCheckpoint>> checkpoints;
     private final Function<FrozenRows, List<String>> accounts;
     private final Map<ItemKind, ItemTransfer> transfers;
     private final Clock clock;
 
-    CloudBackupSource(String cloud, Supplier<CompletionStage<RowCheckpoint>> checkpoints,
+    CloudBackupSource(Supplier<String> cloud, Supplier<CompletionStage<RowCheckpoint>> checkpoints,
             Function<FrozenRows, List<String>> accounts, Map<ItemKind, ItemTransfer> transfers, Clock clock) {
         this.cloud = cloud;
         this.checkpoints = checkpoints;
@@ -41,6 +41,7 @@ final class CloudBackupSource implements BackupSource {
     @Override
     public Checkpoint checkpoint() {
         return CloudCalls.get(() -> {
+            String name = cloud.get();
             long fromMillis = clock.epochMillis();
             RowCheckpoint taken = Blocking.await(checkpoints.get());
             try {
@@ -48,7 +49,7 @@ final class CloudBackupSource implements BackupSource {
                 FrozenRows rows = new FrozenRows(taken.rows(), taken.groups(), fromMillis);
                 List<String> names = accounts.apply(rows);
                 requireWhole(rows, names);
-                return new Frozen(taken, rows, new Checkpoint.Info(cloud, Instant.ofEpochMilli(fromMillis), to, names));
+                return new Frozen(taken, rows, new Checkpoint.Info(name, Instant.ofEpochMilli(fromMillis), to, names));
             } catch (RuntimeException e) {
                 taken.close();
                 throw e;

@@ -6,8 +6,10 @@ import io.lazuli.backup.api.ItemKind;
 import io.lazuli.backup.remote.TransferServer;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.meter.Documents;
 import io.lazuli.node.billing.StoredDocuments;
 import io.lazuli.node.packages.StoredPackages;
 import io.lazuli.security.ConfiguredAccounts;
@@ -16,6 +18,8 @@ import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.Stores;
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -27,6 +31,8 @@ public final class NodeBackups implements AutoCloseable {
     public record Dependencies(String cloud, Stores stores, ChunkStore chunks, Partitions.Services services,
             ConfiguredAccounts configured, AccountService accounts, FabricService fabric, StoredPackages packages,
             Executor blocking, Clock clock) {}
+
+    private static final String ID_DOCUMENT = "backup-id";
 
     private final TransferServer server;
     private final Optional<ScheduledBackups> schedule;
@@ -44,13 +50,22 @@ public final class NodeBackups implements AutoCloseable {
                         PartitionSettings.of(config), cloud.blocking(), cloud.clock()),
                 ItemKind.DEPLOYMENT, new DeploymentTransfer(store, cloud.stores().leaderBoard(), cloud.fabric(), cloud.packages()),
                 ItemKind.BILLING, new BillingTransfer(store));
-        BackupSource source =
-                new CloudBackupSource(cloud.cloud(), cloud.stores()::checkpoint, accounts::accounts, transfers, cloud.clock());
+        Documents documents = new StoredDocuments(store, cloud.blocking());
+        BackupSource source = new CloudBackupSource(() -> cloud.cloud() + "-" + storedId(documents),
+                cloud.stores()::checkpoint, accounts::accounts, transfers, cloud.clock());
         server = new TransferServer(
                 source, new CloudRestoreTarget(transfers, new RestoreProgress(store, cloud.clock())), System::nanoTime);
-        schedule = ScheduleSettings.of(config).map(settings ->
-                new ScheduledBackups(settings, source, new StoredDocuments(store, cloud.blocking()), warnings, cloud.clock()));
+        schedule = ScheduleSettings.of(config)
+                .map(settings -> new ScheduledBackups(settings, source, documents, warnings, cloud.clock()));
         schedule.ifPresent(ScheduledBackups::start);
+    }
+
+    /** Made at the first backup. Without it the empty successor of a lost cloud would push that cloud's generations out. */
+    private static String storedId(Documents documents) {
+        return Blocking.await(documents.read(ID_DOCUMENT)).orElseGet(() -> {
+            String fresh = HexFormat.of().toHexDigits(new SecureRandom().nextInt());
+            return Blocking.await(documents.update(ID_DOCUMENT, stored -> stored.orElse(fresh)));
+        });
     }
 
     public TransferServer server() {
