@@ -49,7 +49,8 @@ public sealed interface RangeRequest extends RangeCommand, WireMessage, Bounceab
     }
 
     /**
-     * Puts rows as they are, all or none, which may be repeated. Answers Done, Refused, Moved. From format level 7 on.
+     * Puts rows as they are, all or none, which may be repeated. Answers Done, Refused, Moved; Moved also once a client has
+     * changed a row of the range. From format level 7 on.
      *
      * @param rows at least one
      * @param latestTicks the range gives only larger numbers afterwards

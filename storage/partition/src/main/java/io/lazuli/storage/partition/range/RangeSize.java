@@ -9,12 +9,15 @@ import java.util.Optional;
  *
  * @param bytes of the entities' row keys and values
  * @param latestTicks the largest Timestamp given so far: the next one is larger, whatever the clock says
+ * @param onlyImported whether an import has written its rows and nothing else has changed them. From format level 7 on: a
+ *     further byte of the row
  */
-public record RangeSize(long entities, long bytes, long latestTicks) {
+public record RangeSize(long entities, long bytes, long latestTicks, boolean onlyImported) {
 
     static final RangeSize NOTHING = new RangeSize(0, 0, 0);
 
     private static final byte VERSION = 1;
+    private static final byte ONLY_IMPORTED = 1;
     private static final int BYTES = 1 + 3 * Long.BYTES;
 
     public RangeSize {
@@ -22,22 +25,34 @@ public record RangeSize(long entities, long bytes, long latestTicks) {
         bytes = Math.max(0, bytes);
     }
 
+    public RangeSize(long entities, long bytes, long latestTicks) {
+        this(entities, bytes, latestTicks, false);
+    }
+
+    /** False for good once a client has changed a row, which a late request of an import would undo. */
+    boolean takesImport() {
+        return onlyImported || latestTicks == 0;
+    }
+
     RangeSize plus(RangeSize other) {
-        return new RangeSize(entities + other.entities, bytes + other.bytes, Math.max(latestTicks, other.latestTicks));
+        return new RangeSize(entities + other.entities, bytes + other.bytes, Math.max(latestTicks, other.latestTicks),
+                onlyImported && other.onlyImported);
     }
 
     /** About {@code share} of it, 0 to 1. */
     RangeSize part(double share) {
-        return new RangeSize(Math.round(entities * share), Math.round(bytes * share), latestTicks);
+        return new RangeSize(Math.round(entities * share), Math.round(bytes * share), latestTicks, onlyImported);
     }
 
     /** What is left without {@code part}. */
     RangeSize without(RangeSize part) {
-        return new RangeSize(entities - part.entities, bytes - part.bytes, latestTicks);
+        return new RangeSize(entities - part.entities, bytes - part.bytes, latestTicks, onlyImported);
     }
 
     byte[] encode() {
-        return ByteBuffer.allocate(BYTES).put(VERSION).putLong(entities).putLong(bytes).putLong(latestTicks).array();
+        ByteBuffer out = ByteBuffer.allocate(onlyImported ? BYTES + 1 : BYTES);
+        out.put(VERSION).putLong(entities).putLong(bytes).putLong(latestTicks);
+        return (onlyImported ? out.put(ONLY_IMPORTED) : out).array();
     }
 
     /** @param row empty if the range has never been written to */
@@ -46,10 +61,11 @@ public record RangeSize(long entities, long bytes, long latestTicks) {
             return NOTHING;
         }
         byte[] value = row.get();
-        if (value.length != BYTES || value[0] != VERSION) {
+        boolean onlyImported = value.length == BYTES + 1 && value[BYTES] == ONLY_IMPORTED;
+        if ((value.length != BYTES && !onlyImported) || value[0] != VERSION) {
             throw new IllegalArgumentException("a range's size of " + value.length + " bytes");
         }
         ByteBuffer in = ByteBuffer.wrap(value, 1, BYTES - 1);
-        return new RangeSize(in.getLong(), in.getLong(), in.getLong());
+        return new RangeSize(in.getLong(), in.getLong(), in.getLong(), onlyImported);
     }
 }

@@ -197,7 +197,7 @@ final class RangeState<C> {
         return switch (logic.decide(change, key -> row(new RowKey(key), seen), stamp(nowTicks))) {
             case RangeLogic.Outcome.Refused refused -> answer(refused.reply());
             case RangeLogic.Outcome.LookUp more -> lookOn(more.rows(), seen);
-            case RangeLogic.Outcome.Made made -> make(made, seen.keys().size(), seen);
+            case RangeLogic.Outcome.Made made -> make(made, seen.keys().size(), seen, false);
         };
     }
 
@@ -205,10 +205,10 @@ final class RangeState<C> {
         if (!ImportedRows.areOfSpans(imported, logic.tags())) {
             return refused(StorageErrorCode.INVALID_INPUT);
         }
-        if (!serves(seen)) {
+        if (!serves(seen) || !size.takesImport()) {
             return moved();
         }
-        return seen.demanded() == null ? new Decision.LookAgain() : make(ImportedRows.made(imported, nowTicks), 1, seen);
+        return seen.demanded() == null ? new Decision.LookAgain() : make(ImportedRows.made(imported, nowTicks), 1, seen, true);
     }
 
     private RangeLogic.Stamp stamp(long nowTicks) {
@@ -234,7 +234,7 @@ final class RangeState<C> {
         return new Decision.LookOn();
     }
 
-    private Decision make(RangeLogic.Outcome.Made made, int changed, LookUp seen) {
+    private Decision make(RangeLogic.Outcome.Made made, int changed, LookUp seen, boolean imported) {
         long bytes = 0;
         for (RowOp op : made.ops()) {
             bytes += OpenBatch.bytesOf(op);
@@ -254,7 +254,7 @@ final class RangeState<C> {
             latestDateTicks = Math.max(latestDateTicks, made.lastTicks());
         }
         size = new RangeSize(size.entities() - made.droppedRows(), size.bytes() - made.droppedBytes(),
-                Math.max(size.latestTicks(), made.lastTicks()));
+                Math.max(size.latestTicks(), made.lastTicks()), imported || made.ops().isEmpty() && size.onlyImported());
         return answer(made.reply());
     }
 

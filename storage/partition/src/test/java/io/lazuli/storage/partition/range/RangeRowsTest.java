@@ -44,6 +44,7 @@ class RangeRowsTest {
                 .add("header gone", RangeHeader.NEVER_AGAIN.encode())
                 .add("size key", RangeRows.sizeKey("account-7/12"))
                 .add("size", SIZE.encode())
+                .add("size of imported rows", new RangeSize(3, 1_000_000_000_000L, TICKS, true).encode())
                 .add("entity key", RangeRows.entityKey(KEY.encode()))
                 .add("entity", RangeRows.entityValue(TICKS, EntityProperties.encode(properties())))
                 .add("answers key", RangeRows.calls("account-7/12").removal().fromInclusive())
