@@ -12,6 +12,7 @@ import io.lazuli.node.backup.RestoreProgress.Mark;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** This cloud as the target of restores. A handle is the item's kind, a colon, and the handle of that kind's transfer. */
 final class CloudRestoreTarget implements RestoreTarget {
@@ -27,10 +28,12 @@ final class CloudRestoreTarget implements RestoreTarget {
     @Override
     public State state(Item item, RestoreOptions options) {
         return CloudCalls.get(() -> {
-            boolean restored = progress.read(item, options).filter(mark -> hasAppeared(item, options, mark)).isPresent();
-            if (!transfers.get(item.kind()).exists(item)) {
+            ItemTransfer transfer = transfers.get(item.kind());
+            Optional<Mark> appeared = progress.read(item, options).filter(mark -> hasAppeared(item, options, mark));
+            if (!transfer.exists(item)) {
                 return State.ABSENT;
             }
+            boolean restored = appeared.filter(mark -> transfer.isMadeBy(inner(mark.handle()), item)).isPresent();
             return restored ? State.RESTORED : State.PRESENT;
         });
     }
@@ -38,7 +41,7 @@ final class CloudRestoreTarget implements RestoreTarget {
     /** Only a repeated {@code finish} can tell whether one that was interrupted has made the item appear. */
     private boolean hasAppeared(Item item, RestoreOptions options, Mark mark) {
         try {
-            if (!mark.equals(Mark.FINISHED)) {
+            if (!mark.finished()) {
                 finish(mark.handle(), item, options);
             }
             return true;
@@ -68,9 +71,9 @@ final class CloudRestoreTarget implements RestoreTarget {
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         CloudCalls.run(() -> {
-            progress.write(item, options, new Mark(handle));
+            progress.write(item, options, new Mark(handle, false));
             transferOf(handle).finish(inner(handle), item, options);
-            progress.write(item, options, Mark.FINISHED);
+            progress.write(item, options, new Mark(handle, true));
         });
     }
 

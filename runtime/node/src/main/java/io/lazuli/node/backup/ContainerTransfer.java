@@ -88,6 +88,11 @@ final class ContainerTransfer implements ItemTransfer {
     }
 
     @Override
+    public boolean isMadeBy(String handle, Item item) {
+        return containers.hasName(Handle.parse(handle).staged, ContainerJson.containerOf(item), ContainerJson.versionOf(item));
+    }
+
+    @Override
     public String begin(Item item, RestoreOptions options) {
         ContainerState state = ContainerJson.stateOf(item);
         Staged staged = containers.begin(item.account(), state.name(), state.version());

@@ -33,6 +33,11 @@ interface ItemTransfer {
 
     boolean exists(Item item);
 
+    /** Of a finished import and an item that exists: false if that was deleted since, and another one has its name. */
+    default boolean isMadeBy(String handle, Item item) {
+        return true;
+    }
+
     /** The handle has at most 2,000 characters. */
     String begin(Item item, RestoreOptions options);
 

@@ -77,6 +77,11 @@ final class QueueTransfer implements ItemTransfer {
     }
 
     @Override
+    public boolean isMadeBy(String handle, Item item) {
+        return imports.hasName(parse(handle));
+    }
+
+    @Override
     public String begin(Item item, RestoreOptions options) {
         if (!NAME.matcher(item.name()).matches()) {
             throw new BackupException(Reason.FAILED, "'" + item.name() + "' is not the name of a queue");

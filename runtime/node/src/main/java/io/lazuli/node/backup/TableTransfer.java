@@ -106,6 +106,11 @@ final class TableTransfer implements ItemTransfer {
     }
 
     @Override
+    public boolean isMadeBy(String handle, Item item) {
+        return imports.hasName(Staged.parse(handle), item.name(), null);
+    }
+
+    @Override
     public String begin(Item item, RestoreOptions options) {
         try {
             return imports.begin(item.account(), item.name(), null).text();

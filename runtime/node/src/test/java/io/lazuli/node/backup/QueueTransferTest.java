@@ -16,12 +16,15 @@ import io.lazuli.backup.api.RestoreOptions;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.node.packages.StorageStack;
+import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.partition.queue.QueueService.EnqueuedMessage;
 import io.lazuli.storage.partition.queue.QueueService.MessageDraft;
 import io.lazuli.storage.partition.queue.QueueService.QueueMessage;
+import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowCheckpoint;
+import io.lazuli.storage.store.RowRange;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -159,6 +162,23 @@ class QueueTransferTest {
         assertFails(Reason.GONE, () -> transfer.write(handle, backup.entries()));
         assertEquals(List.of("saved 0", "later 0"), peek(account));
         assertEquals(2, await(queues.getProperties(account, QUEUE)).approximateMessageCount());
+    }
+
+    @Test
+    void anImportThatHasOnlyHiddenMessagesSoFarIsDiscarded() {
+        String account = "hidden";
+        await(queues.createQueue(account, QUEUE, Map.of()));
+        put(account, "delayed", -1, MINUTE_MILLIS);
+        Backup backup = backup(account);
+        String handle = transfer.begin(backup.item, backup.options(true));
+        transfer.write(handle, backup.entries());
+
+        transfer.abort(handle);
+
+        PartitionId partition = PartitionId.parse(handle.split("/")[2]);
+        RowRange all = RowRange.ascending(new byte[0], null, 10);
+        assertTrue(await(stack.stores.rowStore().scan(partition, all, ReadPoint.latest())).rows().size() <= 2,
+                "only its header and its progress are left");
     }
 
     @Test

@@ -63,6 +63,10 @@ public final class ContainerImport {
         return needs.ranges.exists(account, name, version);
     }
 
+    public boolean hasName(Staged staged, String name, String version) {
+        return needs.ranges.hasName(staged, name, version);
+    }
+
     /** @param version of a container that is deleted softly, otherwise null */
     public Staged begin(String account, String name, String version) {
         return needs.ranges.begin(account, name, version);
@@ -105,10 +109,14 @@ public final class ContainerImport {
      * @param exported its number does not matter
      */
     public void finish(Staged staged, ContainerState exported, long backupMillis, boolean replace) {
-        boolean lacksMark = !exported.immutabilityMark() && needs.ranges.isStaged(staged)
-                && Blocking.await(ServiceFailures.inProtocol(immutableBlobs.apply(staged.account(), staged.number())));
+        boolean lacksMark = !exported.immutabilityMark() && needs.ranges.isStaged(staged) && hasImmutableBlob(staged);
         ContainerState state = RestoreDecisions.restored(exported, new LifecyclePause(backupMillis, needs.clock.epochMillis()));
         needs.ranges.finishContainer(staged, lacksMark ? state.withImmutabilityMark() : state, replace);
+    }
+
+    /** Each page has a time limit. The whole search has none, because it grows with the container. */
+    private boolean hasImmutableBlob(Staged staged) {
+        return ServiceFailures.inProtocol(immutableBlobs.apply(staged.account(), staged.number())).toCompletableFuture().join();
     }
 
     public void abort(Staged staged) {

@@ -1,5 +1,6 @@
 package io.lazuli.storage.partition.transfer;
 
+import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.directory.RangeName;

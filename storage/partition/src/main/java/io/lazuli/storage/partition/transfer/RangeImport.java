@@ -1,5 +1,6 @@
 package io.lazuli.storage.partition.transfer;
 
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.StorageException;
@@ -113,6 +114,12 @@ public final class RangeImport {
     public boolean exists(String account, String name, String version) {
         return await(reader.find(kind.directoryOf(account), TableEntry.keyOf(name, version)))
                 .flatMap(TableEntry::exported).isPresent();
+    }
+
+    /** Whether the name leads to what this import has made, and not to something that was created in its place. */
+    public boolean hasName(Staged staged, String name, String version) {
+        return await(reader.find(kind.directoryOf(staged.account()), TableEntry.keyOf(name, version)))
+                .filter(entry -> entry.number() == staged.number()).isPresent();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.lazuli.storage.partition.transfer;
 
+import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.chunk.ChunkStore;
 import io.lazuli.storage.model.ChunkRun;

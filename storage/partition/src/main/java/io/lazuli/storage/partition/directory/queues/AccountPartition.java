@@ -56,7 +56,7 @@ public final class AccountPartition implements PartitionOpening.Kind<AccountComm
 
     record WorkFound(long epoch, RowPage page, Throwable error) implements Result {}
 
-    /** @param rows the entry; for a request about an import, its row behind it */
+    /** @param rows the entry; for a deletion or a request about an import, the {@link ImportRow} behind it */
     record EntryRead(long epoch, ServingAccount.Operation operation, List<Optional<byte[]>> rows, Throwable error)
             implements Result {}
 

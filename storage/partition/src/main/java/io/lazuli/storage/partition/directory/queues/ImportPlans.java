@@ -14,7 +14,7 @@ import java.util.function.LongFunction;
  * row that has it destroyed.
  *
  * <pre>
- * (none) --begin--> filling --finish--> finished --forgotten--> (none)
+ * (none) --begin--> filling --finish--> finished --forgotten, or the queue is deleted--> (none)
  *                      +--ended, or begun again: its partition is destroyed
  * </pre>
  */
@@ -61,6 +61,17 @@ final class ImportPlans {
             return DirectoryPlan.reply(new AccountReply.Done());
         }
         return discarding(unfinished(current), List.of(new RowOp.Delete(ImportRow.key(end.queue()))));
+    }
+
+    /** The row of a finished import goes with its queue, so a later queue of that name is not taken for the imported one. */
+    static DirectoryPlan delete(Optional<ImportRow> current, Optional<DirectoryEntry> entry, String queue) {
+        DirectoryPlan plan = DirectoryPlan.delete(entry, queue);
+        if (plan.ops().isEmpty() || current.filter(ImportRow::finished).isEmpty()) {
+            return plan;
+        }
+        List<RowOp> ops = new ArrayList<>(plan.ops());
+        ops.add(new RowOp.Delete(ImportRow.key(queue)));
+        return new DirectoryPlan(ops, plan.tell(), plan.lastOps(), plan.reply());
     }
 
     private static boolean isAbout(Optional<ImportRow> row, String partition) {

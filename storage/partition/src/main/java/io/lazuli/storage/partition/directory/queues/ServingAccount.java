@@ -222,7 +222,7 @@ final class ServingAccount {
         return switch ((AccountRequest.OfQueue) operation.request().get()) {
             case AccountRequest.CreateQueue create ->
                     DirectoryPlan.create(entry, queue, create.metadata(), nextNumber, this::newPartition);
-            case AccountRequest.DeleteQueue delete -> DirectoryPlan.delete(entry, queue);
+            case AccountRequest.DeleteQueue delete -> ImportPlans.delete(rows.getLast().map(ImportRow::of), entry, queue);
             case AccountRequest.SetMetadata set -> DirectoryPlan.change(entry.map(e -> e.withMetadata(set.metadata())), queue);
             case AccountRequest.SetAccessPolicies set -> DirectoryPlan.change(entry.map(e -> e.withPolicies(set.policies())), queue);
             case AccountRequest.MoveQueue move -> FormatLevel.current() < FormatLevel.SELF_HEALING
@@ -320,7 +320,9 @@ final class ServingAccount {
         String queue = operation.name().orElseThrow();
         byte[] key = queue.equals(PROPERTIES) ? DirectoryRows.propertiesKey() : AccountRows.queueKey(queue);
         CompletionStage<Optional<byte[]>> entry = needs.store().get(partition, key, durableAt);
-        CompletionStage<List<Optional<byte[]>>> reading = operation.request().orElse(null) instanceof AccountRequest.OfImport
+        AccountRequest request = operation.request().orElse(null);
+        boolean concernsImport = request instanceof AccountRequest.OfImport || request instanceof AccountRequest.DeleteQueue;
+        CompletionStage<List<Optional<byte[]>>> reading = concernsImport
                 ? entry.thenCombine(needs.store().get(partition, ImportRow.key(queue), durableAt), List::of)
                 : entry.thenApply(List::of);
         context.pipeToSelf(reading, (rows, error) -> new EntryRead(epoch, operation, rows, error));

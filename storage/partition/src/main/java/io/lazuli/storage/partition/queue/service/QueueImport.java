@@ -112,10 +112,18 @@ public final class QueueImport {
                 (id, replyTo) -> new AccountRequest.EndImport(id, queue, partition.toString(), forget, replyTo));
     }
 
+    /** Whether the import is finished and its queue was neither deleted nor replaced since. Known for a day. */
+    public boolean hasName(Handle handle) {
+        return rowOf(handle).filter(ImportRow::finished).isPresent();
+    }
+
     private boolean isFilling(Handle handle) {
+        return rowOf(handle).filter(row -> !row.finished()).isPresent();
+    }
+
+    private Optional<ImportRow> rowOf(Handle handle) {
         Optional<byte[]> row = Blocking.await(
                 store.get(PartitionedQueueService.partitionOf(handle.account), ImportRow.key(handle.queue), ReadPoint.latest()));
-        return row.map(ImportRow::of)
-                .filter(found -> found.partition().equals(handle.partition) && !found.finished()).isPresent();
+        return row.map(ImportRow::of).filter(found -> found.partition().equals(handle.partition));
     }
 }
