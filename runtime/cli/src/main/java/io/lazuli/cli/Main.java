@@ -196,7 +196,9 @@ public final class Main implements Runnable, GlobalOptions {
             if (cloudIsNamed && contextName != null && !contextName.equals(Contexts.LOCAL)) {
                 throw new ParameterException(spec.commandLine(), "--context cannot be given with --data or --endpoint");
             }
-            if (contextName != null || !(cloudIsNamed || variable("LAZULI_DATA").isPresent())) {
+            boolean nodeIsNamed = spec.commandLine().getParseResult().asCommandLineList().getLast().getParseResult()
+                    .hasMatchedOption("--config");
+            if (contextName != null || !(cloudIsNamed || nodeIsNamed || variable("LAZULI_DATA").isPresent())) {
                 context = ContextChoice.of(Optional.ofNullable(contextName), contextFile());
             }
             contextIsChosen = true;

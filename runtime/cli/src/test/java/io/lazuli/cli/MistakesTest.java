@@ -33,7 +33,8 @@ class MistakesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"stauts,status", "queue craete,create", "node drian node-1,drain", "ps --jsno,--json", "ps --stagde=true,--staged"})
+    @CsvSource({
+        "stauts,status", "queue craete,create", "node drian node-1,drain", "ps --jsno,--json", "ps --stagde=true,--staged"})
     void aTypingErrorGetsASuggestion(String line, String meant) {
         Output output = lazuli(line);
         assertEquals(2, output.status());
@@ -61,7 +62,8 @@ class MistakesTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1:99999", "ftp://127.0.0.1", "http:/127.0.0.1", "http://", ":10080"})
     void whatIsNoEndpointIsRefusedInOneLine(String typed) {
-        assertEquals(new Output(1, "", "lazuli: '" + typed + "' is not the URL of an admin endpoint, for example http://host:10080\n"),
+        assertEquals(new Output(1, "",
+                        "lazuli: '" + typed + "' is not the URL of an admin endpoint, for example http://host:10080\n"),
                 terminal.run("ps --endpoint " + typed));
     }
 
@@ -69,7 +71,8 @@ class MistakesTest {
     void aMisspeltSettingIsSetWithAWarning() {
         admin.answers("GET /deployments/shop", 200, "{\"packageDigest\":\"ab\"}").answers("GET /deployments/shop/history", 200, "{}")
                 .answers("GET /packages/ab/settings", 200, "{\"roles\":{\"web\":[\"greeting\"],\"program\":[]}}");
-        List<String> warnings = lazuli("set shop web.greting=a web.greeting=b web.instnaces=2 web.memory=1G program.TZ=UTC")
+        List<String> warnings = lazuli(
+                        "set shop web.greting=a web.greeting=b web.instnaces=2 web.memory=1G program.TZ=UTC")
                 .err().lines().filter(line -> line.startsWith("lazuli: warning")).toList();
         assertEquals(2, warnings.size(), warnings.toString());
         assertTrue(warnings.getFirst().endsWith("did you mean 'greeting'?"), warnings.getFirst());

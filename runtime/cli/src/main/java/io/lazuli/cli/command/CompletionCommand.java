@@ -15,6 +15,7 @@ public final class CompletionCommand extends CloudCommand {
     private enum Shell { bash, zsh }
 
     @Parameters(paramLabel = "SHELL", arity = "0..1", description = "bash or zsh; both get the same script.")
+    @SuppressWarnings("UnusedVariable") // only so that other shells are refused
     private Shell shell;
 
     @Spec

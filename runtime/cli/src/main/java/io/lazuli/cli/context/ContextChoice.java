@@ -13,9 +13,9 @@ import picocli.CommandLine.ParseResult;
  */
 public record ContextChoice(String name, Context context, boolean named) {
 
-    /** These destroy something, or deploy without being asked again. A current context is not enough for them. */
+    /** These destroy or stop something, or deploy without being asked again. A current context is not enough for them. */
     private static final Set<String> DESTRUCTIVE_COMMANDS =
-            Set.of("rm", "delete", "remove", "replace", "roll-key", "restore", "prune", "dev");
+            Set.of("rm", "delete", "remove", "replace", "roll-key", "restore", "stop", "dev");
     private static final Set<String> DESTRUCTIVE_OPTIONS = Set.of("--delete", "--clear", "--discard", "--replace");
 
     /** The named context, or else the current one. Empty for the cloud of this machine. */

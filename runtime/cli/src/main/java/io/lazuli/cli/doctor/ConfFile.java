@@ -6,14 +6,15 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import io.lazuli.cli.doctor.Facts.Obstacle;
 import io.lazuli.cli.local.PortPlan;
+import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.config.Secrets;
+import io.lazuli.kernel.config.TextEncoding;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DiskProbe;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -54,14 +55,14 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
         List<Obstacle> obstacles = new ArrayList<>();
         String problem;
         try {
-            String text = new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
+            String text = TextEncoding.decode(Files.readAllBytes(path));
             if (text.replace("\0", "").isBlank()) {
                 problem = path + " is empty";
             } else if (text.indexOf('\0') >= 0) {
-                problem = path + " holds NUL bytes; if it was saved as UTF-16, save it as UTF-8";
+                problem = path + " holds NUL bytes; it is damaged, or no text file";
             } else {
                 Config config = resolve(ConfigFactory.parseMap(properties)
-                        .withFallback(ConfigFactory.parseFile(path.toFile()))
+                        .withFallback(ConfigFile.parse(path))
                         .withFallback(ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(path).toString())))
                         .withFallback(defaults), variables, obstacles);
                 requireTypes(config);
@@ -150,7 +151,7 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
 
     private static String textOf(Path file) {
         try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+            return TextEncoding.decode(Files.readAllBytes(file));
         } catch (IOException none) {
             return "";
         }

@@ -52,8 +52,10 @@ record Frame(
         }
         now.status().path("problems").forEach(problem -> warnings.add(problem.asText()));
         List<Service> services = new ArrayList<>();
-        interval.requests(STORAGE, sample -> sample.label("service")).forEach((name, all) -> services.add(new Service(name, all)));
-        services.sort(Comparator.<Service>comparingDouble(service -> -service.requests().perSecond()).thenComparing(Service::name));
+        interval.requests(STORAGE, sample -> sample.label("service"))
+                .forEach((name, all) -> services.add(new Service(name, all)));
+        services.sort(Comparator.<Service>comparingDouble(service -> -service.requests().perSecond())
+                .thenComparing(Service::name));
         return new Frame(now.status().path("cloud").asText(), now.status().path("ready").asBoolean(), nodes, services,
                 accounts(interval), queues(before, now), roles(now.deployments(), interval), warnings);
     }
@@ -62,7 +64,8 @@ record Frame(
         if (now == null) {
             return new Node(id, state, null, null, null, null, null);
         }
-        List<Sample> heap = now.samples("jvm_memory_used_bytes").stream().filter(pool -> pool.label("area").equals("heap")).toList();
+        List<Sample> heap =
+                now.samples("jvm_memory_used_bytes").stream().filter(pool -> pool.label("area").equals("heap")).toList();
         Long diskFreeBytes = now.value("lazuli_disk_free_bytes").stream().mapToObj(Math::round).findFirst().orElse(null);
         if (before == null) {
             return new Node(id, state, null, Math.round(sum(heap)), diskFreeBytes, null, null);
@@ -77,9 +80,11 @@ record Frame(
         Map<String, Double> sent = sums(interval.rates("lazuli_account_sent_bytes_total"), account);
         return sums(interval.rates("lazuli_account_requests_total"), account).entrySet().stream()
                 .filter(entry -> entry.getValue() > 0)
-                .map(entry -> new Account(entry.getKey(), entry.getValue(), Math.round(received.getOrDefault(entry.getKey(), 0.0)),
+                .map(entry -> new Account(entry.getKey(), entry.getValue(),
+                        Math.round(received.getOrDefault(entry.getKey(), 0.0)),
                         Math.round(sent.getOrDefault(entry.getKey(), 0.0))))
-                .sorted(Comparator.<Account>comparingDouble(one -> -one.requestsPerSecond()).thenComparing(Account::name)).toList();
+                .sorted(Comparator.<Account>comparingDouble(one -> -one.requestsPerSecond()).thenComparing(Account::name))
+                .toList();
     }
 
     /** One node reports all queues. While that duty moves, two may do so. */
@@ -100,7 +105,8 @@ record Frame(
     }
 
     private static List<Role> roles(JsonNode deployments, Interval interval) {
-        Map<String, Requests> requests = interval.requests(WEB, sample -> sample.label("deployment") + "/" + sample.label("role"));
+        Map<String, Requests> requests =
+                interval.requests(WEB, sample -> sample.label("deployment") + "/" + sample.label("role"));
         List<Role> roles = new ArrayList<>();
         for (JsonNode deployment : deployments) {
             for (JsonNode role : deployment.path("roles")) {

@@ -105,7 +105,8 @@ public final class TopCommand extends CloudCommand {
 
     private synchronized void draw(String text) {
         String time = LocalTime.now(ZoneId.systemDefault()).format(DateTimeFormatter.ofPattern("HH:mm:ss"));
-        String title = console().dim(time + "  " + options().context().map(context -> "context " + context.name() + "  ").orElse("")
+        String title = console().dim(time + "  "
+                + options().context().map(context -> "context " + context.name() + "  ").orElse("")
                 + "Ctrl-C ends");
         if (!left) {
             console().printRaw((title + "\n" + text).lines().limit(lines())

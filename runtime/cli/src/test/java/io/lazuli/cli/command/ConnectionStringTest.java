@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConnectionStringTest {
 
     @ParameterizedTest
-    @CsvSource({"ports.admin = 1, true", "ports.queue = 11001, false", "node.host = 127.0.0.2, false", "mode = production, false"})
+    @CsvSource({
+            "ports.admin = 1, true", "ports.queue = 11001, false", "node.host = 127.0.0.2, false", "mode = production, false"})
     void theEmulatorsShortFormIsAdvisedOnlyWhereItReachesThisCloud(String setting, boolean advised, @TempDir Path cloud)
             throws IOException {
         Path node = Files.createDirectory(cloud.resolve("node-1"));

@@ -72,7 +72,7 @@ class StoppedCloudTest {
         write("node-4/node.conf", conf("lazuli.node.id = node-4\nlazuli.metrics.token = ${NOT_SET_FOR_THE_DOCTOR}"));
         write("node-4/node.id", "node-9\n");
         write("node-5/log/console.log", "lazuli node: there is no configuration file\n");
-        Files.write(write("node-6/node.conf", ""), conf("").getBytes(UTF_16));
+        Files.write(write("node-6/node.conf", ""), (conf("") + "\0").getBytes(UTF_16));
         write("node-7/node.conf", conf("lazuli.node.data-dir = \"" + elsewhere.resolve("new") + "\""));
         List<Path> before = files();
 
@@ -87,7 +87,7 @@ class StoppedCloudTest {
         assertFound("node-4", "start", "$NOT_SET_FOR_THE_DOCTOR");
         assertFound("node-5", "start", "does not exist");
         assertFound("node-5", "start", "there is no configuration file (log/console.log)");
-        assertFound("node-6", "start", "UTF-16");
+        assertFound("node-6", "start", "NUL bytes");
         assertFound("node-7", "start", "new does not exist");
         assertTrue(out.toString(UTF_8).matches("(?s).*(node-3: fsync p99|a write has not ended).*"), out.toString(UTF_8));
         assertFalse(out.toString(UTF_8).contains(TOKEN));

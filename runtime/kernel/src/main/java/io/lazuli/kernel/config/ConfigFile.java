@@ -38,7 +38,8 @@ public final class ConfigFile {
         try {
             Optional<Charset> wide = included == null ? Optional.empty() : TextEncoding.wide(Path.of(included));
             return wide.isEmpty() ? failure
-                    : new ConfigException.Generic("the included file " + included + " is in " + wide.get() + "; save it as UTF-8");
+                    : new ConfigException.Generic(
+                            "the included file " + included + " is in " + wide.get() + "; save it as UTF-8");
         } catch (IOException e) {
             return failure;
         }

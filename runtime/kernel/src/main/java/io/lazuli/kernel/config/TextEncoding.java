@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Recognizes the encodings in which editors and shells save text: UTF-8, UTF-16 and UTF-32, with or without a byte order mark. */
+/** Recognizes how editors and shells save text: UTF-8, UTF-16 and UTF-32, with or without a byte order mark. */
 public final class TextEncoding {
 
     private static final int HEAD_BYTES = 4;

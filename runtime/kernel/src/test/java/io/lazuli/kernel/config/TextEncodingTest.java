@@ -32,7 +32,8 @@ class TextEncodingTest {
             random.ints(random.nextInt(20), 1, 0x20000).filter(Character::isLetter).forEach(text::appendCodePoint);
             for (String encoding : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE")) {
                 for (String mark : List.of("", "\uFEFF")) {
-                    assertEquals(text.toString(), TextEncoding.decode((mark + text).getBytes(Charset.forName(encoding))), encoding);
+                    assertEquals(text.toString(),
+                            TextEncoding.decode((mark + text).getBytes(Charset.forName(encoding))), encoding);
                 }
             }
         }
