@@ -69,10 +69,10 @@ class MistakesTest {
 
     @Test
     void aMisspeltSettingIsSetWithAWarning() {
-        admin.answers("GET /deployments/shop", 200, "{\"packageDigest\":\"ab\"}").answers("GET /deployments/shop/history", 200, "{}")
+        admin.answers("GET /deployments/shop", 200, "{\"packageDigest\":\"ab\"}")
+                .answers("GET /deployments/shop/history", 200, "{}")
                 .answers("GET /packages/ab/settings", 200, "{\"roles\":{\"web\":[\"greeting\"],\"program\":[]}}");
-        List<String> warnings = lazuli(
-                        "set shop web.greting=a web.greeting=b web.instnaces=2 web.memory=1G program.TZ=UTC")
+        List<String> warnings = lazuli("set shop web.greting=a web.greeting=b web.instnaces=2 web.memory=1G program.TZ=UTC")
                 .err().lines().filter(line -> line.startsWith("lazuli: warning")).toList();
         assertEquals(2, warnings.size(), warnings.toString());
         assertTrue(warnings.getFirst().endsWith("did you mean 'greeting'?"), warnings.getFirst());

@@ -96,10 +96,10 @@ class CommandLineIT {
     }
 
     private static void anotherAccountHasItsOwnQueues(LazuliCloud cloud) {
-        cloud.command("account", "create", "other");
-        cloud.command("queue", "create", "parcels", "--account", "other");
-        cloud.command("queue", "put", "parcels", "first", "--account", "other");
-        assertEquals("first\n", cloud.command("queue", "peek", "parcels", "--account", "other").text());
+        cloud.command("account", "create", "second");
+        cloud.command("queue", "create", "parcels", "--account", "second");
+        cloud.command("queue", "put", "parcels", "first", "--account", "second");
+        assertEquals("first\n", cloud.command("queue", "peek", "parcels", "--account", "second").text());
         assertRefusedInOneLine(cloud, "queue", "peek", "parcels");
     }
 
@@ -112,7 +112,7 @@ class CommandLineIT {
         }
         await("top shows the queue and the figures of all nodes", () -> {
             JsonNode frame = cloud.command("top", "--json", "--interval", "0.1").json();
-            return frame.path("queues").findValuesAsText("name").contains("other/parcels")
+            return frame.path("queues").findValuesAsText("name").contains("second/parcels")
                     && frame.path("nodes").findValues("heapBytes").stream().filter(JsonNode::isNumber).count() == 3;
         });
     }
