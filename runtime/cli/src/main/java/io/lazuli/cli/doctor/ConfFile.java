@@ -57,14 +57,16 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
         List<Obstacle> obstacles = new ArrayList<>();
         String problem;
         try {
-            if (TextEncoding.decode(Files.readAllBytes(path)).replace("\0", "").isBlank()) {
+            String text = TextEncoding.decode(Files.readAllBytes(path));
+            if (text.replace("\0", "").isBlank()) {
                 problem = path + " is empty";
+            } else if (text.indexOf('\0') >= 0) {
+                problem = path + " holds NUL bytes; it is damaged, or no text file";
             } else {
-                Config file = ConfigFile.parse(path);
-                Config reference = ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(path).toString()))
-                        .withFallback(defaults);
-                Config config = resolve(
-                        ConfigFactory.parseMap(properties).withFallback(file).withFallback(reference), variables, obstacles);
+                Config config = resolve(ConfigFactory.parseMap(properties)
+                        .withFallback(ConfigFile.parse(path))
+                        .withFallback(ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(path).toString())))
+                        .withFallback(defaults), variables, obstacles);
                 requireTypes(config);
                 if (defaults.hasPath(IN_WHOLE_DEFAULTS)) {
                     ConfigWarnings.of(file, config.withOnlyPath("lazuli"), reference.resolve())
