@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.backup.RestoreRequest.ItemName;
 import io.lazuli.backup.api.BackupException;
+import io.lazuli.backup.api.BackupSource;
 import io.lazuli.backup.api.Content;
 import io.lazuli.backup.api.Entry;
 import io.lazuli.backup.api.ItemKind;
+import io.lazuli.backup.api.RestoreTarget;
 import io.lazuli.backup.api.TransferJson;
 import io.lazuli.backup.destination.Destination;
 import java.time.Duration;
@@ -56,7 +58,7 @@ abstract class RepositoryFixture {
         long rateBytesPerSecond;
         Destination from = destination;
 
-        RestoreResult into(MemoryCloud target) {
+        RestoreResult into(RestoreTarget target) {
             return on(from).restore(target, new RestoreRequest(Optional.ofNullable(generation), Optional.ofNullable(cloudName),
                     Optional.ofNullable(at), accounts, Optional.ofNullable(as), items, replace, Optional.ofNullable(passphrase),
                     withoutSecrets, rateBytesPerSecond), QUIET);
@@ -128,7 +130,7 @@ abstract class RepositoryFixture {
         return backup(cloud, destination, accounts);
     }
 
-    BackupResult backup(MemoryCloud source, Destination place, String... accounts) {
+    BackupResult backup(BackupSource source, Destination place, String... accounts) {
         return on(place).backup(source, new BackupRequest(List.of(accounts), Optional.of(PASSPHRASE), 0), QUIET);
     }
 
