@@ -34,10 +34,9 @@ public final class Interrupts {
         }
     }
 
-    /** Interrupts the thread and waits for its end, also on an interrupted thread. */
-    static void stop(Thread thread) {
+    /** Waits for the thread's end, also on an interrupted thread. */
+    static void join(Thread thread) {
         boolean interrupted = Thread.interrupted();
-        thread.interrupt();
         while (thread.isAlive()) {
             try {
                 thread.join();

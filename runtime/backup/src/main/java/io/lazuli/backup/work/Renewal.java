@@ -30,6 +30,7 @@ public final class Renewal implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        Interrupts.stop(thread);
+        thread.interrupt();
+        Interrupts.join(thread);
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -59,13 +60,18 @@ public final class Workers implements AutoCloseable {
             check();
             result.complete(task.get());
         } catch (Throwable e) {
-            if (failure.compareAndSet(null, e)) {
-                running.forEach(Thread::interrupt);
-            }
+            stop(e);
             result.completeExceptionally(e);
         } finally {
             places.release();
             running.remove(Thread.currentThread());
+        }
+    }
+
+    /** Each task is interrupted once, because a second interrupt would end its cleaning up. */
+    private void stop(Throwable cause) {
+        if (failure.compareAndSet(null, cause)) {
+            running.forEach(Thread::interrupt);
         }
     }
 
@@ -110,8 +116,8 @@ public final class Workers implements AutoCloseable {
     /** Interrupts what still runs, and waits for its end. */
     @Override
     public void close() {
-        running.forEach(Thread::interrupt);
-        running.forEach(Interrupts::stop);
+        stop(new CancellationException("the workers are closed"));
+        running.forEach(Interrupts::join);
     }
 
     /** Hands results to a consumer in the order of their tasks, on the one thread that adds them. */
