@@ -9,6 +9,7 @@ import io.lazuli.backup.api.Item;
 import io.lazuli.backup.api.ItemKind;
 import io.lazuli.backup.api.Page;
 import io.lazuli.backup.api.TransferJson;
+import io.lazuli.backup.api.TransferLimits;
 import io.lazuli.backup.work.Workers;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -80,12 +81,20 @@ final class Export implements AutoCloseable {
     }
 
     private StoredItem exportItem(Item item) {
+        requireRestorable(TransferJson.bytes(TransferJson.toJson(item)), StoredItem.describe(item), "its definition");
         ItemReader reader = new ItemReader(item);
         forEach(cursor -> checkpoint.entries(item, cursor), reader::add);
         boolean hasSecrets = !item.secrets().isEmpty();
         return new StoredItem(new Item(item.kind(), item.account(), item.name(), item.properties(), TransferJson.object(), ""),
                 hasSecrets, hasSecrets && box.isPresent() ? box.get().encrypt(item) : "", reader.stretches.finish(),
                 reader.hasContents, new Totals(1, reader.entries, reader.bytes));
+    }
+
+    private static void requireRestorable(byte[] json, String item, String part) {
+        if (json.length > TransferLimits.MAX_ENTRY_BYTES) {
+            throw new BackupException(Reason.FAILED, item + ": " + part + " has " + json.length
+                    + " bytes of JSON, and a restore takes at most " + TransferLimits.MAX_ENTRY_BYTES);
+        }
     }
 
     private <T> void forEach(Function<String, Page<T>> listing, Consumer<T> consumer) {
@@ -123,6 +132,7 @@ final class Export implements AutoCloseable {
 
         void add(Entry entry) {
             byte[] json = TransferJson.bytes(TransferJson.toJson(entry));
+            requireRestorable(json, activity, entry.key());
             stretches.add(entry.key(), json);
             entries++;
             bytes += json.length;

@@ -11,8 +11,11 @@ import io.lazuli.backup.api.BackupException;
 import io.lazuli.backup.api.BackupException.Reason;
 import io.lazuli.backup.api.Entry;
 import io.lazuli.backup.api.ItemKind;
+import io.lazuli.backup.api.TransferJson;
+import io.lazuli.backup.api.TransferLimits;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.backup.pack.Catalog;
+import io.lazuli.backup.pack.Gzip;
 import io.lazuli.backup.work.Interrupts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,6 +116,20 @@ class BackupTest extends RepositoryFixture {
         assertEquals(3, checkpoints.get());
         assertEquals(0, cloud.openCheckpoints.get());
         assertEquals(cloud.data(), restored(destination, null));
+    }
+
+    @Test
+    void whatNoRestoreCouldReadFailsTheBackup() {
+        String text = "x".repeat(TransferLimits.MAX_ENTRY_BYTES + 1);
+        cloud.put(ItemKind.DEPLOYMENT, "", "web", List.of(new Entry("event", TransferJson.object().put("text", text))));
+        assertRefused("deployment web: event has", this::backup);
+
+        cloud.put(ItemKind.DEPLOYMENT, "", "web", List.of());
+        cloud.items.get("DEPLOYMENT//web").item().properties().put("text", text);
+        assertRefused("deployment web: its definition has", this::backup);
+
+        assertRefused("too many entries", () -> Gzip.compress(new byte[Gzip.MAX_PLAIN_BYTES + 1]));
+        assertEquals(List.of(), generations(destination));
     }
 
     @Test

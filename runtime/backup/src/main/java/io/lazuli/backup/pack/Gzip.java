@@ -1,5 +1,6 @@
 package io.lazuli.backup.pack;
 
+import io.lazuli.backup.api.BackupException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,7 +18,12 @@ public final class Gzip {
 
     private Gzip() {}
 
+    /** Refuses what {@link #expand} would not give back. */
     public static byte[] compress(byte[] plain) {
+        if (plain.length > MAX_PLAIN_BYTES) {
+            throw new BackupException(BackupException.Reason.FAILED,
+                    "a queue, table or container has too many entries: a restore could not read their list");
+        }
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(packed, BUFFER_BYTES)) {
             out.write(plain);
