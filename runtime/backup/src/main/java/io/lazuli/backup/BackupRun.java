@@ -79,9 +79,9 @@ final class BackupRun {
             packs += writer.packs().size();
             writtenBytes += writer.writtenBytes();
         }
-        Manifests.Found published = publish(manifest, reliedOn);
+        String id = publish(manifest, reliedOn);
         Interrupts.cleanUp(() -> forgetUnfinished(lock, manifest.series()));
-        return new BackupResult(published.generation(), readBytes.sum(), writtenBytes, sink.reusedBytes());
+        return new BackupResult(manifest.describe(id), readBytes.sum(), writtenBytes, sink.reusedBytes());
     }
 
     private Manifest export(String run, PieceSink sink) {
@@ -105,13 +105,13 @@ final class BackupRun {
      * The second look makes a backup safe even if its lock had run out: a removal that retires one of these packs after that look
      * finds the manifest before it deletes anything.
      */
-    private Manifests.Found publish(Manifest manifest, Set<String> reliedOn) {
+    private String publish(Manifest manifest, Set<String> reliedOn) {
         if (PackFiles.list(destination).areUsable(reliedOn)) {
-            Manifests.Found published = Manifests.write(destination, manifest);
+            String id = Manifests.write(destination, manifest);
             if (PackFiles.list(destination).areUsable(reliedOn)) {
-                return published;
+                return id;
             }
-            destination.delete(Manifests.fileOf(published.id()));
+            destination.delete(Manifests.fileOf(id));
         }
         throw new BackupException(Reason.GONE, "packs that the backup relied on were removed or found damaged meanwhile");
     }

@@ -36,7 +36,8 @@ record Manifests(List<Found> readable, Map<String, String> unreadable) {
     private static final int CHECKSUM_DIGITS = 8;
     private static final int MAX_FILE_BYTES = 16 << 20;
 
-    record Found(String id, Manifest manifest) {
+    /** @param written by the destination's clock */
+    record Found(String id, Manifest manifest, Instant written) {
 
         Generation generation() {
             return manifest.describe(id);
@@ -46,20 +47,32 @@ record Manifests(List<Found> readable, Map<String, String> unreadable) {
     static Manifests read(Destination destination) {
         List<Found> readable = new ArrayList<>();
         Map<String, String> unreadable = new TreeMap<>();
-        for (String id : ids(destination)) {
+        list(destination).forEach((id, written) -> {
             try {
-                destination.read(fileOf(id), 0, MAX_FILE_BYTES).ifPresent(bytes -> readable.add(new Found(id, parse(id, bytes))));
+                destination.read(fileOf(id), 0, MAX_FILE_BYTES)
+                        .ifPresent(bytes -> readable.add(new Found(id, parse(id, bytes), written)));
             } catch (DamageException e) {
                 unreadable.put(id, fileOf(id) + " " + e.getMessage());
             }
-        }
+        });
         readable.sort(Comparator.comparing(found -> found.manifest().end()));
         return new Manifests(readable, unreadable);
     }
 
     static List<String> ids(Destination destination) {
-        return destination.list("generations").stream()
-                .map(file -> FILE.matcher(file.name())).filter(Matcher::matches).map(name -> name.group(1)).toList();
+        return List.copyOf(list(destination).keySet());
+    }
+
+    /** When each was written, by id. */
+    private static Map<String, Instant> list(Destination destination) {
+        Map<String, Instant> written = new TreeMap<>();
+        for (Destination.Listed file : destination.list("generations")) {
+            Matcher name = FILE.matcher(file.name());
+            if (name.matches()) {
+                written.put(name.group(1), file.modified());
+            }
+        }
+        return written;
     }
 
     /** Before a lock is left in a folder that was named by mistake. */
@@ -69,7 +82,8 @@ record Manifests(List<Found> readable, Map<String, String> unreadable) {
         }
     }
 
-    static Found write(Destination destination, Manifest manifest) {
+    /** Returns the id. */
+    static String write(Destination destination, Manifest manifest) {
         byte[] bytes;
         try {
             bytes = (TransferJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(manifest) + "\n")
@@ -79,7 +93,7 @@ record Manifests(List<Found> readable, Map<String, String> unreadable) {
         }
         String id = timeOf(manifest.end()) + "-" + checksum(bytes);
         destination.write(fileOf(id), bytes);
-        return new Found(id, manifest);
+        return id;
     }
 
     static String fileOf(String id) {

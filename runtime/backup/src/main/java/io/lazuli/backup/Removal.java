@@ -89,10 +89,14 @@ final class Removal {
         List<String> doubts = new ArrayList<>(manifests.unreadable().values());
         GenerationWalk walk = new GenerationWalk(catalog, (piece, copies) -> need(catalog, piece, copies));
         Map<String, Integer> counts = new HashMap<>();
+        // After a cloud's clock was ahead, the backup that has just been made is not the one with the latest date.
+        Map<String, Manifests.Found> writtenLast = manifests.readable().stream().collect(Collectors.toMap(
+                found -> found.manifest().series(), found -> found,
+                (older, newer) -> older.written().isAfter(newer.written()) ? older : newer));
         for (Manifests.Found found : manifests.readable().reversed()) {
             Manifest manifest = found.manifest();
             context.reporter().advance("generation " + found.id(), 0);
-            if (counts.getOrDefault(manifest.series(), 0) >= keep) {
+            if (counts.getOrDefault(manifest.series(), 0) >= keep && !found.equals(writtenLast.get(manifest.series()))) {
                 destination.delete(Manifests.fileOf(found.id()));
                 removed.add(found.id());
                 continue;

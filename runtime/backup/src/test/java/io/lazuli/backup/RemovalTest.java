@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.backup.api.BackupException;
 import io.lazuli.backup.api.Entry;
 import io.lazuli.backup.api.ItemKind;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,6 +33,20 @@ class RemovalTest extends RepositoryFixture {
         assertEquals(3, result.keptGenerations());
         assertEquals(List.of(whole, other, part), generations(destination));
         assertWhole(destination);
+    }
+
+    @Test
+    void theLastBackupStaysAlsoBesideOneFromAClockThatWasAhead() {
+        FakeTicker ahead = new FakeTicker();
+        ahead.sleep(Duration.ofDays(400));
+        String future = backup(new MemoryCloud("home", ahead), destination).generation().id();
+        backup();
+        String last = backup().generation().id();
+
+        on(destination).prune(1, QUIET);
+
+        assertEquals(List.of(last, future), generations(destination));
+        assertEquals(cloud.data(), restored(destination, last));
     }
 
     @Test
