@@ -45,11 +45,23 @@ final class GenerationChoice {
     private static List<Found> holding(List<Found> generations, RestoreRequest request) {
         if (request.accounts().isEmpty()) {
             List<Found> whole = generations.stream().filter(found -> found.manifest().selection().isEmpty()).toList();
+            if (whole.isEmpty()) {
+                refuseIfTheNewestLacksAccounts(generations);
+            }
             return whole.isEmpty() ? generations : whole;
         }
         return narrow(generations, found -> found.manifest().accounts().containsAll(request.accounts()),
                 "no generation holds the account " + String.join(" together with ", request.accounts()) + "; "
                         + generations.getLast().id() + " holds " + Examples.of(generations.getLast().manifest().accounts()));
+    }
+
+    private static void refuseIfTheNewestLacksAccounts(List<Found> generations) {
+        List<String> accounts =
+                generations.stream().flatMap(found -> found.manifest().accounts().stream()).distinct().sorted().toList();
+        if (!generations.getLast().manifest().accounts().containsAll(accounts)) {
+            throw new BackupException(Reason.FAILED, "there is no backup of the whole cloud, only those of single accounts ("
+                    + Examples.of(accounts) + "): name the account or the generation");
+        }
     }
 
     private static List<Found> endedInTime(List<Found> generations, RestoreRequest request) {

@@ -201,4 +201,16 @@ class RestoreTest extends RepositoryFixture {
 
         assertTrue(ticker.hasPassed(Duration.ofSeconds(target.uploadedBytes.get() / wish.rateBytesPerSecond - 1), startNanos));
     }
+
+    @Test
+    void theBackupOfOneAccountIsNotTakenForThoseOfSeveral() {
+        backup("shop");
+        assertTrue(wish.data().containsKey("TABLE/shop/Orders"));
+        backup("wiki");
+
+        assertRefused("single accounts (shop, wiki)", wish::data);
+
+        wish.accounts = List.of("shop");
+        assertTrue(wish.data().containsKey("TABLE/shop/Orders"));
+    }
 }
