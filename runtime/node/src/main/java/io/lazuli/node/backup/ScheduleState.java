@@ -12,8 +12,9 @@ import java.util.Optional;
  * @param notBeforeMillis when the runner's lease ends, or when a failed backup is tried again
  * @param attempts of the backup that is due
  * @param error why the last backup has failed; empty if it has not
+ * @param removalProblem why unused data have stayed after the last backup; empty if none have
  */
-record ScheduleState(long coveredMillis, String runner, long notBeforeMillis, int attempts, String error) {
+record ScheduleState(long coveredMillis, String runner, long notBeforeMillis, int attempts, String error, String removalProblem) {
 
     static final long LEASE_MILLIS = 60_000;
     static final long RETRY_AFTER_MILLIS = 5 * 60_000;
@@ -21,6 +22,10 @@ record ScheduleState(long coveredMillis, String runner, long notBeforeMillis, in
     /** A stored date that lies further ahead was set by a wrong clock, and is not waited for. */
     private static final long MAX_AHEAD_MILLIS = 86_400_000;
     private static final int MAX_ERROR_CHARS = 1_000;
+
+    private ScheduleState(long coveredMillis, String runner, long notBeforeMillis, int attempts, String error) {
+        this(coveredMillis, runner, notBeforeMillis, attempts, error, "");
+    }
 
     static ScheduleState first(long nowMillis) {
         return new ScheduleState(nowMillis, "", 0, 0, "");
@@ -43,17 +48,21 @@ record ScheduleState(long coveredMillis, String runner, long notBeforeMillis, in
         return runner.equals(run) ? new ScheduleState(coveredMillis, run, nowMillis + LEASE_MILLIS, attempts, error) : this;
     }
 
-    ScheduleState succeeded(String run, long nowMillis) {
-        return runner.equals(run) ? first(nowMillis) : this;
+    ScheduleState succeeded(String run, String removalProblem, long nowMillis) {
+        return runner.equals(run) ? new ScheduleState(nowMillis, "", 0, 0, "", shorten(removalProblem)) : this;
     }
 
     ScheduleState failed(String run, String reason, long nowMillis) {
         if (!runner.equals(run)) {
             return this;
         }
-        String shortened = reason.substring(0, Math.min(reason.length(), MAX_ERROR_CHARS));
+        String shortened = shorten(reason);
         return attempts < MAX_ATTEMPTS
                 ? new ScheduleState(coveredMillis, "", nowMillis + RETRY_AFTER_MILLIS, attempts, shortened)
                 : new ScheduleState(nowMillis, "", 0, 0, shortened);
+    }
+
+    private static String shorten(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_ERROR_CHARS));
     }
 }

@@ -3,6 +3,7 @@ package io.lazuli.node.backup;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.lazuli.backup.BackupResult;
 import io.lazuli.backup.Repository;
+import io.lazuli.backup.api.BackupException;
 import io.lazuli.backup.api.BackupSource;
 import io.lazuli.backup.api.TransferJson;
 import io.lazuli.backup.destination.Destination;
@@ -12,7 +13,6 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.meter.Documents;
 import java.io.UncheckedIOException;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -75,35 +75,35 @@ final class ScheduledBackups implements AutoCloseable {
                 .filter(stored -> begin.apply(stored).equals(stored))
                 .orElseGet(() -> change(begin));
         if (state.runner().equals(run)) {
-            Optional<String> error = backUp(run);
-            state = change(now -> error.isPresent()
-                    ? now.failed(run, error.get(), clock.epochMillis())
-                    : now.succeeded(run, clock.epochMillis()));
+            state = change(backUp(run));
         }
-        if (state.error().isEmpty()) {
-            warnings.clear(WARNING);
-        } else {
+        if (!state.error().isEmpty()) {
             warnings.raise(WARNING, "the last scheduled backup has failed, so the newest data have no backup: " + state.error());
+        } else if (!state.removalProblem().isEmpty()) {
+            warnings.raise(WARNING, "the last scheduled backup was made, but old ones keep their room: " + state.removalProblem());
+        } else {
+            warnings.clear(WARNING);
         }
     }
 
-    /** Returns why it has failed, if it has. */
-    private Optional<String> backUp(String run) throws InterruptedException {
-        FutureTask<Void> task = new FutureTask<>(this::backUpAndPrune, null);
+    /** Returns the change that records how it has ended. */
+    private UnaryOperator<ScheduleState> backUp(String run) throws InterruptedException {
+        FutureTask<String> task = new FutureTask<>(() -> backUpAndPrune(settings, source));
         Thread.ofPlatform().name("backup").daemon().start(task);
         try {
             while (true) {
                 try {
-                    task.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-                    return Optional.empty();
+                    String removalProblem = task.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                    return state -> state.succeeded(run, removalProblem, clock.epochMillis());
                 } catch (TimeoutException goesOn) {
                     if (hasLostLease(run)) {
-                        return Optional.of("another node has taken it over");
+                        return UnaryOperator.identity();
                     }
                 }
             }
         } catch (ExecutionException e) {
-            return Optional.of(CloudCalls.translate(e.getCause()).getMessage());
+            String error = String.valueOf(CloudCalls.translate(e.getCause()).getMessage());
+            return state -> state.failed(run, error, clock.epochMillis());
         } finally {
             task.cancel(true);
         }
@@ -118,12 +118,17 @@ final class ScheduledBackups implements AutoCloseable {
         }
     }
 
-    private void backUpAndPrune() {
+    /** Returns why unused data stay, or nothing. That is no failed backup: further tries would push out older generations. */
+    static String backUpAndPrune(ScheduleSettings settings, BackupSource source) {
         try (Destination destination = settings.destination().get()) {
             Repository repository = new Repository(destination);
             BackupResult result = repository.backup(source, settings.request(), progress -> { });
             LOG.info("backup {} is in {}; {} bytes were added", result.generation().id(), destination, result.writtenBytes());
-            repository.prune(settings.keep(), progress -> { });
+            try {
+                return repository.prune(settings.keep(), progress -> { }).deferred();
+            } catch (BackupException e) {
+                return e.getMessage();
+            }
         }
     }
 
