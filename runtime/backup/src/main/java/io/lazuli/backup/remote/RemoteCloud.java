@@ -155,7 +155,8 @@ public final class RemoteCloud implements BackupSource, RestoreTarget {
         @Override
         public byte[] read(ItemKind kind, Content content, long offset) {
             return atNode(Operation.READ,
-                    TransferJson.object().put("kind", kind.name()).put("offset", offset).set("content", TransferJson.toJson(content)));
+                    TransferJson.object().put("kind", kind.name()).put("offset", offset)
+                            .set("content", TransferJson.toJson(content)));
         }
 
         @Override

@@ -62,7 +62,8 @@ public final class TransferServer {
                     checkpoint(json).items(kind(json), text(json, "account"), text(json, "cursor")), TransferJson::toJson)));
             case ENTRIES -> batch(() -> TransferJson.bytes(TransferJson.toJson(
                     checkpoint(json).entries(item(json), text(json, "cursor")), TransferJson::toJson)));
-            case READ -> checkpoint(json).read(kind(json), TransferJson.content(json.path("content")), json.path("offset").asLong());
+            case READ -> checkpoint(json)
+                    .read(kind(json), TransferJson.content(json.path("content")), json.path("offset").asLong());
             case RENEW -> done(() -> renew(json));
             case CLOSE -> done(() -> close(text(json, "checkpoint")));
             case STATE -> TransferJson.bytes(Map.of("state", target.state(item(json), options(json)).name()));

@@ -67,7 +67,8 @@ record NodeConnection(AdminClient admin, String endpoint) implements Connection 
         String message = admin.refusal(status, new String(response.body(), StandardCharsets.UTF_8)).getMessage();
         throw switch (status) {
             case 400, 502, 503, 504 -> new BackupException(Reason.BUSY, message);
-            case 404 -> new BackupException(Reason.FAILED, endpoint + " runs a version of Lazuli without backups; upgrade it first");
+            case 404 -> new BackupException(Reason.FAILED,
+                    endpoint + " runs a version of Lazuli without backups; upgrade it first");
             case 409 -> new BackupException(Reason.EXISTS, message);
             case 410 -> new BackupException(Reason.GONE, message);
             default -> new BackupException(Reason.FAILED, message);

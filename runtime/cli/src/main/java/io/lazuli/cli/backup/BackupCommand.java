@@ -106,8 +106,10 @@ public final class BackupCommand extends RepositoryCommand {
         public Integer call() {
             VerifyResult result = inRepository(place, repository -> repository.verify(rate.bytesPerSecond(), this::show));
             Table damages = new Table("FILE", "PROBLEM", "GENERATIONS");
-            result.damages().forEach(damage -> damages.row(damage.file(), damage.problem(), String.join(" ", damage.generations())));
-            print(result, "Generations checked: " + result.generations().size() + ". " + ByteCount.of(result.readBytes()) + " read."
+            result.damages().forEach(damage ->
+                    damages.row(damage.file(), damage.problem(), String.join(" ", damage.generations())));
+            print(result, "Generations checked: " + result.generations().size() + ". "
+                    + ByteCount.of(result.readBytes()) + " read."
                     + (result.damages().isEmpty() ? " Nothing is damaged." : "\n" + damages + "\n" + result.advice()));
             if (result.generations().isEmpty() && result.damages().isEmpty()) {
                 throw new CliException("there is no finished backup to verify");
@@ -122,7 +124,8 @@ public final class BackupCommand extends RepositoryCommand {
         @Parameters(paramLabel = "DEST", description = PLACE)
         private String place;
 
-        @Option(names = "--keep", paramLabel = "N", required = true, description = "The newest N of each cloud and selection stay.")
+        @Option(names = "--keep", paramLabel = "N", required = true,
+                description = "The newest N of each cloud and selection stay.")
         private int keep;
 
         @Override

@@ -7,7 +7,8 @@ import picocli.CommandLine.Option;
 /** How fast a run may be. */
 final class RateOption {
 
-    @Option(names = "--rate", paramLabel = "SIZE", description = "At most so many bytes a second, such as 20MiB (default: no limit).")
+    @Option(names = "--rate", paramLabel = "SIZE",
+            description = "At most so many bytes a second, such as 20MiB (default: no limit).")
     private String rate;
 
     /** 0 for no limit. */

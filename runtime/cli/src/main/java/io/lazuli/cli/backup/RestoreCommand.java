@@ -52,7 +52,8 @@ public final class RestoreCommand extends RepositoryCommand {
     @Option(names = "--replace", description = "Replaces what exists under the same names. Its present data are lost.")
     private boolean replace;
 
-    @Option(names = "--without-secrets", description = "Needs no passphrase. Accounts get new keys, secret settings are left out.")
+    @Option(names = "--without-secrets",
+            description = "Needs no passphrase. Accounts get new keys, secret settings are left out.")
     private boolean withoutSecrets;
 
     @Mixin
@@ -84,7 +85,8 @@ public final class RestoreCommand extends RepositoryCommand {
             text.add("Items that the interrupted restore had finished: " + result.skippedItems() + ".");
         }
         if (!result.keptAccounts().isEmpty()) {
-            text.add("These accounts existed, and keep their keys and settings: " + String.join(", ", result.keptAccounts()) + ".");
+            text.add("These accounts existed, and keep their keys and settings: "
+                    + String.join(", ", result.keptAccounts()) + ".");
         }
         if (!result.withoutSecrets().isEmpty()) {
             text.add("Without their secrets: " + String.join(", ", result.withoutSecrets()) + ". 'lazuli account keys' shows new "

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 final class TimeText {
 
     private static final Pattern FORM = Pattern.compile(
-            "(?i)(\\d{4}-\\d\\d-\\d\\d)(?:[T ] *(\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?))? *(?:(Z|UTC)|([+-]\\d\\d(?::?\\d\\d)?))?");
+            "(?i)(\\d{4}-\\d\\d-\\d\\d)(?:[T ] *(\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?))?"
+                    + " *(?:(Z|UTC)|([+-]\\d\\d(?::?\\d\\d)?))?");
 
     private TimeText() {}
 
@@ -26,7 +27,8 @@ final class TimeText {
             throw invalid(text);
         }
         try {
-            ZoneId where = parts.group(5) != null ? ZoneOffset.UTC : parts.group(6) != null ? ZoneOffset.of(parts.group(6)) : zone;
+            ZoneId where = parts.group(5) != null ? ZoneOffset.UTC
+                    : parts.group(6) != null ? ZoneOffset.of(parts.group(6)) : zone;
             LocalDate date = LocalDate.parse(parts.group(1));
             if (parts.group(2) == null) {
                 return date.plusDays(1).atStartOfDay(where).toInstant().minusNanos(1);
@@ -39,6 +41,7 @@ final class TimeText {
     }
 
     private static CliException invalid(String text) {
-        return new CliException("--at must be a time such as 2030-01-31, '2030-01-31 14:00' or 2030-01-31T13:00Z, not '" + text + "'");
+        return new CliException(
+                "--at must be a time such as 2030-01-31, '2030-01-31 14:00' or 2030-01-31T13:00Z, not '" + text + "'");
     }
 }

@@ -27,7 +27,8 @@ final class CloudCalls {
     static <T> T get(Supplier<T> step) {
         if (FormatLevel.current() < FormatLevel.BACKUPS) {
             // A cloud that has just started reaches the level within seconds.
-            throw new BackupException(Reason.BUSY, "not all nodes run a version of Lazuli that knows backups; upgrade them first");
+            throw new BackupException(Reason.BUSY,
+                    "not all nodes run a version of Lazuli that knows backups; upgrade them first");
         }
         try {
             return step.get();

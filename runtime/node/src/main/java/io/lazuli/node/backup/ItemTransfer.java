@@ -17,7 +17,7 @@ import java.util.List;
  */
 interface ItemTransfer {
 
-    /** False if something moved between the checkpoints of two groups, so that its rows are in neither. New ones are then taken. */
+    /** False if something moved between two groups' checkpoints, so that its rows are in neither. New ones are then taken. */
     default boolean isWhole(FrozenRows rows, String account) {
         return true;
     }

@@ -48,7 +48,8 @@ public final class NodeBackups implements AutoCloseable {
                 ItemKind.TABLE, new TableTransfer(services.tableImport()),
                 ItemKind.CONTAINER, new ContainerTransfer(services.containerImport(), cloud.stores(), cloud.chunks(),
                         PartitionSettings.of(config), cloud.blocking(), cloud.clock()),
-                ItemKind.DEPLOYMENT, new DeploymentTransfer(store, cloud.stores().leaderBoard(), cloud.fabric(), cloud.packages()),
+                ItemKind.DEPLOYMENT,
+                        new DeploymentTransfer(store, cloud.stores().leaderBoard(), cloud.fabric(), cloud.packages()),
                 ItemKind.BILLING, new BillingTransfer(store));
         Documents documents = new StoredDocuments(store, cloud.blocking());
         BackupSource source = new CloudBackupSource(() -> cloud.cloud() + "-" + storedId(documents),

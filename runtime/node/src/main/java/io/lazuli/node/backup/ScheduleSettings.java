@@ -41,7 +41,8 @@ record ScheduleSettings(String id, CronSchedule schedule, Supplier<Destination> 
         BackupRequest request =
                 new BackupRequest(accounts, optional(settings, "passphrase"), settings.bytesIn("rate", 0, Long.MAX_VALUE));
         try (Destination checked = destination.get()) {
-            String identity = String.join("\n", expression, settings.string("time-zone"), checked.toString(), accounts.toString());
+            String identity =
+                    String.join("\n", expression, settings.string("time-zone"), checked.toString(), accounts.toString());
             return Optional.of(new ScheduleSettings(UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)).toString(),
                     schedule(settings, expression), destination, request, settings.intIn("keep", 1, MAX_KEEP)));
         } catch (BackupException e) {

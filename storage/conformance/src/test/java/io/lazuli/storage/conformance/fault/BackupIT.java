@@ -105,7 +105,8 @@ class BackupIT {
             assertTrue(second.path("reusedBytes").asLong() >= BLOBS * BLOB_BYTES, "blobs were sent twice: " + second);
         }
         BitSet acknowledged = new BitSet();
-        report.requests().stream().filter(request -> request.refusal() == null && request.answeredNanos() + 1_000_000 < beganNanos)
+        report.requests().stream()
+                .filter(request -> request.refusal() == null && request.answeredNanos() + 1_000_000 < beganNanos)
                 .forEach(request -> acknowledged.set(request.number()));
         assertFalse(acknowledged.isEmpty());
         return new Before(acknowledged, cloud.command("account", "keys", "shop", "--json").text());
@@ -172,7 +173,8 @@ class BackupIT {
     }
 
     private static String latency(Report report, long fromNanos, long toNanos) {
-        int[] millis = report.requests().stream().filter(request -> request.dueNanos() >= fromNanos && request.dueNanos() < toNanos)
+        int[] millis = report.requests().stream()
+                .filter(request -> request.dueNanos() >= fromNanos && request.dueNanos() < toNanos)
                 .mapToInt(Request::latencyMillis).sorted().toArray();
         return millis.length == 0 ? "no requests"
                 : "p50 " + millis[millis.length / 2] + " ms, p99 " + millis[(int) (millis.length * 0.99)] + " ms";

@@ -33,7 +33,8 @@ final class BulkData {
 
     static final String NAME = "bulk";
     private static final int BATCH = 100;
-    private static final Pattern MESSAGE = Pattern.compile("<MessageId>(.*?)</MessageId>.*?(?:<MessageText>(.*?)</MessageText>|$)");
+    private static final Pattern MESSAGE =
+            Pattern.compile("<MessageId>(.*?)</MessageId>.*?(?:<MessageText>(.*?)</MessageText>|$)");
 
     private interface Step {
         void run(int number) throws Exception;
@@ -70,7 +71,8 @@ final class BulkData {
         String container = cloud.blobEndpoint("node-1") + path();
         send("PUT", container + LeaderLossIT.SIGNATURE + "&restype=container", BodyPublishers.noBody());
         inParallel(3, blobs, number -> send("PUT", container + "/" + number + LeaderLossIT.SIGNATURE,
-                BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> new NumberedBytes(number + 1, blobBytes)), blobBytes)));
+                BodyPublishers.fromPublisher(
+                        BodyPublishers.ofInputStream(() -> new NumberedBytes(number + 1, blobBytes)), blobBytes)));
         tableDigest = digest(table);
         etags = etags(cloud);
     }
@@ -94,7 +96,8 @@ final class BulkData {
 
     /** The id and the text of each. */
     List<String> receiveAll(LazuliCloud cloud, String queue) throws IOException, InterruptedException {
-        String url = cloud.queueEndpoint("node-1") + "/" + LazuliCloud.ACCOUNT + "/" + queue + "/messages" + LeaderLossIT.SIGNATURE
+        String url = cloud.queueEndpoint("node-1") + "/" + LazuliCloud.ACCOUNT + "/" + queue + "/messages"
+                + LeaderLossIT.SIGNATURE
                 + "&numofmessages=32&visibilitytimeout=36000";
         List<String> received = new ArrayList<>();
         boolean more = true;
@@ -107,7 +110,8 @@ final class BulkData {
 
     private static void insert(TableClient table, int partition) throws IOException, InterruptedException {
         assertEquals(204, table.insert(IntStream.range(0, BATCH).mapToObj(row -> "{\"PartitionKey\":\"p" + partition
-                + "\",\"RowKey\":\"r" + row + "\",\"n\":" + row + ",\"text\":\"" + text(partition * BATCH + row) + "\"}").toList()));
+                + "\",\"RowKey\":\"r" + row + "\",\"n\":" + row + ",\"text\":\"" + text(partition * BATCH + row) + "\"}")
+                        .toList()));
     }
 
     private String digest(TableClient table) throws IOException, InterruptedException {
