@@ -67,6 +67,25 @@ class SavedDeploymentsTest {
     }
 
     @Test
+    void noMigrationRunsWithoutTheSecretsThatWereLeftOut() {
+        List<RoleSpec> roles = List.of(WORKER, MIGRATION);
+        ask(new DeploymentRequest.Deploy("first", Samples.DIGEST, roles, Overrides.NONE));
+        SavedDeployment saved = SavedDeployments.of(state).orElseThrow();
+        state = DeploymentState.absent("shop");
+        ask(new DeploymentRequest.Restore("restore", roles, 5, saved.versions(), List.of("migrate.settings.password")));
+
+        assertTrue(state.decide(deploy(roles, Overrides.NONE), 9, 0).refusal().isPresent());
+
+        ask(deploy(roles, new Overrides(Map.of("migrate.settings.password", "new"), true)));
+        assertTrue(state.migrating().isPresent());
+    }
+
+    private DeploymentRequest deploy(List<RoleSpec> roles, Overrides overrides) {
+        return new DeploymentRequest.StartUpdate("second", state.revision(), HistoryEntry.Cause.DEPLOY,
+                new VersionSpec(Samples.OTHER_DIGEST, roles, overrides), Overrides.NONE, UpdatePolicy.DEFAULT);
+    }
+
+    @Test
     void aDeploymentOfAnEarlierReleaseIsSavedWithAllItsValues() {
         state = Samples.deployed("shop", WORKER);
         assertEquals(new Overrides(Map.of("worker.instances", "2", "worker.routes", "", "worker.settings.queue", "lines"), false),

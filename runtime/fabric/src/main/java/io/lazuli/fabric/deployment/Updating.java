@@ -110,6 +110,9 @@ final class Updating {
         Version target = current.successor(versions.nextNumber(), start.target(), staging, state.revision() + 1);
         Update update = new Update(start.cause(), target, start.policy(), UpdateStage.MIGRATING, 0,
                 replaced.map(Update::newEventType).orElse(""), false);
+        if (needsMigration(update) && !Stopping.stillMissing(state.missingSettings(), target).isEmpty()) {
+            return conflict(Stopping.textOfMissing(state));
+        }
         return Decision.persist(new UpdateStarted(
                 start.requestId(), needsMigration(update) ? update : rollout(update).begun(), current.overrides(), nowMillis));
     }
