@@ -14,6 +14,7 @@ import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.RestoreService;
 import io.lazuli.fabric.api.SavedDeployment;
 import io.lazuli.fabric.api.StoredState;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.node.packages.StoredPackages;
 import io.lazuli.storage.journal.JournalExport;
 import io.lazuli.storage.journal.JournalImport;
@@ -179,7 +180,7 @@ public final class DeploymentTransfer implements ItemTransfer {
                 packages.keep(deployment.current().packageDigest());
                 FabricCalls.await(fabric.restores().check(name, deployment));
             });
-            attempt.advance(AttemptRows.Phase.PUBLISHING, free(name, journals, options));
+            attempt.advance(AttemptRows.Phase.PUBLISHING, free(name, attempt, journals, options));
         }
         if (attempt.progress().phase() == AttemptRows.Phase.PUBLISHING) {
             RestoreService.Status status = status(name);
@@ -206,7 +207,7 @@ public final class DeploymentTransfer implements ItemTransfer {
     }
 
     /** Removes the deployment and the journals that the name has. Returns its revision afterwards. */
-    private long free(String name, JournalImport journals, RestoreOptions options) {
+    private long free(String name, AttemptRows attempt, JournalImport journals, RestoreOptions options) {
         RestoreService.Status status = status(name);
         if (!status.taken() && !hasJournals(store, name)) {
             return status.revision();
@@ -214,6 +215,8 @@ public final class DeploymentTransfer implements ItemTransfer {
         if (!options.replace()) {
             throw new BackupException(Reason.EXISTS, "deployment '" + name + "' or its stored state exists already");
         }
+        // If a repetition has overtaken this call, what has the name may be the restored deployment.
+        Blocking.await(attempt.notes().confirm());
         FabricCalls.awaitUnless(fabric.remove(name, StoredState.Disposal.DELETE_ALL), FabricErrorCode.DEPLOYMENT_NOT_FOUND);
         for (int polls = 0; status.taken(); polls++) {
             if (polls == MAX_REMOVAL_POLLS) {

@@ -18,6 +18,7 @@ import io.lazuli.backup.api.Entry;
 import io.lazuli.backup.api.Item;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
@@ -45,11 +46,13 @@ import io.lazuli.storage.journal.StoredPayload;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.partition.writer.UsageCounter;
 import io.lazuli.storage.protocol.service.LifecyclePolicy;
+import io.lazuli.storage.store.FencedException;
 import io.lazuli.storage.store.Increment;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowRange;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,6 +66,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.zip.Deflater;
@@ -176,6 +180,30 @@ class FabricTransfersTest {
         cloud.restore(deployments, copy, entries, REPLACE);
         assertEquals(entries, cloud.entries(deployments, copy));
         assertTrue(await(cloud.fabric.deployment("shop-2")).stopped());
+    }
+
+    @Test
+    void aFinishThatWasOvertakenDoesNotRemoveWhatItsRepetitionHasRestored() throws IOException {
+        deploy("slow");
+        append(journal("slow", "ledger"), 3);
+        Item item = cloud.item(deployments, "", "slow");
+        List<Entry> entries = cloud.entries(deployments, item);
+        Item copy = renamed(item, "slow-2");
+        String handle = cloud.fill(deployments, copy, entries);
+        AtomicBoolean overtaken = new AtomicBoolean();
+        FabricService stalling = (FabricService) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {FabricService.class}, (proxy, method, arguments) -> {
+                    if (!overtaken.getAndSet(true)) {
+                        deployments.finish(handle, copy, REPLACE);
+                    }
+                    return method.invoke(cloud.fabric, arguments);
+                });
+        DeploymentTransfer late = new DeploymentTransfer(cloud.store, cloud.stack.stores.leaderBoard(), stalling, cloud.packages);
+
+        assertThrows(FencedException.class, () -> late.finish(handle, copy, REPLACE));
+
+        assertTrue(deployments.exists(copy));
+        assertEquals(entries, cloud.entries(deployments, copy));
     }
 
     @Test
