@@ -8,7 +8,8 @@ public final class Secrets {
     private static final Pattern NAME = Pattern.compile(
             "(?i)pass|pwd|secret|token|credential|key|private|auth|connection|webhook|signature|salt|(?<![a-z])(sas|dsn)(?![a-z])");
     private static final Pattern VALUE = Pattern.compile(
-            "(?i)(key|signature|password|pwd|secret|token|sig)=|://[^/\\s@]{1,500}@|-----BEGIN|bearer ");
+            "(?i)(key|signature|password|pwd|secret|token|sig)(=|\" ?:)|://[^/\\s@]{1,500}@|-----BEGIN|bearer "
+                    + "|[a-z0-9+/]{86}==");
 
     private Secrets() {}
 

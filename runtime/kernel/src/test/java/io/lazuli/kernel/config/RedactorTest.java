@@ -32,6 +32,13 @@ class RedactorTest {
     }
 
     @Test
+    void anAccountKeyAndAPasswordInJsonAreSecretUnderAnyName() {
+        assertTrue(Secrets.isSecret("storage", Base64.getEncoder().encodeToString(new byte[64])));
+        assertTrue(Secrets.isSecret("database", "{\"host\": \"db\", \"password\": \"S3CRET\"}"));
+        assertFalse(Secrets.isSecret("database", "{\"host\": \"db\"}"));
+    }
+
+    @Test
     void knownSecretsAndWhatLooksLikeOneLeaveALog() {
         for (String line : List.of(
                 "key S3CRET+of/the+shop", "GET /?x=S3CRET%2Bof%2Fthe%2Bshop", "S3CRET-variable", "sent S3CRET-header",
