@@ -89,6 +89,14 @@ class LauncherTest {
     }
 
     @Test
+    void aCheckoutThatWasPulledRunsItsEarlierBuild() throws Exception {
+        Files.delete(launcher.resolveSibling("../lib/lazuli-backup-0.1.jar"));
+        Run run = run(launcher, Map.of("LAZULI_JAVA_HOME", jdk("asked", "25").toString()), "down");
+        assertTrue(run.output().endsWith("[io.lazuli.cli.Main][down]\n"), run.output());
+        assertFalse(run.output().contains("is missing") || run.output().contains("::"), run.output());
+    }
+
+    @Test
     void givingUpANodeIsACommandAndNoNode() throws Exception {
         Run run = run(launcher, Map.of("LAZULI_JAVA_HOME", jdk("asked", "25").toString()), "node", "remove", "node-3");
         assertTrue(run.output().endsWith("[io.lazuli.cli.Main][node][remove][node-3]\n"), run.output());
