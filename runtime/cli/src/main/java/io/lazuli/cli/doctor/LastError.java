@@ -11,7 +11,7 @@ final class LastError {
 
     /** A JVM that cannot start, or ends for its memory, writes to the console only. */
     private static final Pattern ON_CONSOLE =
-            Pattern.compile("^lazuli(?: node)?: (?!.*(?:ready|arning|waiting for))|Error|^Invalid |^Could not |^Too small ");
+            Pattern.compile("^lazuli(?: node)?: (?!.*(?:\\bready|arning|waiting for))|Error|^Invalid |^Could not |^Too small ");
     private static final Pattern IN_LOG = Pattern.compile("^\\S+ ERROR |\"level\":\"ERROR\"");
     private static final Pattern START = Pattern.compile("node \\S+ of cloud \\S+ starts in ");
     /** A console that has been silent for so long beside the log tells of an earlier run. */

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.Main;
 import io.lazuli.cli.StubAdmin;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.kernel.files.LogFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -92,6 +93,15 @@ class StoppedCloudTest {
         assertTrue(out.toString(UTF_8).matches("(?s).*(node-3: fsync p99|a write has not ended).*"), out.toString(UTF_8));
         assertFalse(out.toString(UTF_8).contains(TOKEN));
         assertEquals(before, files());
+    }
+
+    @Test
+    void aPortThatIsAlreadyInUseIsAnErrorAndBeingReadyIsNone() throws IOException {
+        LogFiles logs = new LogFiles(cloud, cloud);
+        write("log/console.log", "lazuli node: Address already in use\n");
+        assertEquals("lazuli node: Address already in use (log/console.log)", LastError.in(logs));
+        write("log/console.log", "lazuli node: node-1 is ready: admin 127.0.0.1:10080\n");
+        assertEquals("", LastError.in(logs));
     }
 
     @Test
