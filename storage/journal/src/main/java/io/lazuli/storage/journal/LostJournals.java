@@ -10,16 +10,14 @@ import java.util.TreeMap;
 /** Finds the journals and shards of deployments whose {@link JournalLocation} is in a group that a recovered store has lost. */
 public final class LostJournals {
 
-    private static final String LOCATIONS = "sha256:/";
-
     private LostJournals() {}
 
     /** How many, by deployment. */
     public static SortedMap<String, Integer> count(RecoveredStore store, Set<Integer> lostGroups) {
         SortedMap<String, Integer> lost = new TreeMap<>();
         store.names(0, PartitionKind.JOURNAL, name -> {
-            if (name.startsWith(LOCATIONS)) {
-                String deployment = name.substring(LOCATIONS.length(), name.indexOf('/', LOCATIONS.length()));
+            if (name.startsWith(JournalLocation.LOCATORS)) {
+                String deployment = name.substring(JournalLocation.LOCATORS.length()).split("/", 2)[0];
                 store.get(new PartitionId(0, PartitionKind.JOURNAL, name), JournalLocation.KEY).map(JournalLocation::decode)
                         .filter(location -> lostGroups.contains(location.partition().group()))
                         .ifPresent(location -> lost.merge(deployment, 1, Integer::sum));
