@@ -80,7 +80,7 @@ final class ScheduledBackups implements AutoCloseable {
         if (!state.error().isEmpty()) {
             warnings.raise(WARNING, "the last scheduled backup has failed, so the newest data have no backup: " + state.error());
         } else if (!state.removalProblem().isEmpty()) {
-            warnings.raise(WARNING, "the last scheduled backup was made, but old ones keep their room: " + state.removalProblem());
+            warnings.raise(WARNING, "the scheduled backup was made, but old ones keep their room: " + state.removalProblem());
         } else {
             warnings.clear(WARNING);
         }
