@@ -17,7 +17,7 @@ import java.util.List;
  */
 interface ItemTransfer {
 
-    /** False if something moved between the checkpoints of two groups, so that its rows are in neither. New ones are then taken. */
+    /** False if something moved between two groups' checkpoints, so that its rows are in neither. New ones are then taken. */
     default boolean isWhole(FrozenRows rows, String account) {
         return true;
     }
@@ -32,6 +32,11 @@ interface ItemTransfer {
     }
 
     boolean exists(Item item);
+
+    /** Of a finished import and an item that exists: false if that was deleted since, and another one has its name. */
+    default boolean isMadeBy(String handle, Item item) {
+        return true;
+    }
 
     /** The handle has at most 2,000 characters. */
     String begin(Item item, RestoreOptions options);
