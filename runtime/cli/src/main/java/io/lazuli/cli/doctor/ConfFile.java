@@ -63,10 +63,11 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
             } else if (text.indexOf('\0') >= 0) {
                 problem = path + " holds NUL bytes; it is damaged, or no text file";
             } else {
-                Config config = resolve(ConfigFactory.parseMap(properties)
-                        .withFallback(ConfigFile.parse(path))
-                        .withFallback(ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(path).toString())))
-                        .withFallback(defaults), variables, obstacles);
+                Config file = ConfigFile.parse(path);
+                Config reference = ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(path).toString()))
+                        .withFallback(defaults);
+                Config config = resolve(
+                        ConfigFactory.parseMap(properties).withFallback(file).withFallback(reference), variables, obstacles);
                 requireTypes(config);
                 if (defaults.hasPath(IN_WHOLE_DEFAULTS)) {
                     ConfigWarnings.of(file, config.withOnlyPath("lazuli"), reference.resolve())
