@@ -25,6 +25,7 @@
     <module>runtime/meter</module>
     <module>runtime/fabric</module>
     <module>runtime/backup</module>
+    <module>runtime/console</module>
     <module>runtime/admin</module>
     <module>runtime/cli</module>
     <module>samples/word-count</module>
@@ -83,6 +84,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-meter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fabric</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-word-count</artifactId><version>${project.version}</version></dependency>

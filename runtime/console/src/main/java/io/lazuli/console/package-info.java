@@ -1,0 +1,2 @@
+/** Serves the files of the console, which speaks only the management API. */
+package io.lazuli.console;
