@@ -66,13 +66,12 @@ class RecoveredStoreTest {
             assertEquals(before, contents(old));
 
             TestCloud.Node first = cloud.startStorage(1);
-            write(first, "written later");
+            long index = write(first, "written later").index();
             int port = Integer.parseInt(first.storage().self().address().split(":")[1]);
             cloud.stop(first);
             cloud.restart(1, port);
             TestCloud.Node second = cloud.startStorage(2);
             TestCloud.awaitThat("both groups have two voters", () -> cloud.voters(0) == 2 && cloud.voters(1) == 2);
-            long index = cloud.leaderOf(0).storage().replica(0).orElseThrow().raft().status().appliedIndex();
             TestCloud.awaitThat("the new voter has all", () -> second.storage().replica(0).orElseThrow().hasApplied(index));
         }
         assertEquals(List.of(ALL.getFirst(), ALL.getLast(), "written later"), keys(root.resolve("node-2")));
@@ -116,9 +115,9 @@ class RecoveredStoreTest {
                 0, root, Optional.empty(), new Position(0, appliedIndex), last, 3, Optional.empty(), List.of());
     }
 
-    private static void write(TestCloud.Node node, String key) throws Exception {
+    private static ReadPoint write(TestCloud.Node node, String key) throws Exception {
         RowStore store = node.stores.rowStore();
-        await(store.commit(new RowBatch(PARTITION, await(store.claim(PARTITION)).epoch(), List.of(put(key, "")))));
+        return await(store.commit(new RowBatch(PARTITION, await(store.claim(PARTITION)).epoch(), List.of(put(key, "")))));
     }
 
     private List<String> keys(Path directory) throws IOException {
