@@ -1,0 +1,103 @@
+/** What keeps views current: the tab's one stream of server-sent events, and polling. Both rest while the tab is hidden. */
+import { apiUrl } from './api.js';
+
+const RECONNECT_MILLIS = 2000;
+/** The node sends its status every 2 s. A machine that loses power closes no connection. */
+const SILENCE_MILLIS = 8000;
+
+const listeners = new Map();
+const newest = new Map();
+let source;
+let timer;
+let started = false;
+
+/**
+ * Calls `listener(json)` with every event of this name until the signal aborts, and at once with the newest, if there is one.
+ * The event 'interrupted' is the console's own: the stream broke or was refused, and is tried again.
+ */
+export function subscribe(name, listener, signal) {
+  if (signal?.aborted) return;
+  if (!listeners.has(name)) {
+    listeners.set(name, new Set());
+    if (source) listen(name);
+  }
+  listeners.get(name).add(listener);
+  signal?.addEventListener('abort', () => listeners.get(name).delete(listener));
+  if (newest.has(name)) listener(newest.get(name));
+}
+
+/** The newest event of a name, or undefined. */
+export const latest = name => newest.get(name);
+
+/** Hands out an event that came another way than by the stream. */
+export function publish(name, data) {
+  newest.set(name, data);
+  for (const listener of [...listeners.get(name) ?? []]) {
+    try {
+      listener(data);
+    } catch (error) {
+      reportError(error);
+    }
+  }
+}
+
+export function setLive(on) {
+  started = on;
+  connect();
+}
+
+function disconnect() {
+  clearTimeout(timer);
+  source?.close();
+  source = undefined;
+}
+
+function connect() {
+  disconnect();
+  if (!started || document.hidden) return;
+  source = new EventSource(apiUrl('/live'));
+  source.onerror = interrupted;
+  new Set(['status', 'load', ...listeners.keys()]).forEach(listen);
+  timer = setTimeout(interrupted, SILENCE_MILLIS);
+}
+
+function listen(name) {
+  source[`lazuli-${name}`] ??= event => {
+    clearTimeout(timer);
+    timer = setTimeout(interrupted, SILENCE_MILLIS);
+    publish(name, JSON.parse(event.data));
+  };
+  source.addEventListener(name, source[`lazuli-${name}`]);
+}
+
+function interrupted() {
+  disconnect();
+  timer = setTimeout(connect, RECONNECT_MILLIS);
+  listeners.get('interrupted')?.forEach(listener => listener());
+}
+
+document.addEventListener('visibilitychange', connect);
+
+/**
+ * `await poll(task, { signal, everyMillis })` runs `task` now, and again `everyMillis` after each end until the signal aborts.
+ * A failure of the first run is thrown and ends the polling; later ones go to `onError`. Gives a function that runs the task at
+ * once, as after a change. Runs never overlap.
+ */
+export async function poll(task, { signal, everyMillis = 2000, onError = () => {} }) {
+  let next;
+  let running = Promise.resolve();
+  const schedule = () => {
+    clearTimeout(next);
+    if (!signal.aborted) next = setTimeout(whenVisible, everyMillis);
+  };
+  const whenVisible = () => document.hidden || run();
+  const run = () => {
+    clearTimeout(next);
+    running = running.then(() => signal.aborted || task()).catch(error => signal.aborted || onError(error)).finally(schedule);
+    return running;
+  };
+  await task();
+  schedule();
+  document.addEventListener('visibilitychange', whenVisible, { signal });
+  return run;
+}

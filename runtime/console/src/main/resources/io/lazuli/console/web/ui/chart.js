@@ -1,0 +1,101 @@
+import { h, loadStyles, patch } from './dom.js';
+import { formatCompact, formatTime } from './format.js';
+
+const SERIES_COLORS = 8;
+const AXIS_FONT = '11px system-ui, sans-serif';
+let library;
+
+const loadLibrary = () => library ??= Promise.all([import('/console/lib/uplot/uPlot.esm.js'),
+  loadStyles('/console/lib/uplot/uPlot.min.css')]).then(([module]) => module.default);
+
+/** A canvas knows no variables, so the browser resolves the colour on an element. */
+function resolveColor(name, alpha = 1) {
+  const probe = document.body.appendChild(h('span', { style: { color: `var(${name})` } }));
+  const [red, green, blue] = getComputedStyle(probe).color.match(/[\d.]+/g);
+  probe.remove();
+  return `rgba(${red}, ${green}, ${blue}, ${alpha})`;
+}
+
+/**
+ * A chart over time: chart({ label, series: [{ label, color: '--bad' }], data: [timesMillis, values, ...], format, signal }).
+ * `kind` is 'area', 'line' or 'bars' (stacked). `format` writes a value, `formatX` a time; `max` fixes the top; `utc` is for days
+ * of bills. A value may be null. `element.update(data)` shows new data. It follows its width and the theme until `signal` aborts.
+ */
+export function chart({ label, series, data, kind = 'area', format = formatCompact, formatX = formatTime, height = 180, max, utc, signal }) {
+  const colors = series.map((one, i) => one.color ?? `--series-${i % SERIES_COLORS + 1}`);
+  const canvas = h('div', { class: 'chart-canvas', role: 'img', style: { height: `${height}px` } });
+  const legend = h('figcaption', { class: 'chart-legend' });
+  const element = h('figure', { class: 'chart' }, canvas, legend);
+  const bars = kind === 'bars';
+  // Stacked bars are drawn as running sums, the tallest first.
+  const order = bars ? [...series.keys()].reverse() : [...series.keys()];
+  let current;
+  let plot;
+
+  const plotted = () => [current[0].map(millis => millis / 1000), ...order.map(i => bars
+    ? current[0].map((_, at) => current.slice(1, i + 2).reduce((sum, values) => sum + (values[at] ?? 0), 0)) : current[i + 1])];
+
+  function showLegend(pointedAt) {
+    const at = pointedAt ?? (bars ? -1 : current[0].length - 1);
+    patch(legend, series.map((one, i) => h('span', h('i', { style: { background: `var(${colors[i]})` } }), one.label,
+      at >= 0 && h('b', show(current[i + 1][at])))), Number.isInteger(pointedAt) && h('span', { class: 'chart-time' }, formatX(current[0][at])));
+  }
+
+  const show = value => value === null || value === undefined ? '–' : format(value);
+
+  function describe(one, i) {
+    const values = current[i + 1].filter(value => value !== null && value !== undefined);
+    return values.length === 0 ? `${one.label}: no data.`
+      : `${one.label}: latest ${format(values.at(-1))}, highest ${format(values.reduce((a, b) => Math.max(a, b)))}.`;
+  }
+
+  function paddedRange(from, to) {
+    const step = current[0].length > 1 ? (current[0][1] - current[0][0]) / 1000 : 86_400;
+    return from === null ? [null, null] : [current[0][0] / 1000 - step / 2, current[0].at(-1) / 1000 + step / 2];
+  }
+
+  function options(Plot) {
+    const axis = { stroke: resolveColor('--muted'), font: AXIS_FONT, ticks: { show: false } };
+    const clock = [[86_400, '{MMM} {D}'], [60, '{HH}:{mm}'], [0.001, '{HH}:{mm}:{ss}']].map(step => [...step, ...Array(6).fill(null), 1]);
+    return {
+      width: canvas.clientWidth, height, legend: { show: false }, padding: [10, 12, 0, 0],
+      cursor: { y: false, drag: { x: false, y: false }, points: bars ? { show: false } : {} },
+      ...utc && { tzDate: seconds => Plot.tzDate(new Date(seconds * 1000), 'Etc/UTC') },
+      scales: { x: bars ? { range: (_, from, to) => paddedRange(from, to) } : {}, y: { range: (_, low, high) => [0, max ?? (high * 1.1 || 1)] } },
+      axes: [{ ...axis, grid: { show: false }, size: 26, space: 80, values: clock }, {
+        ...axis, grid: { stroke: resolveColor('--border'), width: 1 }, space: 36, values: (_, ticks) => ticks.map(tick => format(tick)),
+        size: (_, texts) => 14 + 6.5 * Math.max(2, ...(texts ?? []).map(text => String(text).length)),
+      }],
+      series: [{}, ...order.map(i => ({
+        stroke: resolveColor(colors[i]), width: bars ? 0 : 1.75, points: { show: false },
+        fill: kind === 'line' ? undefined : resolveColor(colors[i], bars ? 1 : 0.1),
+        ...bars && { paths: Plot.paths.bars({ size: [0.7, 40] }) },
+      }))],
+      hooks: { setCursor: [({ cursor }) => showLegend(cursor.idx)] },
+    };
+  }
+
+  async function draw() {
+    const Plot = await loadLibrary().catch(() => { canvas.textContent = 'The chart could not be loaded.'; });
+    if (!Plot || signal?.aborted || canvas.clientWidth === 0) return;
+    plot?.destroy();
+    plot = new Plot(options(Plot), plotted(), canvas);
+  }
+
+  element.update = newData => {
+    current = newData;
+    canvas.setAttribute('aria-label', `${label}. ${series.map(describe).join(' ')}`);
+    showLegend();
+    plot?.setData(plotted());
+  };
+  element.update(data ?? [[], ...series.map(() => [])]);
+  const observer = new ResizeObserver(() => plot ? plot.setSize({ width: canvas.clientWidth, height }) : draw());
+  observer.observe(canvas);
+  addEventListener('lazuli:theme', draw, { signal });
+  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', draw, { signal });
+  signal?.addEventListener('abort', () => {
+    observer.disconnect();
+    plot?.destroy();
+  });
+  return element;
+}
