@@ -11,16 +11,16 @@
  * The first area whose `paths` match owns a path. `found` heads its search results.
  */
 export const areas = [
-  { name: 'overview', paths: /^\/(nodes(\/|$)|$)/, found: 'Nodes' },
-  { name: 'deployments', paths: /^\/deployments(\/|$)/, found: 'Deployments' },
-  { name: 'containers', paths: /^\/storage\/[^/]+\/containers(\/|$)/, found: 'Containers' },
-  { name: 'tables', paths: /^\/storage\/[^/]+\/tables(\/|$)/, found: 'Tables' },
-  { name: 'queues', paths: /^\/storage\/[^/]+\/queues(\/|$)/, found: 'Queues' },
-  { name: 'storage', paths: /^\/storage(\/|$)/, found: 'Accounts' },
-  { name: 'partitions', paths: /^\/partitions(\/|$)/, found: 'Partitions' },
-  { name: 'billing', paths: /^\/(usage|bills)(\/|$)/, found: 'Usage and bills' },
-  { name: 'events', paths: /^\/events(\/|$)/, found: 'Events' },
-  { name: 'manual', paths: /^\/manual(\/|$)/, found: 'Manual' },
+  { name: 'overview', paths: /^\/(nodes(\/|$)|$)/, found: 'Nodes', icon: 'node' },
+  { name: 'deployments', paths: /^\/deployments(\/|$)/, found: 'Deployments', icon: 'deployment' },
+  { name: 'containers', paths: /^\/storage\/[^/]+\/containers(\/|$)/, found: 'Containers', icon: 'container' },
+  { name: 'tables', paths: /^\/storage\/[^/]+\/tables(\/|$)/, found: 'Tables', icon: 'table' },
+  { name: 'queues', paths: /^\/storage\/[^/]+\/queues(\/|$)/, found: 'Queues', icon: 'queue' },
+  { name: 'storage', paths: /^\/storage(\/|$)/, found: 'Accounts', icon: 'storage' },
+  { name: 'partitions', paths: /^\/partitions(\/|$)/, found: 'Partitions', icon: 'partitions' },
+  { name: 'billing', paths: /^\/(usage|bills)(\/|$)/, found: 'Usage and bills', icon: 'bill' },
+  { name: 'events', paths: /^\/events(\/|$)/, found: 'Events', icon: 'events' },
+  { name: 'manual', paths: /^\/manual(\/|$)/, found: 'Manual', icon: 'book' },
 ];
 
 /** The entries of the menu. A `group` starts a group; `words` are what else the search finds a page by. */
@@ -34,5 +34,7 @@ export const pages = [
   { title: 'Bills', path: '/bills', icon: 'bill', words: 'budgets prices cost' },
   { title: 'Manual', path: '/manual', icon: 'book', group: 'Help', words: 'help documentation' },
 ];
+
+export const areaOf = path => areas.find(area => area.paths.test(path));
 
 export const loadArea = area => import(`./views/${area.name}/index.js`);

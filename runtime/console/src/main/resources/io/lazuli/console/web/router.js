@@ -10,7 +10,7 @@
  *   view.replaceQuery(changes) only changes the address and `view.query`, as while typing into a filter
  *   view.reload()              builds the view again, as after a change
  */
-import { areas, loadArea } from './areas.js';
+import { areaOf, loadArea } from './areas.js';
 import { here, hrefWith, navigate } from './links.js';
 import { h, rememberFocus } from './ui/dom.js';
 import { button } from './ui/button.js';
@@ -34,8 +34,22 @@ export function startRouter(element) {
   reload();
 }
 
+export function stopRouter() {
+  removeEventListener('hashchange', reload);
+  if (shown) leave(shown);
+  shown = undefined;
+  outlet?.replaceChildren();
+}
+
+/** Fetches the code of the address's view ahead. A failure shows when the view is built. */
+export function preloadView() {
+  const area = areaOf(here().path);
+  if (area) loadArea(area).catch(() => {});
+}
+
 /** Builds the view of the address, in place of the one that is shown. */
 export async function reload() {
+  if (!outlet.isConnected) return;
   const { path, query } = here();
   const previous = shown;
   const samePath = previous?.path === path;
@@ -88,7 +102,7 @@ function leave({ entry, controller }) {
 
 async function build(path, view) {
   try {
-    const area = areas.find(candidate => candidate.paths.test(path));
+    const area = areaOf(path);
     const routes = area ? (await loadArea(area).catch(notLoaded)).routes : {};
     if (view.signal.aborted) return;
     for (const [pattern, show] of Object.entries(routes)) {

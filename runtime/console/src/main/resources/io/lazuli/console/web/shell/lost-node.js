@@ -1,0 +1,73 @@
+/** Notices that the node that served the page is gone. All that this needs is loaded with the page. */
+import { api } from '../api.js';
+import { latest, publish, subscribe } from '../live.js';
+import { reload } from '../router.js';
+import { button } from '../ui/button.js';
+import { h, patch, setChildren } from '../ui/dom.js';
+import { formatTime } from '../ui/format.js';
+import { notice } from '../ui/layout.js';
+import { toast } from '../ui/toast.js';
+
+const PROBE_TIMEOUT_MILLIS = 5000;
+const MAX_LINKS = 4;
+/** What a proxy answers for a node that is gone. */
+const PROXY_FAILURES = [502, 503, 504];
+const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
+
+/** An element that says so while the node does not answer, and links the same view on the other nodes. */
+export function lostNodeBanner(onLost) {
+  const element = h('div', { class: 'lost-node', role: 'alert' });
+  let lostAtMillis;
+  let probing = false;
+
+  function show() {
+    if (!lostAtMillis) return;
+    const consoles = consolesOf(latest('status'));
+    const own = consoles.find(({ url }) => url.origin === location.origin);
+    const others = consoles.filter(other => other !== own && other.alive).slice(0, MAX_LINKS);
+    patch(element, notice({
+      tone: 'bad', title: `${own?.id ?? 'The node that serves this page'} does not answer.`,
+      actions: others.map(({ id, url }) => button(`Open on ${id}`, { href: `${url.origin}/${location.hash}`, small: true })),
+    }, `What you see is from before ${formatTime(lostAtMillis).slice(11)}. The page goes on when the node is back.`));
+  }
+
+  /** The stream also ends when the session does, or when the node has too many. Only a request tells these apart. */
+  async function probe() {
+    if (probing) return;
+    probing = true;
+    try {
+      publish('status', await api.get('/status', { signal: AbortSignal.timeout(PROBE_TIMEOUT_MILLIS) }));
+    } catch (error) {
+      if (error.status && (error.code || !PROXY_FAILURES.includes(error.status))) return;
+      lostAtMillis ??= Date.now();
+      onLost();
+      show();
+    } finally {
+      probing = false;
+    }
+  }
+
+  subscribe('interrupted', probe);
+  subscribe('status', () => {
+    if (!lostAtMillis) return;
+    lostAtMillis = undefined;
+    setChildren(element);
+    toast('The node answers again.');
+    if (document.querySelector('main .state.failed')) reload();
+  });
+  addEventListener('lazuli:navigate', show);
+  // A filter changes the address without an event.
+  for (const name of ['pointerenter', 'focusin']) {
+    element.addEventListener(name, () => element.querySelectorAll('a').forEach(link => { link.hash = location.hash; }));
+  }
+  return element;
+}
+
+/** The nodes that serve a console. On one machine they keep the page's name for it, since the session's cookie goes by that name. */
+function consolesOf(status) {
+  return (status?.nodes ?? []).filter(node => node.endpoints.admin).map(node => {
+    const url = new URL(node.endpoints.admin.includes('://') ? node.endpoints.admin : `http://${node.endpoints.admin}`);
+    if (LOOPBACK.test(url.hostname) && LOOPBACK.test(location.hostname)) url.hostname = location.hostname;
+    return { id: node.id, url, alive: node.state === 'up' };
+  });
+}

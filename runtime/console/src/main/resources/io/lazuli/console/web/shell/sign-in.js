@@ -1,0 +1,37 @@
+import { api } from '../api.js';
+import { button, whileBusy } from '../ui/button.js';
+import { h, setChildren } from '../ui/dom.js';
+import { field } from '../ui/form.js';
+import { sentence } from '../ui/format.js';
+import { notice } from '../ui/layout.js';
+
+export const logo = () => [h('img', { src: '/console/logo.svg', alt: '', width: 24, height: 24 }), 'Lazuli'];
+
+/** Asks for the admin token. The address stays as it is, so the view that it names follows. */
+export function signInPage(reason, onSignedIn) {
+  const token = field({ label: 'Admin token', name: 'token', type: 'password', required: true, autocomplete: 'current-password' });
+  const problem = h('div', { role: 'alert', class: 'form-problem' }, reason && notice({ tone: 'info' }, reason));
+  const submit = button('Sign in', { type: 'submit', kind: 'primary' });
+
+  async function signIn() {
+    setChildren(problem);
+    try {
+      await api.post('/session', { token: token.control.value.trim() });
+      if (!(await api.get('/session')).signedIn) throw new Error('The browser did not keep the session. Allow cookies for this address.');
+      onSignedIn();
+    } catch (error) {
+      setChildren(problem, notice({ tone: 'bad' }, error.status === 401 ? 'This is not the admin token of this cloud.' : sentence(error.message)));
+      token.control.select();
+    }
+  }
+
+  const onsubmit = event => {
+    event.preventDefault();
+    whileBusy(submit, signIn);
+  };
+  return h('main', { class: 'sign-in' }, h('div', { class: 'brand' }, logo()),
+    h('form', { class: 'card stack', onsubmit },
+      h('div', h('h1', 'Sign in'), h('p', { class: 'subtitle' }, `to the console at ${location.host}`)),
+      token, problem, submit,
+      h('p', { class: 'hint' }, 'The token is the setting ', h('code', 'lazuli.admin.token'), ' of the nodes.')));
+}
