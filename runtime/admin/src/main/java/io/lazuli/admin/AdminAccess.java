@@ -2,6 +2,7 @@ package io.lazuli.admin;
 
 import io.lazuli.kernel.SettingsException;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import java.net.InetAddress;
@@ -11,17 +12,25 @@ import java.security.MessageDigest;
 import java.util.Optional;
 
 /**
- * Who may use the API. With a token: whoever has it. Without: programs on this machine, so the API is bound to loopback
- * alone, and what a web page of somebody else makes a browser send is refused.
+ * Who may use the API. With a token: whoever has it, and the console with a session. Without: programs on this machine, so
+ * the API is bound to loopback alone. What a web page of somebody else makes a browser send is refused in both cases.
  */
 final class AdminAccess {
 
     private static final String BEARER = "Bearer ";
 
     private final Optional<String> token;
+    private final Optional<Sessions> sessions;
 
+    /** Without sessions. */
     AdminAccess(Optional<String> token) {
         this.token = token;
+        this.sessions = Optional.empty();
+    }
+
+    AdminAccess(Optional<String> token, ConsoleSetup console) {
+        this.token = token;
+        this.sessions = token.map(secret -> new Sessions(secret, console.cloudName(), console.clock()));
     }
 
     /** @throws SettingsException if the API must not be bound to this host with these settings */
@@ -49,12 +58,49 @@ final class AdminAccess {
 
     /** @throws AdminException 401 or 403 if this request is not for us */
     void check(HttpServerRequest request) {
+        if (hasToken(request)) {
+            return;
+        }
+        if (token.isPresent() && !hasSession(request)) {
+            throw new AdminException(401, "Unauthorized", "the cloud needs the token that lazuli.admin.token of its nodes"
+                    + " names: give it with --token, or as the header 'Authorization: Bearer TOKEN'");
+        }
+        checkOrigin(request);
+        if (token.isPresent() && !request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+            ConsoleOrigin.require(request);
+        }
+    }
+
+    /** @throws AdminException 403 if there is a sign that a page of another origin has caused this request */
+    void checkOrigin(HttpServerRequest request) {
+        checkHost(request);
+        ConsoleOrigin.refuseOtherSites(request);
+        if (token.isPresent() && request.headers().contains(HttpHeaders.ORIGIN)) {
+            ConsoleOrigin.require(request);
+        }
+    }
+
+    /** Empty if there is no sign-in. */
+    Optional<Sessions> sessions() {
+        return sessions;
+    }
+
+    boolean hasSession(HttpServerRequest request) {
+        return sessions.isPresent() && sessions.get().isSignedIn(request.headers().getAll(HttpHeaders.COOKIE));
+    }
+
+    boolean hasToken(HttpServerRequest request) {
+        String given = Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION)).orElse("");
+        return given.regionMatches(true, 0, BEARER, 0, BEARER.length()) && isToken(given.substring(BEARER.length()));
+    }
+
+    boolean isToken(String given) {
+        return token.isPresent() && same(given.strip(), token.get());
+    }
+
+    /** @throws AdminException 403 if there is no token and the request is not from this machine's own pages or programs */
+    void checkHost(HttpServerRequest request) {
         if (token.isPresent()) {
-            String given = Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION)).orElse("");
-            if (!given.regionMatches(true, 0, BEARER, 0, BEARER.length()) || !same(given.substring(BEARER.length()).strip(), token.get())) {
-                throw new AdminException(401, "Unauthorized", "the cloud needs the token that lazuli.admin.token of its nodes"
-                        + " names: give it with --token, or as the header 'Authorization: Bearer TOKEN'");
-            }
             return;
         }
         HostAndPort authority = request.authority();

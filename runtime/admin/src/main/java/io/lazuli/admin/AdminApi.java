@@ -1,13 +1,16 @@
 package io.lazuli.admin;
 
+import io.lazuli.console.ConsoleFiles;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,15 +39,19 @@ public final class AdminApi {
     private interface Operation extends Function<RoutingContext, CompletionStage<Answer>> {}
 
     private final AdminSettings settings;
+    private final ConsoleSetup console;
+    private final StorageProxy storage;
     private final AdminAccess access;
     private final CloudView cloud;
     private final TransferRoutes transfers;
     private HttpServer server;
     private int requests;
 
-    private AdminApi(AdminSettings settings, ManagedCloud cloud) {
+    private AdminApi(AdminSettings settings, ManagedCloud cloud, ConsoleSetup console, StorageProxy storage) {
         this.settings = settings;
-        this.access = new AdminAccess(settings.token());
+        this.console = console;
+        this.storage = storage;
+        this.access = new AdminAccess(settings.token(), console);
         this.cloud = cloud.view();
         this.transfers = new TransferRoutes(cloud.transfers());
     }
@@ -55,10 +63,12 @@ public final class AdminApi {
      * @throws io.lazuli.kernel.SettingsException if the API must not be bound to this host with these settings
      */
     public static CompletionStage<AdminApi> start(
-            Vertx vertx, AdminSettings settings, String host, int port, ManagedCloud cloud, MetricsEndpoint metrics) {
+            Vertx vertx, AdminSettings settings, String host, int port, ManagedCloud cloud, MetricsEndpoint metrics,
+            ConsoleSetup console) {
         AdminAccess.checkBinding(settings, host);
-        AdminApi api = new AdminApi(settings, cloud);
+        AdminApi api = new AdminApi(settings, cloud, console, new StorageProxy(vertx, console, host));
         Router router = api.router(vertx, cloud);
+        router.route().order(-2).handler(SecurityHeaders::add);
         // Before all others: it has a token and a limit of its own.
         router.route(MetricsEndpoint.PATH).order(-1).handler(context -> metrics.handle(context.request()));
         HttpServerOptions options = new HttpServerOptions()
@@ -81,6 +91,7 @@ public final class AdminApi {
     /** Accepts nothing more, lets the requests that are under way end for at most {@code stop-timeout}, then closes. */
     public CompletionStage<Void> stop() {
         return server.shutdown(settings.stopTimeoutMillis(), TimeUnit.MILLISECONDS)
+                .onComplete(closed -> storage.stop())
                 .onComplete(closed -> transfers.stop()).toCompletionStage();
     }
 
@@ -97,6 +108,7 @@ public final class AdminApi {
         NodeRoutes nodes = new NodeRoutes(managed.nodes(), cloud, managed.fabric());
         PartitionRoutes partitions = new PartitionRoutes(managed.partitions());
         Router router = Router.router(vertx);
+        consoleRoutes(router);
         // Before the token is checked: load balancers have none.
         router.route("/ready").method(HttpMethod.GET).method(HttpMethod.HEAD).handler(context -> send(context, gateways.ready()));
         router.route().handler(this::admit);
@@ -158,6 +170,9 @@ public final class AdminApi {
                 HttpMethod.GET, accounts::lifecycle, HttpMethod.PUT, accounts::setLifecycle, HttpMethod.DELETE, accounts::clearLifecycle));
         QuotaRoutes quotas = new QuotaRoutes(managed.quotas(), managed.accounts());
         routes(router, "/accounts/:account/quota", Map.of(HttpMethod.GET, quotas::show, HttpMethod.PUT, quotas::set));
+        LinkRoutes links = new LinkRoutes(managed.accounts(), console);
+        routes(router, "/accounts/:account/links", Map.of(HttpMethod.POST, links::link));
+        routes(router, "/accounts/:account/connection-string", Map.of(HttpMethod.GET, links::connectionString));
         routes(router, "/accounts/:account/keys", Map.of(HttpMethod.GET, accounts::keys));
         routes(router, "/accounts/:account/keys/:key/roll", Map.of(HttpMethod.POST, accounts::rollKey));
         routes(router, "/nodes/:node/remove", Map.of(HttpMethod.POST, nodes::remove));
@@ -179,6 +194,46 @@ public final class AdminApi {
                 new AdminException(413, "RequestBodyTooLarge", "the request body is too large: at most " + settings.maxBodyBytes() + " bytes are allowed")));
         router.errorHandler(500, context -> fail(context, context.failure()));
         return router;
+    }
+
+    /** None of these counts for {@code max-requests}. Pages and sign-in need no token. */
+    private void consoleRoutes(Router router) {
+        router.route().handler(this::passToStorage);
+        ConsoleFiles files = new ConsoleFiles();
+        router.route("/").handler(guard(access::checkHost)).handler(files);
+        router.route("/console/*").handler(guard(access::checkHost));
+        router.route("/console/*").handler(files);
+        SessionRoutes sessions = new SessionRoutes(access, console.clock());
+        router.route(BASE + "/session").handler(guard(access::checkOrigin));
+        router.post(BASE + "/session").handler(BodyHandler.create(false).setBodyLimit(SessionRoutes.MAX_BODY_BYTES));
+        routes(router, "/session", Map.of(
+                HttpMethod.GET, sessions::show, HttpMethod.POST, sessions::signIn, HttpMethod.DELETE, sessions::signOut));
+    }
+
+    /** Goes by the path as it was sent: the router would normalise the names of blobs. */
+    private void passToStorage(RoutingContext context) {
+        if (!(context.request().path() instanceof String path && path.startsWith(StorageTarget.PREFIX))) {
+            context.next();
+            return;
+        }
+        try {
+            access.check(context.request());
+            storage.serve(context).onFailure(failure -> fail(context, failure));
+        } catch (AdminException e) {
+            fail(context, e);
+        }
+    }
+
+    private static Handler<RoutingContext> guard(Consumer<HttpServerRequest> check) {
+        return context -> {
+            try {
+                check.accept(context.request());
+            } catch (AdminException e) {
+                fail(context, e);
+                return;
+            }
+            context.next();
+        };
     }
 
     private void billingRoutes(Router router, BillingRoutes billing) {

@@ -3,6 +3,7 @@ package io.lazuli.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.lazuli.kernel.Clock;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -15,6 +16,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,7 +37,7 @@ abstract class AdminTest {
     static final int MAX_BODY = 80_000;
     static final int MAX_REQUESTS = 8;
 
-    private static Vertx vertx;
+    static Vertx vertx;
 
     @TempDir
     Path uploads;
@@ -67,7 +69,11 @@ abstract class AdminTest {
     AdminApi start(AdminSettings settings) throws Exception {
         return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, new ManagedCloud(cloud, cloud, cloud, accounts, accounts, accounts, null, null, accounts, cloud, cloud,
                 new FakePackages(), null, null, null),
-                new MetricsEndpoint(List.of(), () -> CompletableFuture.completedStage("up 1\n"))));
+                new MetricsEndpoint(List.of(), () -> CompletableFuture.completedStage("up 1\n")), console()));
+    }
+
+    ConsoleSetup console() {
+        return new ConsoleSetup("test", "127.0.0.1", Map.of(), Map.of(), account -> List.of(), Clock.system());
     }
 
     AdminSettings settings(Optional<String> token, long requestTimeoutMillis) {

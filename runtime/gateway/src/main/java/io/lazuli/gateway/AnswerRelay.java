@@ -1,6 +1,7 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.AnswerDecoder;
+import io.lazuli.gateway.http.ConsoleCookie;
 import io.lazuli.gateway.http.HopByHop;
 import io.lazuli.gateway.http.RequestHead;
 import io.netty.buffer.ByteBuf;
@@ -67,6 +68,7 @@ final class AnswerRelay {
                 || HopByHop.hasUnknownCoding(headers)) {
             return Progress.INVALID;
         }
+        ConsoleCookie.removeFromAnswer(headers);
         if (code >= HttpResponseStatus.OK.code()) {
             passFinalHead(head);
         } else if (code == HttpResponseStatus.SWITCHING_PROTOCOLS.code()) {

@@ -3,10 +3,12 @@ package io.lazuli.node;
 import com.typesafe.config.Config;
 import io.lazuli.admin.AdminApi;
 import io.lazuli.admin.AdminSettings;
+import io.lazuli.admin.ConsoleSetup;
 import io.lazuli.admin.ManagedCloud;
 import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.AccountKeys;
+import io.lazuli.security.StorageService;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.protocol.blob.BlobFrontEnd;
 import io.lazuli.storage.protocol.http.HttpEdge;
@@ -15,6 +17,7 @@ import io.lazuli.storage.protocol.http.RequestListener;
 import io.lazuli.storage.protocol.queue.QueueFrontEnd;
 import io.lazuli.storage.protocol.table.TableFrontEnd;
 import io.vertx.core.Vertx;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -53,8 +56,12 @@ final class FrontEnds {
         HttpEdge table = NodeStart.await(
                 TableFrontEnd.start(vertx, edge, host, ports.table(), services.tables(), accounts, clock, listeners),
                 BIND_TIMEOUT_MILLIS, "the table service at port " + ports.table());
+        Map<StorageService, Integer> storagePorts =
+                Map.of(StorageService.BLOB, blob.port(), StorageService.QUEUE, queue.port(), StorageService.TABLE, table.port());
+        ConsoleSetup console = new ConsoleSetup(
+                settings.cloudName(), settings.host(), storagePorts, ConsoleSetup.publicUrls(config), accounts, clock);
         AdminApi admin = NodeStart.await(
-                AdminApi.start(vertx, AdminSettings.of(config), host, ports.admin(), cloud, metrics),
+                AdminApi.start(vertx, AdminSettings.of(config), host, ports.admin(), cloud, metrics, console),
                 BIND_TIMEOUT_MILLIS, "the management API at port " + ports.admin());
         return new FrontEnds(blob, queue, table, admin);
     }

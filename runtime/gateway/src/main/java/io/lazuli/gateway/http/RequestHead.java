@@ -48,6 +48,7 @@ public record RequestHead(
                 bodyBytes != 0 && HttpUtil.is100ContinueExpected(request), webSocket);
         HopByHop.replace(headers, head.chunked(), webSocket);
         headers.remove(HttpHeaderNames.EXPECT);
+        ConsoleCookie.removeFromRequest(headers);
         if (hosts.isEmpty() || !host.equals(target.authority())) {
             headers.set("Host", target.authority());
         }
