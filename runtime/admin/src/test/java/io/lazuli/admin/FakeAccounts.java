@@ -22,6 +22,7 @@ final class FakeAccounts implements AccountOperations, PartitionView, ChunkView,
     private static final AccountInfo SHOP = new AccountInfo("shop", 9, "active");
 
     private final FakeCloud cloud;
+    volatile String key1 = "a2V5MQ==";
 
     FakeAccounts(FakeCloud cloud) {
         this.cloud = cloud;
@@ -40,7 +41,7 @@ final class FakeAccounts implements AccountOperations, PartitionView, ChunkView,
 
     @Override
     public CompletionStage<Keys> keys(String account) {
-        return account.equals("shop") ? answer("keys " + account, new Keys(account, "a2V5MQ==", Optional.of("a2V5Mg==")))
+        return account.equals("shop") ? answer("keys " + account, new Keys(account, key1, Optional.of("a2V5Mg==")))
                 : refused(FabricErrorCode.ACCOUNT_NOT_FOUND);
     }
 

@@ -1,0 +1,45 @@
+package io.lazuli.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import org.junit.jupiter.api.Test;
+
+class ConsoleCookieTest extends GatewayFixture {
+
+    @Test
+    void aRoleGetsAllCookiesButThoseOfConsoles() throws Exception {
+        start("");
+        client().request("GET /", "Cookie: lazuli-console-1=x; a=\"1 2\";b=lazuli-console-; lazuli-console-2=y",
+                "cookie: lazuli-console-3=z", "Cookie: c=3;  d");
+        assertEquals("a=\"1 2\";b=lazuli-console-|c=3;  d", first.accept().head().get("Cookie"));
+    }
+
+    @Test
+    void aRoleCannotSetTheCookieOfAConsole() throws Exception {
+        start("");
+        Wire client = client().request("GET /");
+        first.asked().send("""
+                HTTP/1.1 200 OK
+                Set-Cookie: a=lazuli-console-
+                set-cookie: lazuli-console-1=x; Path=/api/v1
+                Set-Cookie: = lazuli-console-1=x
+                Set-Cookie: b=2; HttpOnly
+                Content-Length: 0
+
+                """);
+        assertEquals("a=lazuli-console-|b=2; HttpOnly", client.head().get("Set-Cookie"));
+    }
+
+    @Test
+    void theSameHoldsForTheUpgradeToAWebSocket() throws Exception {
+        start("");
+        Wire client = client().request("GET /", "Connection: Upgrade", "Upgrade: websocket", "Cookie: lazuli-console-1=x");
+        Wire instance = first.accept();
+        assertNull(instance.head().get("Cookie"));
+        instance.send("HTTP/1.1 101 Switching\nConnection: Upgrade\nUpgrade: websocket\nSet-Cookie: lazuli-console-1=y\n\n");
+        Wire.Head answer = client.head();
+        assertEquals(101, answer.status());
+        assertNull(answer.get("Set-Cookie"));
+    }
+}
