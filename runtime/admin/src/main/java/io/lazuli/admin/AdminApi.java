@@ -38,6 +38,7 @@ public final class AdminApi {
     private final AdminAccess access;
     private final CloudView cloud;
     private final TransferRoutes transfers;
+    private final LiveStreams live;
     private HttpServer server;
     private int requests;
 
@@ -46,6 +47,7 @@ public final class AdminApi {
         this.access = new AdminAccess(settings.token());
         this.cloud = cloud.view();
         this.transfers = new TransferRoutes(cloud.transfers());
+        this.live = new LiveStreams(settings, cloud);
     }
 
     /**
@@ -80,6 +82,7 @@ public final class AdminApi {
 
     /** Accepts nothing more, lets the requests that are under way end for at most {@code stop-timeout}, then closes. */
     public CompletionStage<Void> stop() {
+        live.stop();
         return server.shutdown(settings.stopTimeoutMillis(), TimeUnit.MILLISECONDS)
                 .onComplete(closed -> transfers.stop()).toCompletionStage();
     }
@@ -171,6 +174,8 @@ public final class AdminApi {
         billingRoutes(router, new BillingRoutes(managed.billing(), managed.fabric(), managed.accounts()));
         router.put(BASE + "/transfer/:operation").handler(context -> transfers.serve(context)
                 .onSuccess(bytes -> send(context, bytes)).onFailure(failure -> fail(context, failure)));
+        routes(router, "/events", Map.of(HttpMethod.GET, new EventRoutes(managed.events())::list));
+        routes(router, "/live", Map.of(), "GET");
         routes(router, "/chunks", Map.of(HttpMethod.GET, chunks::list));
         routes(router, "/partitions", Map.of(HttpMethod.GET, partitions::list));
         router.errorHandler(400, context -> fail(context, AdminErrors.invalid("the request is malformed; check how its path and query are encoded")));
@@ -206,6 +211,10 @@ public final class AdminApi {
     private void admit(RoutingContext context) {
         try {
             access.check(context.request());
+            if (context.request().method() == HttpMethod.GET && context.normalizedPath().equals(BASE + "/live")) {
+                live.open(context);
+                return;
+            }
             if (requests >= settings.maxRequests()) {
                 throw AdminErrors.busy("this node is already handling " + requests + " management requests");
             }

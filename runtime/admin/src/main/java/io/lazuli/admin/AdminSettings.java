@@ -12,7 +12,8 @@ import java.util.Optional;
  */
 public record AdminSettings(
         boolean development, Optional<String> token, Path uploadDirectory, long maxPackageBytes, int maxBodyBytes, int maxUploads,
-        int maxRequests, long requestTimeoutMillis, long uploadTimeoutMillis, long idleTimeoutMillis, long stopTimeoutMillis) {
+        int maxRequests, long requestTimeoutMillis, long uploadTimeoutMillis, long idleTimeoutMillis, long stopTimeoutMillis,
+        int maxLiveStreams, long liveStreamLifetimeMillis) {
 
     private static final int MIN_TOKEN_CHARS = 16;
 
@@ -35,6 +36,8 @@ public record AdminSettings(
                 reader.millisIn("request-timeout", 100, 600_000),
                 reader.millisIn("upload-timeout", 1_000, 3_600_000),
                 reader.millisIn("idle-timeout", 1_000, 3_600_000),
-                reader.millisIn("stop-timeout", 0, 60_000));
+                reader.millisIn("stop-timeout", 0, 60_000),
+                reader.intIn("max-live-streams", 1, 10_000),
+                reader.millisIn("live-stream-lifetime", 5_000, 3_600_000));
     }
 }

@@ -7,6 +7,6 @@ import io.lazuli.host.packages.PackageSource;
 /** All that the management API looks at and looks after. */
 public record ManagedCloud(
         CloudView view, FabricService fabric, QueueOperations queues, AccountOperations accounts, PartitionView partitions, ChunkView chunks,
-        QuotaOperations quotas, BillingOperations billing,
+        QuotaOperations quotas, BillingOperations billing, EventLog events,
         BlobSettingsOperations blobSettings, NodeOperations nodes, GatewayView gateways, PackageSource packages, EntityOperations entities,
         DiagnosisOperations diagnosis, TransferServer transfers) {}

@@ -10,8 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads and checks what a request names: path, query and JSON body. Wrong input is {@link AdminException} 400. */
 final class Parameters {
@@ -76,6 +79,16 @@ final class Parameters {
             throw AdminErrors.invalid("'" + name + "' must be a whole number from " + min + " to " + max);
         }
         throw AdminErrors.invalid("'" + name + "' must be a whole number from " + min + " to " + max);
+    }
+
+    /** The constant that the parameter names, in any letter case; empty if it is not given. */
+    static <E extends Enum<E>> Optional<E> choice(RoutingContext request, String name, Class<E> type) {
+        String word = text(request, name, "").toLowerCase(Locale.ROOT);
+        List<String> words = Stream.of(type.getEnumConstants()).map(value -> value.name().toLowerCase(Locale.ROOT)).toList();
+        if (!word.isEmpty() && !words.contains(word)) {
+            throw AdminErrors.invalid("'" + name + "' must be one of " + String.join(", ", words));
+        }
+        return word.isEmpty() ? Optional.empty() : Optional.of(type.getEnumConstants()[words.indexOf(word)]);
     }
 
     static boolean bool(RoutingContext request, String name, boolean fallback) {

@@ -17,6 +17,8 @@ final class PartitionRoutes {
 
     CompletionStage<Answer> list(RoutingContext request) {
         int maxTables = (int) Parameters.number(request, "maxTables", DEFAULT_PAGE, 1, MAX_PAGE);
-        return partitions.ranges(Parameters.text(request, "marker", ""), maxTables).thenApply(page -> Answer.ok(AdminJson.partitions(page)));
+        PartitionView.Kind kind = Parameters.choice(request, "kind", PartitionView.Kind.class).orElse(PartitionView.Kind.TABLES);
+        return partitions.ranges(kind, Parameters.text(request, "marker", ""), maxTables)
+                .thenApply(page -> Answer.ok(AdminJson.partitions(page)));
     }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The range partitions of the cloud's tables; the node module provides it. Stages fail with {@link AdminException}. */
+/** The partitions of the cloud's data; the node module provides it. Stages fail with {@link AdminException}. */
 public interface PartitionView {
 
     /**
@@ -13,7 +13,10 @@ public interface PartitionView {
      * @param marker where the page starts, empty for the first
      * @param maxTables at least 1
      */
-    CompletionStage<PartitionPage> ranges(String marker, int maxTables);
+    CompletionStage<PartitionPage> ranges(Kind kind, String marker, int maxTables);
+
+    /** Containers and queues take the place of tables. A queue is one range, of which only the number of messages is known. */
+    enum Kind { TABLES, CONTAINERS, QUEUES }
 
     /** @param nextMarker where the next page starts */
     record PartitionPage(List<RangeStatus> ranges, Optional<String> nextMarker) {

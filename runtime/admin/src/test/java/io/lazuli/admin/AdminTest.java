@@ -34,6 +34,7 @@ abstract class AdminTest {
     static final int MAX_PACKAGE = 100_000;
     static final int MAX_BODY = 80_000;
     static final int MAX_REQUESTS = 8;
+    static final int MAX_STREAMS = MAX_REQUESTS + 1;
 
     private static Vertx vertx;
 
@@ -42,6 +43,7 @@ abstract class AdminTest {
 
     final FakeCloud cloud = new FakeCloud();
     final FakeAccounts accounts = new FakeAccounts(cloud);
+    final FakeDiagnosis nodes = new FakeDiagnosis();
     AdminApi api;
 
     @BeforeAll
@@ -65,13 +67,18 @@ abstract class AdminTest {
     }
 
     AdminApi start(AdminSettings settings) throws Exception {
-        return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, new ManagedCloud(cloud, cloud, cloud, accounts, accounts, accounts, null, null, accounts, cloud, cloud,
-                new FakePackages(), null, null, null),
+        return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, new ManagedCloud(cloud, cloud, cloud, accounts, accounts, accounts, null, null, null, accounts, cloud, cloud,
+                new FakePackages(), null, nodes, null),
                 new MetricsEndpoint(List.of(), () -> CompletableFuture.completedStage("up 1\n"))));
     }
 
     AdminSettings settings(Optional<String> token, long requestTimeoutMillis) {
-        return new AdminSettings(true, token, uploads, MAX_PACKAGE, MAX_BODY, 1, MAX_REQUESTS, requestTimeoutMillis, 30_000, 60_000, 5_000);
+        return settings(token, requestTimeoutMillis, 600_000);
+    }
+
+    AdminSettings settings(Optional<String> token, long requestTimeoutMillis, long streamLifetimeMillis) {
+        return new AdminSettings(true, token, uploads, MAX_PACKAGE, MAX_BODY, 1, MAX_REQUESTS, requestTimeoutMillis, 30_000, 60_000, 5_000,
+                MAX_STREAMS, streamLifetimeMillis);
     }
 
     HttpResponse<String> call(String method, String path) throws Exception {

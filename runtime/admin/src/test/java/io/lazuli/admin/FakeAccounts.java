@@ -81,7 +81,7 @@ final class FakeAccounts implements AccountOperations, PartitionView, ChunkView,
     }
 
     @Override
-    public CompletionStage<PartitionPage> ranges(String marker, int maxTables) {
+    public CompletionStage<PartitionPage> ranges(Kind kind, String marker, int maxTables) {
         return answer("partitions '" + marker + "' " + maxTables, new PartitionPage(
                 List.of(new RangeStatus("shop", "orders", "1.t.shop-7/3", "a", "", 1, Optional.empty(), "live", 5, 600, 1.5, 2.5)),
                 Optional.of("more")));

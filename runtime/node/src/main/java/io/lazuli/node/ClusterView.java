@@ -6,6 +6,7 @@ import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.node.Roster.NodeCard;
+import io.lazuli.node.events.EventRecorder;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.store.StoreStatus;
 import io.lazuli.storage.store.Stores;
@@ -101,6 +102,11 @@ final class ClusterView implements CloudView {
         return nodes.thenCombine(stored, NodesAndStore::new).thenCombine(readiness(nodes, stored), (both, readiness) -> new CloudStatus(
                 settings.cloudName(), settings.development() ? "development" : "production", readiness.ready(), both.nodes(),
                 groups(both.store()), report(both.nodes(), both.store()).problems()));
+    }
+
+    /** The nodes and the problems of the copies, without the probes that tell whether the cloud is ready. */
+    CompletionStage<EventRecorder.Health> health() {
+        return nodes().thenCombine(stores.status(), (nodes, store) -> new EventRecorder.Health(nodes, report(nodes, store).problems()));
     }
 
     private record NodesAndStore(List<NodeStatus> nodes, StoreStatus store) {}

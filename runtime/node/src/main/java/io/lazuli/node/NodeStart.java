@@ -34,6 +34,8 @@ import io.lazuli.node.diagnosis.Informant;
 import io.lazuli.node.diagnosis.Informants;
 import io.lazuli.node.diagnosis.NodeReport;
 import io.lazuli.node.entity.Entities;
+import io.lazuli.node.events.EventRecorder;
+import io.lazuli.node.events.StoredEvents;
 import io.lazuli.node.membership.Downing;
 import io.lazuli.node.membership.Entering;
 import io.lazuli.node.membership.OtherClusters;
@@ -211,6 +213,14 @@ final class NodeStart {
         Monitoring monitoring = startMonitoring(system, web);
         storeNode.ifPresent(replicas -> monitoring.watchStorage(system, replicas, chunkNode.orElseThrow(), stores.rowStore()));
         Informants informants = startInformant(system, roster, monitoring);
+        StoredEvents events = new StoredEvents(stores.rowStore());
+        if (settings.isStorage()) {
+            // Only edge nodes know of drains, and every leader must see the same.
+            ClusterView view = new ClusterView(system, settings, roster, stores, storeSettings.maxGroups(), services.queues(),
+                    accounts.home().account(), fabric, () -> true, drained -> false, "");
+            record(system, new EventRecorder(
+                    system, events, view::health, fabric, cloudAccounts.service(), leadsStore(storeNode), clock));
+        }
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
         if (settings.isCompute()) {
             NodeExits.watch(facts.node(), directory.host().resolve("exits"), fabric::noteExit, Clock.system());
@@ -237,8 +247,8 @@ final class NodeStart {
             shutdown.addTask(CoordinatedShutdown.PhaseServiceStop(), "analytics-logs", () -> done(analytics.stop()));
             FrontEnds frontEnds = FrontEnds.start(web, withUploadsIn(packages.scratch()), settings, clock, services, all, new ManagedCloud(
                     view, fabric, new AccountQueues(services.queues(), home), all,
-                    new TablePartitions(services.tables(), all, stores.leaderBoard()),
-                    new StoredChunks(chunks.upkeep()), quotas, billing, new AccountBlobSettings(services.blobs(), all),
+                    new CloudPartitions(services, stores.rowStore(), all, stores.leaderBoard(), clock),
+                    new StoredChunks(chunks.upkeep()), quotas, billing, events, new AccountBlobSettings(services.blobs(), all),
                     new NodeRetirements(view, stores), gateway, packages, entities.operations(), informants, backups.server()),
                     monitoring.endpoint(), monitoring.storageRequests(), usage.quotaGate(), usage.storageRequests(), analytics);
             shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
@@ -258,6 +268,12 @@ final class NodeStart {
         return node;
     }
 
+    private void record(ActorSystem<NodeGuardian.Spawn<?>> system, EventRecorder recorder) {
+        spawn(system, recorder.memberListener(), "departures", DispatcherSelector.defaultDispatcher());
+        started.push(recorder);
+        recorder.start();
+    }
+
     private Monitoring startMonitoring(ActorSystem<?> system, Web web) {
         Monitoring monitoring = new Monitoring(config, settings.cloudName(), facts.node(), clock);
         started.push(monitoring);
@@ -272,7 +288,8 @@ final class NodeStart {
             ActorSystem<NodeGuardian.Spawn<?>> system, ActorRef<Roster.Command> roster, Monitoring monitoring) {
         String node = facts.node().value();
         NodeReport report = new NodeReport(
-                config, directory.root(), Clock.system(), new PeerPorts(system, roster, this::others), monitoring::scrape);
+                config, directory.root(), Clock.system(), new PeerPorts(system, roster, this::others), monitoring::scrape,
+                monitoring::load);
         return new Informants(
                 system, node, spawn(system, Informant.create(node, report), "informant", DispatcherSelector.defaultDispatcher()));
     }

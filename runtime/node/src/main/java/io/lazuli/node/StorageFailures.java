@@ -3,6 +3,7 @@ package io.lazuli.node;
 import io.lazuli.admin.AdminException;
 import io.lazuli.kernel.Failures;
 import io.lazuli.storage.model.StorageException;
+import io.lazuli.storage.store.StoreUnavailableException;
 
 /** What storage refuses, as the management API answers it. */
 final class StorageFailures {
@@ -12,6 +13,9 @@ final class StorageFailures {
     /** Failures of other kinds as they are, without what stages wrap around them. */
     static Throwable forAdmin(Throwable failure) {
         Throwable cause = Failures.cause(failure);
+        if (cause instanceof StoreUnavailableException) {
+            return new AdminException(503, "Unavailable", "a group of the store did not answer in time; try again");
+        }
         return cause instanceof StorageException storage
                 ? new AdminException(storage.error().status(), storage.error().code(), storage.error().message()) : cause;
     }

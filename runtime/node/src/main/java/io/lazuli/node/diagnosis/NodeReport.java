@@ -2,6 +2,7 @@ package io.lazuli.node.diagnosis;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
+import io.lazuli.admin.LoadCounters;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.MemberFacts;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What a node tells of itself. It judges nothing, and no secret leaves it. Every method blocks; any thread may call it. */
@@ -30,6 +32,7 @@ public final class NodeReport {
     private final Clock machineClock;
     private final Supplier<Collection<String>> peerAddresses;
     private final Supplier<CompletionStage<String>> metrics;
+    private final Function<Path, LoadCounters> load;
     private final LogFiles logs;
     private final RoomHistory room = new RoomHistory();
     private final Snapshots snapshots;
@@ -44,12 +47,13 @@ public final class NodeReport {
     /** {@code peerAddresses} gives the ports of other nodes that this one must reach, as {@code host:port}. It may block. */
     public NodeReport(
             Config config, Path data, Clock machineClock, Supplier<Collection<String>> peerAddresses,
-            Supplier<CompletionStage<String>> metrics) {
+            Supplier<CompletionStage<String>> metrics, Function<Path, LoadCounters> load) {
         this.config = config;
         this.data = data;
         this.machineClock = machineClock;
         this.peerAddresses = peerAddresses;
         this.metrics = metrics;
+        this.load = load;
         this.logs = new LogFiles(data, config.hasPath(DataDirectory.HERE) ? Path.of(config.getString(DataDirectory.HERE)) : data);
         this.snapshots = new Snapshots(machineClock);
     }
@@ -66,6 +70,7 @@ public final class NodeReport {
         Object answer = switch (topic) {
             case "clock" -> Map.of("epochMillis", machineClock.epochMillis());
             case "facts" -> facts(id);
+            case LoadCounters.TOPIC -> load.apply(data);
             case "logs" -> Map.of("logs", logs.list());
             case "log" -> {
                 LogFiles.Page page = logs.read(id, offset);

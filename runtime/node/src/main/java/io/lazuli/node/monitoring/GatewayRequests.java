@@ -16,9 +16,11 @@ final class GatewayRequests implements RequestObserver {
 
     private final RequestLogger logger;
     private final Tracing tracing;
+    private final RequestCounter all;
     private final Busiest<RoleName, NamedMeters<Timer>> roles;
 
-    GatewayRequests(MeterRegistry registry, int maxNames, RequestLogger logger, Tracing tracing) {
+    GatewayRequests(MeterRegistry registry, int maxNames, RequestLogger logger, Tracing tracing, RequestCounter all) {
+        this.all = all;
         this.logger = logger;
         this.tracing = tracing;
         roles = new Busiest<>(maxNames, RoleName.OTHER, role -> new NamedMeters<>(registry, status -> Histograms
@@ -35,6 +37,7 @@ final class GatewayRequests implements RequestObserver {
         Tracing.Span span = tracing.begin(headers::getAll, 0);
         span.passOn(headers);
         return (request, times) -> {
+            all.count(request.status(), times.totalNanos());
             roles.use(new RoleName(deployment, request.role()))
                     .get(STATUS_CLASSES.get(Math.clamp(request.status() / 100, 1, STATUS_CLASSES.size()) - 1))
                     .ifPresent(timer -> timer.record(times.totalNanos(), TimeUnit.NANOSECONDS));

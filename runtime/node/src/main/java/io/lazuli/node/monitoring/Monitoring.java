@@ -1,6 +1,7 @@
 package io.lazuli.node.monitoring;
 
 import com.typesafe.config.Config;
+import io.lazuli.admin.LoadCounters;
 import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.gateway.RequestObserver;
 import io.lazuli.host.NodeAgentProtocol;
@@ -20,6 +21,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -48,6 +50,7 @@ public final class Monitoring implements AutoCloseable {
     private final Clock clock;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmMeters jvm = new JvmMeters(registry);
+    private final NodeLoad load = new NodeLoad();
     private final Tracing tracing;
     private final StorageRequests storage;
     private final GatewayRequests gateway;
@@ -59,8 +62,10 @@ public final class Monitoring implements AutoCloseable {
         this.clock = clock;
         settings = MonitoringSettings.of(config);
         tracing = settings.otlp().map(otlp -> OtlpTracing.start(otlp, cloudName, node)).orElse(Tracing.OFF);
-        storage = new StorageRequests(registry, settings.maxNames(), new RequestLogger("storage", settings, clock), tracing);
-        gateway = new GatewayRequests(registry, settings.maxNames(), new RequestLogger("gateway", settings, clock), tracing);
+        storage = new StorageRequests(
+                registry, settings.maxNames(), new RequestLogger("storage", settings, clock), tracing, load.storage);
+        gateway = new GatewayRequests(
+                registry, settings.maxNames(), new RequestLogger("gateway", settings, clock), tracing, load.web);
         scraper = new Scraper(clock, SOURCE_TIMEOUT, () -> {
             jvm.bind();
             String text = registry.scrape();
@@ -88,6 +93,11 @@ public final class Monitoring implements AutoCloseable {
     /** What {@code /metrics} answers. */
     public CompletionStage<String> scrape() {
         return scraper.scrape();
+    }
+
+    /** Blocks, because it looks at the disk of the directory. */
+    public LoadCounters load(Path data) {
+        return load.read(data);
     }
 
     public void watchCluster(ActorSystem<?> system, NodeWarnings warnings) {

@@ -33,10 +33,12 @@ final class StorageRequests implements RequestListener {
     private final MeterRegistry registry;
     private final RequestLogger logger;
     private final Tracing tracing;
+    private final RequestCounter all;
     private final Map<Kind, Timer> durations = new ConcurrentHashMap<>();
     private final Busiest<String, NamedMeters<Counter>> accounts;
 
-    StorageRequests(MeterRegistry registry, int maxNames, RequestLogger logger, Tracing tracing) {
+    StorageRequests(MeterRegistry registry, int maxNames, RequestLogger logger, Tracing tracing, RequestCounter all) {
+        this.all = all;
         this.registry = registry;
         this.logger = logger;
         this.tracing = tracing;
@@ -52,6 +54,7 @@ final class StorageRequests implements RequestListener {
     @Override
     public void finished(FinishedRequest request) {
         long latencyNanos = request.times().totalNanos() - request.times().pollNanos();
+        all.count(request.status(), latencyNanos);
         durations.computeIfAbsent(new Kind(request.service(), request.operation(), request.status()), this::timer)
                 .record(latencyNanos, TimeUnit.NANOSECONDS);
         NamedMeters<Counter> account = accounts.use(accountExists(request) ? request.account() : Busiest.OTHER);

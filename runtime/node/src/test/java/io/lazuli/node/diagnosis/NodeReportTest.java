@@ -77,7 +77,7 @@ class NodeReportTest {
     private NodeReport report(String... peers) {
         return new NodeReport(
                 ConfigFactory.parseString("lazuli.admin.token = " + TOKEN).withFallback(ConfigFactory.defaultReference()), data,
-                Clock.system(), () -> List.of(peers), () -> CompletableFuture.completedStage(METRICS));
+                Clock.system(), () -> List.of(peers), () -> CompletableFuture.completedStage(METRICS), directory -> null);
     }
 
     private static String read(NodeReport report, String topic, String id) throws IOException {

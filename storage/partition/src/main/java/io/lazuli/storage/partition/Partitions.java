@@ -50,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.StreamSupport;
@@ -92,7 +93,13 @@ public final class Partitions {
 
     /** What the front ends of a node use. */
     public record Services(QueueService queues, TableService tables, BlobService blobs, BlobUpkeepStart blobUpkeep,
-            RangeImport tableImport, RangeImport containerImport, QueueImport queueImport) {}
+            RangeImport tableImport, RangeImport containerImport, QueueImport queueImport, ContainerRangeInfos containerRanges) {}
+
+    /** As {@link TableService#ranges}, with blobs in the place of entities. A container that is not there has none. */
+    public interface ContainerRangeInfos {
+
+        CompletionStage<List<TableService.RangeInfo>> of(String account, String container);
+    }
 
     /** Starts the cloud's job that looks after blobs, or finds the way to it: on every node. */
     public interface BlobUpkeepStart {
@@ -100,7 +107,7 @@ public final class Partitions {
         ActorRef<BlobUpkeep.Command> start(ChunkUpkeep chunks);
     }
 
-    private record Blobs(BlobService service, BlobUpkeepStart upkeep) {}
+    private record Blobs(BlobService service, BlobUpkeepStart upkeep, ContainerRangeInfos ranges) {}
 
     private Partitions() {}
 
@@ -170,7 +177,7 @@ public final class Partitions {
                         system, reads, tables.ranges(), tables.directories(), caller, requestTimeout, settings.maxTableRoutes(),
                         Duration.ofMillis(settings.tableDirectory().readsIntervalMillis())),
                 blobServices.service, blobServices.upkeep, tableImport, containerImport,
-                new QueueImport(queueService, reads, leaders::takesGrowth, clock, random::nextLong));
+                new QueueImport(queueService, reads, leaders::takesGrowth, clock, random::nextLong), blobServices.ranges);
     }
 
     private static Blobs blobs(ActorSystem<?> system, RowStore store, RangeSharding.Started blobs, PartitionCaller caller, ChunkStore chunks,
@@ -190,7 +197,8 @@ public final class Partitions {
         return new Blobs(service, upkeep -> ClusterSingleton.get(system).init(SingletonActor
                 .of(Behaviors.supervise(service.upkeep(ways, upkeep, settings.blobUpkeep()))
                         .onFailure(SupervisorStrategy.restart()), "blob-upkeep")
-                .withSettings(ClusterSingletonSettings.create(system).withRole(MemberFacts.STORAGE))));
+                .withSettings(ClusterSingletonSettings.create(system).withRole(MemberFacts.STORAGE))),
+                (account, container) -> ways.describe(account, container).thenApply(PartitionedTableService::infos));
     }
 
     private static boolean isSettled(ActorSystem<?> system) {

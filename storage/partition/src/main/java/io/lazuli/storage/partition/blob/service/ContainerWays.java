@@ -6,11 +6,13 @@ import io.lazuli.storage.partition.blob.BlobService.ContainerListing;
 import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.directory.DirectoryKind;
+import io.lazuli.storage.partition.directory.RangeDescriptions;
 import io.lazuli.storage.partition.directory.RangeSharding;
 import io.lazuli.storage.partition.directory.StagedName;
 import io.lazuli.storage.partition.directory.TableDirectoryReader;
 import io.lazuli.storage.partition.directory.TableDirectoryReply;
 import io.lazuli.storage.partition.directory.TableDirectoryRequest;
+import io.lazuli.storage.partition.directory.TableEntry;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.partition.range.RangeReply;
 import io.lazuli.storage.partition.range.RangeRequest;
@@ -153,6 +155,15 @@ public final class ContainerWays implements ContainerDirectory, ContainerNumbers
             return ask(account, (id, replyTo) -> new TableDirectoryRequest.SetServiceProperties(id, expected, changed, replyTo, call))
                     .thenApply(reply -> reply instanceof TableDirectoryReply.Done);
         }).make(change);
+    }
+
+    /** The ranges of a container with their sizes and rates, in key order; none if it is not there. */
+    public CompletionStage<List<TableDirectoryReply.RangeFacts>> describe(String account, String container) {
+        return ServiceFailures.inProtocol(reader.find(KIND.directoryOf(account), container)).thenCompose(found -> found
+                .filter(TableEntry::isThere)
+                .map(entry -> RangeDescriptions.all(from -> ask(
+                        account, (id, replyTo) -> new TableDirectoryRequest.DescribeRanges(id, entry.number(), from, replyTo))))
+                .orElseGet(() -> CompletableFuture.completedStage(List.of())));
     }
 
     /** Fire and forget: whoever sees the unfinished entry next asks again. */

@@ -4,6 +4,7 @@ import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.directory.DirectoryKind;
+import io.lazuli.storage.partition.directory.RangeDescriptions;
 import io.lazuli.storage.partition.directory.TableDirectoryMessage;
 import io.lazuli.storage.partition.directory.TableDirectoryReader;
 import io.lazuli.storage.partition.directory.TableDirectoryReply;
@@ -232,22 +233,13 @@ public final class PartitionedTableService implements TableService {
 
     @Override
     public CompletionStage<List<RangeInfo>> ranges(String account, String table) {
-        return entry(account, table).thenCompose(entry -> ranges(account, entry.number(), new byte[0], new ArrayList<>()))
+        return entry(account, table).thenCompose(entry -> RangeDescriptions.all(from -> askDirectory(
+                        account, (id, replyTo) -> new TableDirectoryRequest.DescribeRanges(id, entry.number(), from, replyTo))))
                 .thenApply(PartitionedTableService::infos);
     }
 
-    private CompletionStage<List<RangeFacts>> ranges(String account, long number, byte[] from, List<RangeFacts> found) {
-        return askDirectory(account, (id, replyTo) -> new TableDirectoryRequest.DescribeRanges(id, number, from, replyTo))
-                .thenCompose(reply -> {
-                    TableDirectoryReply.Ranges page = (TableDirectoryReply.Ranges) reply;
-                    found.addAll(page.ranges());
-                    return page.next() == null
-                            ? CompletableFuture.completedStage(found)
-                            : ranges(account, number, page.next(), found);
-                });
-    }
-
-    private static List<RangeInfo> infos(List<RangeFacts> ranges) {
+    /** Each range ends where the next one begins. */
+    public static List<RangeInfo> infos(List<RangeFacts> ranges) {
         List<RangeInfo> infos = new ArrayList<>(ranges.size());
         for (int i = 0; i < ranges.size(); i++) {
             RangeFacts range = ranges.get(i);
