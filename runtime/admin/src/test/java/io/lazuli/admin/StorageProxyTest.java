@@ -229,7 +229,9 @@ class StorageProxyTest extends AdminTest {
         assertEquals(200, call("GET", "/status").statusCode());
         client.close();
         assertEquals(-1, served.getInputStream().read());
-        assertEquals("/shop/c/b", passed("GET shop/blob/c/b").rawPath());
+        ask("GET shop/blob/c/next");
+        assertEquals("/shop/c/next", head(accept()).rawPath());
+        assertEquals(503, head(ask("GET shop/blob/c/b")).status());
     }
 
     @Test
