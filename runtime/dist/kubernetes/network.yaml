@@ -22,6 +22,7 @@ spec:
     - {name: queue, port: 10001}
     - {name: table, port: 10002}
     - {name: admin, port: 10080}
+    - {name: console, port: 10081}
     - {name: gateway, port: 10088}
 ---
 # The ports between nodes have no authentication, so only nodes may reach them.
@@ -37,4 +38,4 @@ spec:
     - from:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: lazuli}
-    - ports: [{port: 10000}, {port: 10001}, {port: 10002}, {port: 10080}, {port: 10088}]
+    - ports: [{port: 10000}, {port: 10001}, {port: 10002}, {port: 10080}, {port: 10081}, {port: 10088}]

@@ -53,6 +53,7 @@ spec:
             - {name: queue, containerPort: 10001}
             - {name: table, containerPort: 10002}
             - {name: admin, containerPort: 10080}
+            - {name: console, containerPort: 10081}
             - {name: gateway, containerPort: 10088}
             - {name: cluster, containerPort: 25520}
           # There is no liveness probe: a node that waits for the others must not be restarted.

@@ -19,15 +19,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The management REST API of a node, {@code /api/v1}; every node that serves it answers for the whole cloud. Owns one HTTP
- * server on one event loop and keeps nothing over a restart. All limits are in {@link AdminSettings}; what is beyond one
+ * The management REST API of a node, {@code /api/v1}; every node that serves it answers for the whole cloud. Owns its HTTP
+ * servers on one event loop and keeps nothing over a restart. All limits are in {@link AdminSettings}; what is beyond one
  * is answered 413 or 503 at once.
  */
 public final class AdminApi {
@@ -45,7 +47,9 @@ public final class AdminApi {
     private final CloudView cloud;
     private final TransferRoutes transfers;
     private final LiveStreams live;
-    private HttpServer server;
+    private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
+    private IntFunction<Future<HttpServer>> bind;
+    private Context serverLoop;
     private int requests;
 
     private AdminApi(AdminSettings settings, ManagedCloud cloud, ConsoleSetup console, StorageProxy storage) {
@@ -78,22 +82,36 @@ public final class AdminApi {
                 .setMaxHeaderSize(MAX_HEADER_BYTES)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setIdleTimeout((int) settings.idleTimeoutMillis());
-        return vertx.createHttpServer(options).requestHandler(router).listen(port, host)
+        api.bind = number -> vertx.createHttpServer(options).requestHandler(router).listen(number, host);
+        return api.bind.apply(port)
                 .map(server -> {
-                    api.server = server;
+                    api.serverLoop = vertx.getOrCreateContext();
+                    api.servers.add(server);
                     return api;
                 })
                 .toCompletionStage();
     }
 
     public int port() {
-        return server.actualPort();
+        return servers.getFirst().actualPort();
+    }
+
+    /** Serves the same at one more port, on the same event loop and within the same limits. Completes with the port. */
+    public CompletionStage<Integer> listenAlso(int port) {
+        return Future.<HttpServer>future(bound -> serverLoop.runOnContext(now -> bind.apply(port).onComplete(bound)))
+                .map(server -> {
+                    servers.add(server);
+                    return server.actualPort();
+                })
+                .toCompletionStage();
     }
 
     /** Accepts nothing more, lets the requests that are under way end for at most {@code stop-timeout}, then closes. */
     public CompletionStage<Void> stop() {
         live.stop();
-        return server.shutdown(settings.stopTimeoutMillis(), TimeUnit.MILLISECONDS)
+        long millis = settings.stopTimeoutMillis();
+        return Future.join(servers.stream().map(server -> server.shutdown(millis, TimeUnit.MILLISECONDS)).toList())
+                .<Void>mapEmpty()
                 .onComplete(closed -> storage.stop())
                 .onComplete(closed -> transfers.stop()).toCompletionStage();
     }

@@ -49,7 +49,8 @@ public interface CloudView {
      * @param state {@code up, joining, leaving, unreachable, down}
      * @param roles of {@code storage, compute, edge}
      * @param startedAtMillis epoch milliseconds, 0 if unknown
-     * @param endpoints URL or {@code host:port} by {@code blob, queue, table, admin, gateway, cluster, raft}
+     * @param endpoints URL or {@code host:port} by {@code blob, queue, table, admin, gateway, cluster, raft}, and
+     *     {@code console} if browsers cannot open {@code admin}
      * @param warnings what is wrong with the node, one line each, as it said last
      */
     record NodeStatus(

@@ -79,6 +79,14 @@ class ConsolePagesTest extends AdminTest {
         assertEquals(200, page("/api/v1/status", "Sec-Fetch-Site", "same-origin").statusCode());
     }
 
+    @Test
+    void aSecondPortServesTheSame() throws Exception {
+        URI second = URI.create("http://127.0.0.1:" + get(api.listenAlso(0)) + "/");
+        assertArrayEquals(page("/").body(), HTTP.send(request("").uri(second).build(), BodyHandlers.ofByteArray()).body());
+        assertEquals(200, HTTP.send(request("").uri(second.resolve("api/v1/status")).build(), BodyHandlers.discarding())
+                .statusCode());
+    }
+
     private HttpResponse<byte[]> page(String path, String... headers) throws Exception {
         HttpRequest.Builder request = request("").uri(URI.create("http://127.0.0.1:" + api.port() + path));
         return HTTP.send((headers.length == 0 ? request : request.headers(headers)).build(), BodyHandlers.ofByteArray());

@@ -7,6 +7,8 @@ import io.lazuli.admin.ConsoleSetup;
 import io.lazuli.admin.ManagedCloud;
 import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.StorageService;
 import io.lazuli.storage.partition.Partitions;
@@ -20,10 +22,13 @@ import io.vertx.core.Vertx;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What an edge node listens on: the storage services and the management API, on the event loops of one Vert.x. */
 final class FrontEnds {
 
+    private static final Logger LOG = LoggerFactory.getLogger(FrontEnds.class);
     private static final long BIND_TIMEOUT_MILLIS = 10_000;
 
     private final HttpEdge blob;
@@ -63,7 +68,19 @@ final class FrontEnds {
         AdminApi admin = NodeStart.await(
                 AdminApi.start(vertx, AdminSettings.of(config), host, ports.admin(), cloud, metrics, console),
                 BIND_TIMEOUT_MILLIS, "the management API at port " + ports.admin());
+        if (ConsolePort.of(ports.admin()) != ports.admin()) {
+            openToBrowsers(admin, ConsolePort.of(ports.admin()));
+        }
         return new FrontEnds(blob, queue, table, admin);
+    }
+
+    /** No configuration names this port, so the node starts without it if it is taken. */
+    private static void openToBrowsers(AdminApi admin, int port) {
+        NodeStart.await(admin.listenAlso(port).exceptionally(failure -> {
+            LOG.warn("no console at port {}: {}; free the port, or change lazuli.ports.admin", port,
+                    Failures.cause(failure).getMessage());
+            return port;
+        }), BIND_TIMEOUT_MILLIS, "the console at port " + port);
     }
 
     /** Stops accepting and lets finish what is being served. */

@@ -26,6 +26,7 @@ import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.TimeMemory;
+import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.node.backup.NodeBackups;
 import io.lazuli.node.billing.LogExpiry;
 import io.lazuli.node.billing.NodeBilling;
@@ -455,6 +456,10 @@ final class NodeStart {
             endpoints.put("queue", "http://" + new HostPort(settings.host(), settings.ports().queue()));
             endpoints.put("table", "http://" + new HostPort(settings.host(), settings.ports().table()));
             endpoints.put("admin", "http://" + new HostPort(settings.host(), settings.ports().admin()));
+            int consolePort = ConsolePort.of(settings.ports().admin());
+            if (consolePort != settings.ports().admin()) {
+                endpoints.put("console", "http://" + new HostPort(settings.host(), consolePort));
+            }
             endpoints.put("gateway", "http://" + new HostPort(settings.host(), settings.ports().gateway()));
         }
         return new Roster.NodeCard(

@@ -81,7 +81,7 @@ public final class UpCommand extends CloudCommand {
                     result.started().contains(node) ? "started" : "");
         }
         console().print(table.toString());
-        console().print("Console: " + result.nodes().getFirst().conf().endpoints().get("admin") + "/");
+        console().print("Console: " + result.nodes().getFirst().conf().consoleUrl());
         int gatewayPort = result.nodes().getFirst().conf().sharedGatewayPort();
         if (gatewayPort != 0) {
             console().print("Web roles: http://NAME.localhost:" + gatewayPort + "/");

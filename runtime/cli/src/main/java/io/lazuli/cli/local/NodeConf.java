@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.config.ConfigFile;
+import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
@@ -50,6 +51,10 @@ public record NodeConf(
 
     public String adminEndpoint() {
         return url("admin");
+    }
+
+    public String consoleUrl() {
+        return "http://" + host + ":" + ConsolePort.of(ports.get("admin")) + "/";
     }
 
     public String clusterAddress() {
