@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -85,14 +86,39 @@ public final class LazuliCloud implements AutoCloseable {
     /** As {@link #start(int, int, String)}, in a directory of the test's choice. */
     static LazuliCloud startIn(Path data, int nodes, int firstPortOffset, String options) {
         LazuliCloud cloud = new LazuliCloud(data, nodes, (NODE_OPTIONS + " " + options).strip());
-        cloud.startOnFreePorts(firstPortOffset);
+        cloud.startOnFreePorts(firstPortOffset, offset -> { });
         return cloud;
     }
 
-    private void startOnFreePorts(int firstOffset) {
+    /** As {@link #start(int, String)}, with an admin token. It is in the nodes' files, where commands find it. */
+    public static LazuliCloud startWithToken(int nodes, String token, String options) throws IOException {
+        LazuliCloud cloud = new LazuliCloud(Files.createTempDirectory("lazuli-cloud"), nodes, (NODE_OPTIONS + " " + options).strip());
+        cloud.startOnFreePorts(FIRST_PORT_OFFSET, offset -> {
+            for (int number = 1; number <= nodes; number++) {
+                cloud.writeConf(number, offset, token);
+            }
+        });
+        return cloud;
+    }
+
+    private void writeConf(int number, int portOffset, String token) {
+        Path directory = data.resolve("node-" + number);
+        List<String> lines = new ArrayList<>(List.of("lazuli.mode = development", "lazuli.admin.token = \"" + token + "\"",
+                "lazuli.node { id = node-" + number + ", host = \"127.0.0.1\", data-dir = \"" + directory + "\" }",
+                "lazuli.ports.shared-gateway = " + PortPlan.ports(1, portOffset).get("gateway")));
+        PortPlan.ports(number, portOffset).forEach((name, port) -> lines.add("lazuli.ports." + name + " = " + port));
+        try {
+            Files.write(Files.createDirectories(directory).resolve("node.conf"), lines);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void startOnFreePorts(int firstOffset, IntConsumer prepare) {
         int offset = firstOffset;
         for (int attempt = 1; ; attempt++) {
             offset = PortPlan.freeOffset("127.0.0.1", nodes, offset).orElseThrow(() -> new IllegalStateException("no free ports"));
+            prepare.accept(offset);
             Output up = run("up", "--nodes", Integer.toString(nodes), "--port-offset", Integer.toString(offset),
                     "--timeout", Integer.toString(START_SECONDS * nodes));
             if (up.status() == 0) {

@@ -1,0 +1,38 @@
+package io.lazuli.storage.conformance.web;
+
+import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import java.io.IOException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestClassOrder;
+
+/**
+ * The console in a real browser. All its tests share one browser and one cloud with an admin token, since both take long to
+ * start. The cloud has three nodes, or as many as {@code -Dlazuli.console.nodes} says.
+ */
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
+class ConsoleIT {
+
+    @AutoClose
+    private static Chromium chromium;
+    @AutoClose
+    private static LazuliCloud cloud;
+
+    @BeforeAll
+    static void start() throws IOException {
+        chromium = Chromium.launch();
+        cloud = LazuliCloud.startWithToken(Integer.getInteger("lazuli.console.nodes", 3), ConsoleTests.TOKEN, "");
+        ConsoleTests.use(chromium, cloud);
+    }
+
+    @Nested
+    class Shell extends ShellTests {}
+
+    /** Last, because it kills a node. */
+    @Nested
+    @Order(Integer.MAX_VALUE)
+    class LostNode extends LostNodeTests {}
+}

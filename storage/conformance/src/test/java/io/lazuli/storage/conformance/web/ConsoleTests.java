@@ -1,0 +1,120 @@
+package io.lazuli.storage.conformance.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.microsoft.playwright.APIResponse;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.RequestOptions;
+import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/**
+ * The base of the test classes that {@link ConsoleIT} runs. Each test gets a new page that is signed in. It fails if the page
+ * has an uncaught error, breaks its content security policy or asks another host. The cloud is shared: use names of your own.
+ */
+abstract class ConsoleTests {
+
+    static final String TOKEN = "the-token-of-the-console-tests";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    static Chromium chromium;
+    static LazuliCloud cloud;
+    /** The first node's console, without a slash at the end. */
+    static String origin;
+    /** For Azure SDKs, to the development account on the first node. */
+    static String connectionString;
+
+    Page page;
+    final List<String> complaints = new ArrayList<>();
+
+    static void use(Chromium browser, LazuliCloud running) {
+        chromium = browser;
+        cloud = running;
+        origin = running.adminEndpoint("node-1");
+        connectionString = running.connectionString("node-1");
+    }
+
+    @BeforeEach
+    final void signInOnANewPage() {
+        page = chromium.newPage();
+        page.onPageError(complaints::add);
+        page.onConsoleMessage(message -> {
+            if (message.text().contains("Content Security Policy")) {
+                complaints.add(message.text());
+            }
+        });
+        String host = URI.create(origin).getHost();
+        page.onRequest(request -> {
+            if (request.url().startsWith("http") && !request.url().startsWith("http://" + host + ":")) {
+                complaints.add("asked for " + request.url());
+            }
+        });
+        APIResponse session = page.request().post(origin + "/api/v1/session",
+                RequestOptions.create().setHeader("Origin", origin).setData(Map.of("token", TOKEN)));
+        assertTrue(session.ok(), session::text);
+    }
+
+    @AfterEach
+    final void thePageHadNoComplaint() {
+        page.close();
+        assertEquals(List.of(), complaints);
+    }
+
+    /** Goes to a view, as in {@code open("/storage?tab=keys")}. */
+    void open(String route) {
+        page.navigate(origin + "/#" + route);
+    }
+
+    /** Calls the management API as a program does; the call must succeed. @param body sent as JSON, or null */
+    JsonNode api(String method, String path, Object body) {
+        RequestOptions options = RequestOptions.create().setMethod(method).setHeader("Authorization", "Bearer " + TOKEN).setTimeout(0);
+        APIResponse response = page.request().fetch(origin + "/api/v1" + path, body == null ? options : options.setData(body));
+        assertTrue(response.ok(), response::text);
+        try {
+            return JSON.readTree(response.text());
+        } catch (JsonProcessingException e) {
+            throw new AssertionError("no JSON: " + response.text(), e);
+        }
+    }
+
+    /** The view's title. */
+    Locator heading() {
+        return page.getByRole(AriaRole.HEADING, new Page.GetByRoleOptions().setLevel(1));
+    }
+
+    Locator button(String name) {
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    Locator link(String name) {
+        return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    Locator dialog() {
+        return page.getByRole(AriaRole.DIALOG);
+    }
+
+    Locator dialogButton(String name) {
+        return dialog().getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    /** The rows of tables that contain a text. */
+    Locator row(String text) {
+        return page.locator("tbody tr").filter(new Locator.FilterOptions().setHasText(text));
+    }
+
+    Locator toasts() {
+        return page.locator(".toasts");
+    }
+}

@@ -1,0 +1,32 @@
+package io.lazuli.storage.conformance.web;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import org.junit.jupiter.api.Test;
+
+/** The node that serves the page is killed. */
+abstract class LostNodeTests extends ConsoleTests {
+
+    @Test
+    void thePageSaysSoLinksTheSameViewOnALivingNodeAndRecovers() {
+        boolean alone = cloud.nodeIds().size() == 1;
+        String living = alone ? "" : cloud.adminEndpoint("node-2");
+        open("/manual/jobs?from=here");
+        assertThat(heading()).hasText("Jobs");
+        assertThat(page.locator(".cloud-state")).not().isEmpty();
+        cloud.kill("node-1");
+        Locator banner = page.locator(".lost-node");
+        assertThat(banner).containsText("node-1 does not answer");
+        if (!alone) {
+            assertThat(link("Open on node-2")).hasAttribute("href", living + "/#/manual/jobs?from=here");
+            try (Page second = page.waitForPopup(() -> link("Open on node-2").evaluate("link => { open(link.href); }"))) {
+                assertThat(second.locator("h1")).hasText("Jobs");
+            }
+        }
+        cloud.up();
+        assertThat(banner).isEmpty();
+        assertThat(page.locator(".cloud-state")).not().containsText("No connection");
+    }
+}
