@@ -1,0 +1,123 @@
+package io.lazuli.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The manual as files of JSON: {@code contents.json}, {@code pages/NAME.json}, and {@code text.json}, in which the browser
+ * searches. Its pages are the README, those of the README's table in that order, and what they link, as far as it is shipped.
+ */
+final class Manual {
+
+    static final String PATH = "manual/";
+    private static final String RESOURCES = "/io/lazuli/console/manual/";
+    private static final String README = "README.md";
+    /** A row of the README's table: a link to a page, and the questions that it answers. */
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[[^]]+]\\(([^)#]+\\.md)\\) \\| (.*) \\|\\s*$");
+    private static final Pattern LINK = Pattern.compile("\\[([^]]+)]\\([^)]+\\)");
+    private static Manual shipped;
+
+    private final Function<String, Optional<String>> sources;
+    /** By path in the repository, in the order of the contents. */
+    private final Map<String, String> markdown = new LinkedHashMap<>();
+    private final Deque<String> unrendered = new ArrayDeque<>();
+    private final Map<String, byte[]> files = new HashMap<>();
+
+    /** @param sources gives the text of a file by its path in the repository */
+    Manual(Function<String, Optional<String>> sources) {
+        this.sources = sources;
+        Map<String, String> summaries = new HashMap<>(Map.of(README, "What is Lazuli? What are the first steps?"));
+        include(README);
+        for (Matcher row = ROW.matcher(markdown.getOrDefault(README, "")); row.find(); ) {
+            include(row.group(1));
+            summaries.put(row.group(1), LINK.matcher(row.group(2)).replaceAll("$1").replace("`", ""));
+        }
+        JsonArray contents = new JsonArray();
+        JsonArray text = new JsonArray();
+        while (!unrendered.isEmpty()) {
+            String path = unrendered.remove();
+            ManualPage page = ManualPage.render(markdown.get(path), destination -> link(path, destination));
+            String title = path.equals(README) ? "Introduction" : page.title();
+            String name = name(path);
+            contents.add(JsonObject.of("name", name, "title", title, "summary", summaries.getOrDefault(path, "")));
+            page.sections().forEach(section -> text.add(JsonObject.of(
+                    "page", name, "pageTitle", title, "id", section.id(), "title", section.title(), "text", section.text())));
+            put("pages/" + name, JsonObject.of("title", title, "html", page.html()));
+        }
+        put("contents", JsonObject.of("pages", contents));
+        put("text", JsonObject.of("sections", text));
+    }
+
+    /** The one on the class path. The first call reads and renders it, so it is not for an event loop. */
+    static synchronized Manual shipped() {
+        if (shipped == null) {
+            shipped = new Manual(Manual::resource);
+        }
+        return shipped;
+    }
+
+    /** @param path begins with {@link #PATH} */
+    Optional<byte[]> file(String path) {
+        return Optional.ofNullable(files.get(path));
+    }
+
+    private void put(String name, JsonObject json) {
+        files.put(PATH + name + ".json", json.toBuffer().getBytes());
+    }
+
+    /** Makes a file a page, if it is shipped, and says whether it is. */
+    private boolean include(String path) {
+        if (!markdown.containsKey(path) && path.endsWith(".md") && !path.startsWith("..")) {
+            sources.apply(path).ifPresent(text -> {
+                markdown.put(path, text);
+                unrendered.add(path);
+            });
+        }
+        return markdown.containsKey(path);
+    }
+
+    private Optional<String> link(String fromPath, String destination) {
+        URI target;
+        try {
+            target = URI.create(fromPath).resolve(new URI(destination));
+        } catch (URISyntaxException e) {
+            return Optional.empty();
+        }
+        if (target.isAbsolute()) {
+            return Optional.of(destination);
+        }
+        String section = target.getRawFragment() == null ? "" : "?section=" + target.getRawFragment();
+        // A sample's folder stands for its README.
+        String path = target.getPath().endsWith(".md") ? target.getPath() : target.getPath().replaceFirst("/?$", "/" + README);
+        return include(path) ? Optional.of("#/manual/" + name(path) + section) : Optional.empty();
+    }
+
+    private static String name(String path) {
+        return path.equals(README) ? "introduction"
+                : path.replaceFirst("^samples/(.+)/README", "sample-$1").replaceFirst("^.*/", "").replaceFirst("\\.md$", "");
+    }
+
+    private static Optional<String> resource(String path) {
+        try (InputStream in = Manual.class.getResourceAsStream(RESOURCES + path)) {
+            return in == null ? Optional.empty() : Optional.of(new String(in.readAllBytes(), UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
