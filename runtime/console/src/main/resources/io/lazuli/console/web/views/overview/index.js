@@ -1,0 +1,84 @@
+/** The start page: how the cloud is, right now. */
+import { api, apiUrl } from '../../api.js';
+import { href } from '../../links.js';
+import { latest, poll, subscribe } from '../../live.js';
+import { button, card, errorState, h, loadingState, loadStyles, pageHeader, patch } from '../../ui/index.js';
+import { loadCharts } from './charts.js';
+import { deploymentList, eventList, firstSteps } from './glance.js';
+import { healthCard } from './health.js';
+import { nodeTable } from './nodes.js';
+
+await loadStyles(new URL('overview.css', import.meta.url));
+
+const POLL_MILLIS = 5000;
+const EVENTS_SHOWN = 7;
+/** The page waits so long for the deployments, so that it does not jump when they come. */
+const FIRST_ANSWER_MILLIS = 700;
+
+export const routes = { '/': overview };
+
+export async function search(text) {
+  return (latest('status')?.nodes ?? []).filter(node => node.id.toLowerCase().includes(text.toLowerCase()))
+    .map(node => ({ title: node.id, detail: `${node.state} · ${node.roles.join(', ')}`, href: href([]) }));
+}
+
+async function overview({ root, signal }) {
+  const cloud = { status: latest('status'), deployments: [], instances: [], reasons: [], known: false };
+  const health = healthCard();
+  const nodes = nodeTable();
+  const steps = Object.assign(firstSteps(), { hidden: true });
+  const deployments = h('div', loadingState());
+  const events = h('div', loadingState());
+
+  function show() {
+    if (!cloud.status) return;
+    health.update(cloud.status.ready ? { ...cloud, reasons: [] } : cloud);
+    nodes.show(cloud.status, latest('load'), cloud.instances);
+  }
+
+  async function readFabric() {
+    const answers = await Promise.all(['/deployments', '/instances'].map(path => api.get(path, { signal })));
+    Object.assign(cloud, ...answers, { known: true });
+    steps.hidden = cloud.deployments.length > 0;
+    patch(deployments, deploymentList(cloud.deployments, cloud.instances));
+    show();
+  }
+
+  async function readEvents() {
+    patch(events, eventList((await api.get('/events', { query: { maxResults: EVENTS_SHOWN }, signal })).events));
+  }
+
+  /** The answer of a cloud that is not ready is a 503 with the reasons. */
+  async function readReasons() {
+    if (cloud.status?.ready !== false) return;
+    const readiness = await (await fetch(apiUrl('/ready'), { signal })).json();
+    cloud.reasons = readiness.serves ? [] : readiness.reasons ?? [];
+    show();
+  }
+
+  // A part that fails must not take the page with it: it is needed most when the cloud is ill.
+  const keepReading = (read, onError) => poll(() => read().catch(error => error.status > 0 && onError(error)),
+    { signal, everyMillis: POLL_MILLIS });
+  const firstAnswer = keepReading(readFabric, error => {
+    Object.assign(cloud, { deployments: [], instances: [], known: false });
+    patch(deployments, errorState(error));
+  });
+  keepReading(readEvents, error => patch(events, errorState(error)));
+  cloud.status ??= await api.get('/status', { signal });
+  keepReading(readReasons, () => {});
+  await Promise.race([firstAnswer, new Promise(done => setTimeout(done, FIRST_ANSWER_MILLIS))]);
+
+  show();
+  subscribe('status', status => {
+    cloud.status = status;
+    show();
+  }, signal);
+  subscribe('load', show, signal);
+  const all = (label, path) => button(label, { href: href([path]), small: true, kind: 'quiet' });
+  root.append(
+    pageHeader({ title: 'Overview', subtitle: `Cloud ${cloud.status.cloud}, in ${cloud.status.mode} mode` }),
+    health, steps, loadCharts(signal), card({ title: 'Nodes' }, nodes),
+    h('div', { class: 'grid' },
+      card({ title: 'Deployments', flush: true, actions: all('All deployments', 'deployments') }, deployments),
+      card({ title: 'Recent events', flush: true, actions: all('All events', 'events') }, events)));
+}

@@ -1,0 +1,65 @@
+/** What is wrong with the cloud, the gravest first. Pure. */
+import { href } from '../../links.js';
+import { plural } from '../../ui/format.js';
+
+const FAILING = ['Cycling', 'Failed', 'Unhealthy'];
+
+export const isGone = node => node.state === 'down' || node.state === 'unreachable';
+export const isFailing = instance => FAILING.includes(instance.state);
+
+const manual = (label, page) => ({ label, href: href(['manual', page]) });
+
+/**
+ * Each issue has a `tone`, a `title`, the `advice` what to do, perhaps a `link`, and the `headline` for the cloud if it is the first.
+ * `reasons` say why the cloud does not serve.
+ */
+export function issuesOf({ status, deployments, instances, reasons }) {
+  const leaderless = status.groups.filter(group => !group.leader);
+  const gone = status.nodes.filter(isGone);
+  const hasProblem = node => status.problems.some(text => text.startsWith(`${node.id} is gone`));
+  const goneHeadline = `${gone.length === 1 ? `${gone[0].id} is` : `${gone.length} nodes are`} down, and the rest of the cloud carries on.`;
+  const problems = status.problems.map(text => text.includes('has no leader')
+    ? { ...split(text), tone: 'bad', headline: 'Some data can be neither read nor written.', link: manual('Data safety', 'data-safety') }
+    : {
+      ...split(text), tone: 'warn', headline: gone.length > 0 ? goneHeadline : 'Some data have fewer copies than they should.',
+      link: text.includes(' is gone') && manual('Replace a node', 'replace-a-node'),
+    });
+  return [
+    ...problems.filter(problem => problem.tone === 'bad'),
+    ...leaderless.length > 0 ? [] : reasons.map(text => ({
+      tone: 'bad', headline: 'The cloud is not ready.', title: text, link: manual('The doctor', 'doctor'),
+      advice: "This passes by itself while nodes start. If it stays, run 'lazuli doctor'",
+    })),
+    ...problems.filter(problem => problem.tone !== 'bad'),
+    ...gone.filter(node => !hasProblem(node)).map(node => ({
+      tone: 'warn', headline: goneHeadline, title: `${node.id} ${node.state === 'down' ? 'is down' : 'does not answer'}`,
+      advice: 'Start it again, unless it was shut down on purpose', link: { label: 'Its events', href: href(['events'], { subject: node.id }) },
+    })),
+    ...roleIssues(instances, isFailing, 'bad', 'failing', 'Read its log, then restart it or roll the deployment back'),
+    ...roleIssues(instances, one => one.state === 'Pending' && one.lastError, 'warn', 'waiting for a node', 'Add a node, or scale down'),
+    ...deployments.filter(deployment => deployment.missingSettings?.length > 0).map(({ name, missingSettings }) => ({
+      tone: 'warn', headline: `${name} cannot start yet.`, title: `Deployment ${name} lacks settings`,
+      advice: `Set ${missingSettings.join(', ')}`, link: { label: 'Open deployment', href: href(['deployments', name]) },
+    })),
+    ...status.nodes.flatMap(node => node.warnings.map(text => ({
+      ...split(text), tone: 'warn', headline: `The cloud serves, but ${node.id} has a warning.`,
+    }))),
+  ];
+}
+
+function roleIssues(instances, matches, tone, how, advice) {
+  const byRole = Map.groupBy(instances.filter(matches), ({ deployment, role }) => `${deployment}/${role}`);
+  return [...byRole].map(([role, found]) => {
+    const title = `${plural(found.length, 'instance')} of ${role} ${found.length === 1 ? 'is' : 'are'} ${how}`;
+    return {
+      tone, title, advice, headline: `Deployment ${found[0].deployment} has instances that are ${how}.`, error: found[0].lastError,
+      link: { label: 'Open deployment', href: href(['deployments', found[0].deployment]) },
+    };
+  });
+}
+
+/** The node's sentences say what is wrong, then what to do. */
+function split(text) {
+  const [, title, advice] = /^(.*?)\. (.*)$/s.exec(text) ?? /^(.*?); (.*)$/s.exec(text) ?? [text, text, ''];
+  return { title, advice };
+}
