@@ -1,0 +1,143 @@
+/** Changes of a deployment, each with the question that comes before it. They take the `live` of detail.js. */
+import { api, path } from '../../api.js';
+import { confirmDestroy, field, formDialog, h, notice, patch, toast } from '../../ui/index.js';
+import { changeQuery, newRequestId, policy, policyFields } from './changes.js';
+import { instanceName, shortDigest } from './parts.js';
+
+const FATES = {
+  deleted: ' What its actors and entities stored is deleted.',
+  kept: ' What its actors and entities stored is kept for the next deployment of this name.',
+  'adopted-kept': ' Its events from an earlier release of Lazuli are kept; any others are deleted.',
+};
+
+/** Tells what a change has begun, and shows it at once. */
+export function begun(live, message) {
+  toast(message, { tone: 'info' });
+  live.refresh();
+}
+
+export async function start(live) {
+  await api.post(`${live.base}/start`, {});
+  begun(live, `Starting ${live.name}.`);
+}
+
+export const stop = live => confirmDestroy({
+  title: `Stop ${live.name}?`, submit: 'Stop', text: 'All its instances and schedules stop, and it answers no requests.',
+  recovery: 'Its settings and state stay. You can start it again.',
+  async action() {
+    await api.post(`${live.base}/stop`, {});
+    begun(live, `Stopping ${live.name}.`);
+  },
+});
+
+export function remove(live) {
+  const consequence = h('div', { role: 'status' });
+  const explain = () => patch(consequence, state.control.value === 'keep'
+    ? notice({}, 'Its settings and history cannot be brought back. The next deployment of this name finds the state again.')
+    : notice({ tone: 'warn' }, 'Its settings, its history and this state cannot be brought back, except from a backup.'));
+  const state = field({
+    label: 'What its actors and entities have stored', name: 'state', onchange: explain,
+    options: [
+      { value: 'keep', label: 'Keep it' }, { value: 'delete', label: 'Delete it' },
+      { value: 'delete-all', label: 'Delete it, also events from an earlier release' },
+    ],
+  });
+  explain();
+  return formDialog({
+    title: `Remove ${live.name}?`, submit: 'Remove', danger: true,
+    fields: [
+      h('p', { class: 'wrap' }, `Its roles stop and go: ${live.deployment.roles.map(role => role.name).join(', ')}. `,
+        'Queues, tables and blobs are kept.'),
+      state, consequence, field({ label: ['Type ', h('code', live.name), ' to confirm'], name: 'typed', required: true }),
+    ],
+    async onsubmit(values) {
+      if (values.typed.trim() !== live.name) throw new Error('The name does not match.');
+      const answer = await api.delete(live.base, { query: { state: values.state } });
+      begun(live, `Removing ${live.name}.${FATES[answer?.state] ?? ''}`);
+    },
+  });
+}
+
+export function scale(live, roleName) {
+  const role = live.deployment.roles.find(({ name }) => name === roleName);
+  return formDialog({
+    title: `Scale ${roleName}`, submit: 'Scale',
+    fields: field({
+      label: 'Instances', name: 'count', type: 'number', min: 0, step: 1, required: true, value: role.instances, autofocus: true,
+      hint: 'The number outlives updates. With 0, the role does nothing.',
+    }),
+    async onsubmit({ count }) {
+      await api.post(`${live.base}/scale`, { [roleName]: Number(count) });
+      begun(live, `Scaling ${roleName} to ${Number(count)}.`);
+    },
+  });
+}
+
+export const restart = (live, instance) => confirmDestroy({
+  title: `Restart ${instanceName(instance)}?`, submit: 'Restart', text: 'The instance stops and loses what it holds in memory.',
+  recovery: 'It starts again at once. What it has stored stays.',
+  async action() {
+    await api.post(live.base + path`/instances/${instance.role}/${instance.index}/restart`, {});
+    begun(live, `Restarting ${instanceName(instance)}.`);
+  },
+});
+
+export function rollBack(live, { version, packageDigest }) {
+  const requestId = newRequestId();
+  return formDialog({
+    title: `Roll back to version ${version}?`, submit: 'Roll back',
+    fields: [
+      h('p', `${live.name} returns to the package `, shortDigest(packageDigest),
+        ` and to the settings, memory and routes of version ${version}, step by step and as a new version.`),
+      notice({}, 'The numbers of instances stay. Migrations are not undone.'), policyFields(),
+    ],
+    async onsubmit(values) {
+      const query = changeQuery([['version', version], ...policy(values), ['requestId', requestId]]);
+      const { effect } = await api.post(`${live.base}/rollback${query}`, {});
+      begun(live, effect === 'unchanged' ? `Nothing changes: ${live.name} runs this already.` : `Rolling back to version ${version}.`);
+    },
+  });
+}
+
+export const cancelUpdate = (live, version) => confirmDestroy({
+  title: `Undo the update to version ${version}?`, submit: 'Undo update',
+  text: 'The instances that have the new version get the old one back. Migrations are not undone.',
+  recovery: 'You can make the same update again.',
+  async action() {
+    // Without an update under way, the same request would roll back to a version.
+    const { update } = await api.get(`${live.base}/history`);
+    if (update?.version !== version) throw new Error('The update has ended meanwhile. You can roll back in the history.');
+    await api.post(`${live.base}/rollback`, {});
+    begun(live, `Undoing version ${version}.`);
+  },
+});
+
+export async function resume(live) {
+  await api.post(`${live.base}/resume`, {});
+  begun(live, 'The update goes on.');
+}
+
+export function swap(live) {
+  const { current, staged } = live.history;
+  const requestId = newRequestId();
+  return formDialog({
+    title: `Make version ${staged} live?`, submit: 'Swap',
+    fields: [
+      h('p', `The web roles of version ${staged} get the requests at once. Then the other roles are updated step by step.`),
+      notice({}, `Version ${current} stays staged, so you can swap back.`),
+    ],
+    async onsubmit() {
+      await api.post(`${live.base}/swap`, {}, { query: { requestId } });
+      begun(live, `Swapping to version ${staged}.`);
+    },
+  });
+}
+
+export const discardStaged = live => confirmDestroy({
+  title: `Discard the staged version ${live.history.staged}?`, submit: 'Discard', text: 'Its instances stop. The live version goes on.',
+  recovery: 'You can stage its package again.',
+  async action() {
+    await api.delete(`${live.base}/staged`);
+    begun(live, 'The staged version stops.');
+  },
+});

@@ -1,0 +1,57 @@
+/** The query of a change of a deployment: what it sets, and how careful its update is. */
+import { field, h } from '../../ui/index.js';
+
+const UPDATE_DOMAINS = 5;
+const PROPERTIES = ['instances', 'memory', 'routes'];
+
+/** With it a request can be sent again. `crypto.randomUUID` is missing on plain HTTP. */
+export const newRequestId = () => [...crypto.getRandomValues(new Uint32Array(4))].map(word => word.toString(16)).join('-');
+
+/** A query from pairs, whose names may repeat. Pairs without a value are left out. */
+export const changeQuery = pairs => `?${new URLSearchParams(pairs.filter(([, value]) => value !== undefined && value !== ''))}`;
+
+/** A key as the API has it after the role's name. */
+export const propertyOf = key => PROPERTIES.includes(key) || key.startsWith('settings.') ? key : `settings.${key}`;
+
+/** The pairs that give a role's key a value, as `lazuli set` does. */
+export function assignment(role, key, value) {
+  switch (key) {
+    case 'instances': return [['count', `${role}=${value.trim()}`]];
+    case 'memory': return [['memory', `${role}=${value}`]];
+    case 'routes': return value.split(',').map(route => ['route', `${role}=${route.trim()}`]);
+    default:
+      if (key.includes('=')) throw new Error('The name of a setting cannot contain "=".');
+      return [['set', `${role}.${key.replace(/^settings\./, '')}=${value}`]];
+  }
+}
+
+/** The pairs for lines of the form ROLE.KEY=VALUE. */
+export const assignments = text => text.split('\n').filter(line => line.trim()).flatMap(line => {
+  const found = /^\s*([^.=\s]+)\.([^=]+?)\s*=(.*)$/s.exec(line);
+  if (!found) throw new Error(`"${line.trim()}" is not a setting. Write ROLE.KEY=VALUE, such as web.instances=2.`);
+  return assignment(found[1], found[2], found[3].trim());
+});
+
+export const policyFields = () => h('details', { class: 'more-options' }, h('summary', 'Pace of the update'), h('div', { class: 'stack' },
+  field({
+    label: 'Pause', name: 'pauseAfter', hint: `Instances are replaced in up to ${UPDATE_DOMAINS} groups, the update domains.`,
+    options: [{ value: '', label: 'Do not pause' }, ...Array.from({ length: UPDATE_DOMAINS },
+      (_, i) => ({ value: i + 1, label: `After ${i + 1} of ${UPDATE_DOMAINS} update domains` }))],
+  }),
+  field({ label: 'Seconds that an instance must stay ready', name: 'minReadySeconds', inputmode: 'numeric', placeholder: '2' }),
+  field({
+    label: 'Seconds that an instance may take to become ready', name: 'healthTimeoutSeconds', inputmode: 'numeric',
+    placeholder: 'The start-timeout of its role',
+  })));
+
+/** The pairs for the values of `policyFields`. */
+export const policy = values => ['pauseAfter', 'minReadySeconds', 'healthTimeoutSeconds'].map(name => [name, values[name].trim()]);
+
+/** The value of a key. That of a setting may be a secret, so it is shown only when asked for. */
+export function shownValue(key, value) {
+  if (value === null) return h('span', { class: 'muted' }, '–');
+  const text = value === '' ? h('span', { class: 'muted' }, 'empty') : h('code', { class: 'wrap' }, h('bdi', value));
+  const looksSecret = /\.settings\..*(key|pass|pwd|secret|token|credential|connection)/i.test(key)
+    || /(key|password|sig|signature)=|:\/\/[^/]*@/i.test(value);
+  return looksSecret ? h('details', { class: 'secret' }, h('summary', 'Show value'), text) : text;
+}

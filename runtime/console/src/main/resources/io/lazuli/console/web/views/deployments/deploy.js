@@ -1,0 +1,133 @@
+/** From a file to a deployment: the package is stored, gets a name, and replaces a deployment only after its diff was seen. */
+import { api, apiUrl, path, upload } from '../../api.js';
+import { navigate } from '../../links.js';
+import {
+  button, dialog, dropZone, field, formDialog, formatBytes, h, notice, progress, sentence, setChildren, table, toast, userText,
+} from '../../ui/index.js';
+import { assignments, changeQuery, newRequestId, policy, policyFields, shownValue } from './changes.js';
+import { sha256 } from './digest.js';
+import { deploymentHref, shortDigest } from './parts.js';
+
+/** No cloud takes more, so a larger file is not even read. */
+const MAX_PACKAGE_BYTES = 1 << 30;
+
+const orMissing = call => call.catch(error => error.status === 404 ? null : Promise.reject(error));
+
+export const packageZone = (onfiles, options) => dropZone({
+  label: 'Drop a package here', hint: 'A jar or zip with META-INF/lazuli/service.conf, or an executable jar.',
+  accept: '.jar,.zip,.war', onfiles, ...options,
+});
+
+/** Asks for a package, then goes on as `deployFiles`. */
+export function choosePackage(name) {
+  const element = dialog({
+    title: name ? `Update ${name}` : 'Deploy a package',
+    body: packageZone(files => {
+      element.close();
+      return deployFiles(files, name);
+    }),
+  });
+}
+
+/** @param name of the deployment that the package is meant for, if that is known */
+export async function deployFiles(files, name) {
+  if (files.length > 1) throw new Error('Drop one package at a time: a jar or a zip, not a folder.');
+  const [{ file }] = files;
+  const stored = await store(file);
+  if (!stored) return;
+  const requestId = newRequestId();
+  const target = await formDialog({
+    title: name ? `Update ${name}` : 'Deploy a package', submit: name ? 'Show changes' : 'Deploy',
+    fields: [
+      h('p', { class: 'muted' }, userText(file.name), `, ${formatBytes(file.size)}, package `, shortDigest(stored.digest)),
+      !name && field({
+        label: 'Name', name: 'name', value: stored.name || nameFromFile(file.name), required: true, maxlength: 63, autofocus: true,
+        hint: 'Lower-case letters, digits and hyphens. If the name exists, you see what would change first.',
+      }),
+      field({
+        label: 'Values instead of those in the package (optional)', name: 'values', type: 'textarea', rows: 3, mono: true,
+        placeholder: 'web.instances=2', hint: 'One ROLE.KEY=VALUE a line. KEY is instances, memory, routes or a setting.',
+      }),
+    ],
+    async onsubmit(values) {
+      const chosen = name ?? values.name.trim();
+      const pairs = [['package', stored.digest], ...assignments(values.values)];
+      const base = path`/deployments/${chosen}`;
+      const existing = await orMissing(api.get(base));
+      if (existing) return { name: chosen, pairs, existing, ...await api.get(`${base}/diff${changeQuery(pairs)}`) };
+      // Without `update`, a deployment that has got this name meanwhile is not replaced.
+      await api.put(base + changeQuery([...pairs, ['requestId', requestId]]));
+      toast(`Deploying ${chosen}.`);
+      return { name: chosen };
+    },
+  });
+  if (target && (!target.existing || await confirmUpdate(target))) navigate(deploymentHref(target.name));
+}
+
+/** Without what looks like a version, as `lazuli deploy` has it. */
+const nameFromFile = fileName => fileName.toLowerCase().replace(/\.(jar|zip|war)$/, '').replace(/ \(\d+\)$/, '')
+  .replace(/-[0-9][0-9a-z.-]*$/, '').replace(/[^a-z0-9]+/g, '-').slice(0, 63).replace(/^-|-$/g, '');
+
+/** Gives the digest and the name that the package has for itself, or nothing if it was cancelled or refused. */
+async function store(file) {
+  const bar = progress({ label: 'Progress of the package' });
+  const status = h('p', { class: 'muted' });
+  const body = h('div', { class: 'stack' }, h('p', userText(file.name)), bar, status);
+  const cancel = button('Cancel', { onclick: () => element.close() });
+  const element = dialog({ title: 'Sending the package', body, actions: cancel });
+  const { signal } = element;
+  const show = verb => bytes => {
+    bar.update(bytes / file.size);
+    status.textContent = verb === 'Sending' && bytes === file.size ? 'Checking and storing…'
+      : `${verb} ${formatBytes(bytes)} of ${formatBytes(file.size)}`;
+  };
+  try {
+    if (file.size > MAX_PACKAGE_BYTES) throw new Error(`A package can have at most ${formatBytes(MAX_PACKAGE_BYTES)}.`);
+    const digest = await sha256(file, { signal, onProgress: show('Reading') });
+    const base = path`/packages/${digest}`;
+    if (!await orMissing(api.get(base, { signal }))) {
+      await upload(apiUrl(base), file, { signal, headers: { 'Content-Type': 'application/java-archive' }, onProgress: show('Sending') });
+    }
+    const { name } = await api.get(`${base}/name`, { signal });
+    element.close();
+    await element.closed;
+    return { digest, name };
+  } catch (error) {
+    setChildren(body, h('p', userText(file.name)),
+      h('div', { role: 'alert' }, notice({ tone: 'bad', title: 'The package was not stored' }, sentence(error.message))));
+    return undefined;
+  }
+}
+
+function confirmUpdate({ name, pairs, existing, differences }) {
+  const changed = differences.filter(({ before, after }) => before !== after);
+  const kept = differences.filter(({ before, after }) => before === after);
+  const value = (key, text) => key === 'package' && text ? shortDigest(text) : shownValue(key, text);
+  const requestId = newRequestId();
+  return formDialog({
+    title: `Update ${name}?`, submit: 'Update', wide: true,
+    fields: [
+      h('p', `${name} exists. Its instances are replaced step by step. If the new version fails, the old one is put back.`),
+      changed.length === 0 ? notice({}, 'Nothing would change: it has this package and these values already.') : table({
+        label: 'Changes', rows: changed,
+        columns: [
+          { title: 'Key', cell: ({ key }) => userText(key) },
+          { title: 'Now', cell: ({ key, before }) => value(key, before) },
+          { title: 'Afterwards', cell: ({ key, after }) => value(key, after) },
+        ],
+      }),
+      kept.length > 0 && h('p', { class: 'muted small wrap' }, `Set by hand, and kept: ${kept.map(({ key }) => key).join(', ')}`),
+      existing.roles.some(role => role.kind === 'web') && field({
+        label: 'Stage it first', name: 'staged', type: 'checkbox',
+        hint: `The new web roles start beside the old ones, as staging-${name}, until you swap. They use the same storage.`,
+      }),
+      policyFields(),
+    ],
+    async onsubmit(values) {
+      const query = changeQuery([...pairs, ...policy(values), [values.staged ? 'staged' : 'update', true], ['requestId', requestId]]);
+      const { effect, version } = await api.put(path`/deployments/${name}` + query);
+      toast(effect === 'unchanged' ? `Nothing changes: ${name} runs this already.`
+        : `${values.staged ? 'Staging' : 'Updating to'} version ${version}.`, { tone: 'info' });
+    },
+  });
+}

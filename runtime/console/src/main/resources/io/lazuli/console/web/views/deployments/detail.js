@@ -1,0 +1,94 @@
+/**
+ * One deployment: its header, its update, and one tab. A tab is `async (view, live) => content`. `live` has the newest
+ * `deployment`, `instances`, `staged` (instances) and `history`; `live.watch(draw)` calls `draw` now and after each reading.
+ */
+import { api, path } from '../../api.js';
+import { navigate } from '../../links.js';
+import { poll } from '../../live.js';
+import { acceptDrops, button, errorState, h, notice, pageHeader, patch, tabs, timeAgo, toast } from '../../ui/index.js';
+import { remove, start, stop } from './actions.js';
+import { choosePackage, deployFiles } from './deploy.js';
+import { historyTab } from './history.js';
+import { instancesTab } from './instances.js';
+import { jobsTab } from './jobs.js';
+import { logsTab } from './logs.js';
+import { deploymentBadge, deploymentHref, shortDigest, staleNotice } from './parts.js';
+import { requestsTab } from './requests.js';
+import { settingsTab } from './settings.js';
+import { updatePanel } from './update.js';
+
+const POLL_MILLIS = 2000;
+const TABS = [
+  { id: 'instances', label: 'Instances', show: instancesTab },
+  { id: 'logs', label: 'Logs', show: logsTab },
+  { id: 'requests', label: 'Requests', show: requestsTab, needs: role => role.urls },
+  { id: 'jobs', label: 'Jobs', show: jobsTab, needs: role => role.kind === 'job' },
+  { id: 'history', label: 'History', show: historyTab },
+  { id: 'settings', label: 'Settings', show: settingsTab },
+];
+
+export async function showDeployment(view) {
+  const { name } = view.params;
+  const [state, subtitle, actions, sections] = [h('span'), h('span'), h('div', { class: 'row' }), h('div')];
+  const stale = staleNotice();
+  view.root.append(pageHeader({ title: name, crumbs: [{ label: 'Deployments', href: '#/deployments' }], badge: state, subtitle, actions }));
+  const live = await follow(name, view.signal, stale);
+  const current = TABS.find(tab => tab.id === view.query.tab) ?? TABS[0];
+  const stopped = h('div', { class: 'live-slot' });
+  live.watch(() => {
+    const { deployment, instances, history } = live;
+    patch(state, deploymentBadge(deployment, instances, history.update));
+    patch(subtitle, history.current > 0 && [`Version ${history.current} · package `, shortDigest(deployment.packageDigest), ' · '],
+      'created ', timeAgo(deployment.createdAtMillis));
+    patch(actions, !deployment.removing && [
+      deployment.stopped ? button('Start', { icon: 'play', onclick: () => start(live) })
+        : button('Stop', { icon: 'stop', onclick: () => void stop(live) }),
+      button('Remove', { icon: 'trash', onclick: () => void remove(live) }),
+      button('Update', { icon: 'upload', kind: 'primary', onclick: () => choosePackage(name) }),
+    ]);
+    patch(stopped, deployment.missingSettings?.length > 0 && notice({
+      tone: 'warn', title: 'It cannot start without these settings',
+      actions: button('Open the settings', { small: true, href: deploymentHref(name, { tab: 'settings' }) }),
+    }, deployment.missingSettings.join(', ')));
+    const offered = TABS.filter(tab => tab === current || !tab.needs || deployment.roles.some(tab.needs));
+    patch(sections, tabs(offered, current.id));
+  });
+  view.root.append(stale, stopped, updatePanel(live), sections);
+  acceptDrops(view.root, files => deployFiles(files, name));
+  const content = await current.show(view, live).catch(error => errorState(error, view.reload));
+  view.root.append(...[content].flat());
+}
+
+async function follow(name, signal, stale) {
+  const base = path`/deployments/${name}`;
+  const watchers = [];
+  const instances = async staged => (await api.get('/instances', { query: { deployment: name, staged }, signal })).instances;
+  const live = {
+    name, base,
+    watch(draw) {
+      watchers.push(draw);
+      draw();
+    },
+  };
+
+  async function read() {
+    const [deployment, history, running] =
+      await Promise.all([api.get(base, { signal }), api.get(`${base}/history`, { signal }), instances(false)]);
+    const staged = history.staged || history.update ? await instances(true) : [];
+    Object.assign(live, { deployment, history, instances: running, staged });
+    stale.show();
+    watchers.forEach(draw => draw());
+  }
+
+  function onError(error) {
+    if (error.code === 'DeploymentNotFound') {
+      toast(`${name} has been removed.`);
+      navigate('#/deployments', { replace: true });
+    } else {
+      stale.show(error);
+    }
+  }
+
+  live.refresh = await poll(read, { signal, everyMillis: POLL_MILLIS, onError });
+  return live;
+}

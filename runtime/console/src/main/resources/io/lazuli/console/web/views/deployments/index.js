@@ -1,0 +1,28 @@
+import { api } from '../../api.js';
+import { loadStyles } from '../../ui/index.js';
+import { showDeployment } from './detail.js';
+import { showList } from './list.js';
+import { deploymentHref } from './parts.js';
+
+await loadStyles(new URL('deployments.css', import.meta.url));
+
+export const routes = { '/deployments': showList, '/deployments/:name': showDeployment };
+
+/** Finds deployments, their roles, and with further words their tabs, as in "shop logs". */
+export async function search(text, signal) {
+  const words = text.toLowerCase().split(/[\s/]+/).filter(Boolean);
+  const matches = name => words.every(word => name.includes(word));
+  const { deployments } = await api.get('/deployments', { signal });
+  const named = deployments.filter(({ name }) => matches(name)).sort((a, b) => a.name.length - b.name.length);
+  const others = deployments.filter(({ name }) => !matches(name));
+  return [
+    ...named.map(({ name, roles }) => ({ title: name, detail: roles.map(role => role.name).join(', '), href: deploymentHref(name) })),
+    ...others.flatMap(({ name, roles }) => roles.filter(role => matches(`${name} ${role.name}`)).map(role => ({
+      title: `${name}/${role.name}`, detail: role.kind === 'job' ? 'Job' : 'Role',
+      href: deploymentHref(name, { tab: role.kind === 'job' ? 'jobs' : null }),
+    }))),
+    ...others.filter(({ name }) => words.some(word => name.includes(word))).flatMap(({ name }) =>
+      ['logs', 'requests', 'history', 'settings'].filter(tab => matches(`${name} ${tab}`))
+        .map(tab => ({ title: `${name}: ${tab}`, href: deploymentHref(name, { tab }) }))),
+  ];
+}

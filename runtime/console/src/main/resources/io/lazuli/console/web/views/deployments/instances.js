@@ -1,0 +1,59 @@
+import { badge, button, card, emptyState, h, notice, patch, plural, sentence, table, timeAgo } from '../../ui/index.js';
+import { pagedTable } from '../../ui/paged-table.js';
+import { restart, scale } from './actions.js';
+import { address, deploymentHref, instanceName, isTroubled, stateBadge } from './parts.js';
+
+export async function instancesTab(view, live) {
+  const logsHref = instance => deploymentHref(live.name, { tab: 'logs', instance: instanceName(instance) });
+  const roles = table({
+    label: 'Roles', key: ({ name }) => name, empty: 'No roles yet',
+    columns: [
+      { title: 'Role', cell: ({ name }) => h('span', { class: 'wrap' }, name) },
+      { title: 'Kind', cell: ({ kind }) => kind },
+      { title: 'Ready', class: 'nowrap', cell: role => role.kind === 'job' ? '–' : `${role.ready} of ${role.instances}` },
+      { title: 'Addresses', cell: ({ urls }) => urls?.length ? h('div', urls.map(url => h('div', address(url)))) : '–' },
+      {
+        actions: true,
+        cell: ({ name, kind }) => kind === 'job' ? button('Runs', { small: true, href: deploymentHref(live.name, { tab: 'jobs' }) })
+          : button('Scale', { small: true, 'aria-label': `Scale ${name}`, onclick: () => void scale(live, name) }),
+      },
+    ],
+  });
+  const instances = pagedTable(view, {
+    label: 'Instances', key: instance => `${instanceName(instance)} ${instance.staged} ${instance.version}`,
+    empty: emptyState({ icon: 'deployment', title: 'No instances', text: 'It is stopped, scaled to 0, or has only jobs.' }),
+    columns: [
+      { title: 'Instance', cell: instance => [h('span', { class: 'wrap' }, instanceName(instance)), instance.staged && [' ', badge('Staged')]] },
+      { title: 'State', cell: instance => h('div', stateBadge(instance.state), lastError(instance)) },
+      { title: 'Since', class: 'nowrap', cell: ({ sinceMillis }) => timeAgo(sinceMillis) },
+      { title: 'Node', class: 'nowrap', cell: ({ node, pid }) => h('span', { title: pid && `Process ${pid}` }, node ?? '–') },
+      { title: 'Version', align: 'right', cell: ({ version }) => version ?? '–' },
+      { title: 'Restarts', align: 'right', cell: ({ restartCount }) => restartCount },
+      {
+        actions: true,
+        cell: instance => [
+          button('Logs', { small: true, kind: 'quiet', 'aria-label': `Logs of ${instanceName(instance)}`, href: logsHref(instance) }),
+          !instance.staged && button('Restart', {
+            small: true, kind: 'quiet', 'aria-label': `Restart ${instanceName(instance)}`, onclick: () => void restart(live, instance),
+          }),
+        ],
+      },
+    ],
+  });
+  const trouble = h('div', { class: 'live-slot' });
+  live.watch(() => {
+    const all = [...live.instances, ...live.staged.map(instance => ({ ...instance, staged: true }))];
+    const [first, ...others] = all.filter(isTroubled);
+    roles.update(live.deployment.roles);
+    instances.update(all);
+    patch(trouble, first && notice({
+      tone: 'bad', actions: button('Show its log', { small: true, href: logsHref(first) }),
+      title: others.length ? `${instanceName(first)} and ${plural(others.length, 'other instance')} do not work`
+        : `${instanceName(first)} does not work`,
+    }, h('span', { class: 'wrap' }, sentence(first.lastError || `Its state is ${first.state}`))));
+  });
+  return [trouble, card({ title: 'Roles', flush: true }, roles), card({ title: 'Instances', flush: true }, instances)];
+}
+
+const lastError = ({ state, lastError: text }) => text
+  && h('div', { class: 'muted small wrap instance-error' }, state === 'Ready' && 'Last error: ', text);

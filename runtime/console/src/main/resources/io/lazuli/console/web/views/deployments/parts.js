@@ -1,0 +1,68 @@
+/** What several views of deployments show alike. */
+import { href } from '../../links.js';
+import { badge, button, h, icon, notice, patch, sentence } from '../../ui/index.js';
+
+const SHOWN_DIGEST_CHARS = 12;
+const TONES = {
+  Ready: 'ok', Succeeded: 'ok', Starting: 'info', Running: 'info', Pending: 'warn', Unhealthy: 'warn', Cycling: 'warn',
+  Failed: 'bad', Unreachable: 'bad', Lost: 'bad',
+};
+
+export const deploymentHref = (name, query) => href(['deployments', name], query);
+
+export const instanceName = ({ role, index }) => `${role}/${index}`;
+
+export const capitalized = word => word[0].toUpperCase() + word.slice(1);
+
+/** For the state of an instance or a run. */
+export const stateBadge = state => badge(state, TONES[state]);
+
+export const shortDigest = digest => h('code', { title: digest }, digest.slice(0, SHOWN_DIGEST_CHARS));
+
+export const isTroubled = instance => ['Cycling', 'Failed', 'Unhealthy', 'Unreachable'].includes(instance.state)
+  || instance.state === 'Pending' && Boolean(instance.lastError);
+
+export const readiness = ({ roles }) => ({
+  ready: roles.reduce((sum, role) => sum + role.ready, 0), wanted: roles.reduce((sum, role) => sum + role.instances, 0),
+});
+
+/** The state of a deployment in one word. */
+export function deploymentBadge(deployment, instances, update) {
+  const { ready, wanted } = readiness(deployment);
+  if (deployment.removing) return badge('Removing', 'warn');
+  if (deployment.stopped) return badge('Stopped');
+  if (update) return { paused: badge('Update paused', 'warn'), reverting: badge('Reverting', 'warn') }[update.stage] ?? badge('Updating', 'info');
+  if (instances.some(isTroubled)) return ready > 0 ? badge('Degraded', 'warn') : badge('Failing', 'bad');
+  if (ready < wanted) return badge('Starting', 'info');
+  return wanted > 0 ? badge('Running', 'ok') : badge('Idle');
+}
+
+/** A link to a role, or text if the address is a pattern. */
+export function address(url) {
+  if (!/^https?:\/\/[^*]+$/.test(url)) return h('span', { class: 'wrap' }, url);
+  return h('a', { href: url, target: '_blank', rel: 'noopener noreferrer', class: 'role-address' },
+    url.replace(/^http:\/\/|\/$/g, ''), icon('external'));
+}
+
+/** Says that live content is out of date. `element.show(error)` sets the cause, `element.show()` clears it. */
+export function staleNotice() {
+  const element = h('div', { role: 'status', class: 'live-slot' });
+  element.show = error => patch(element,
+    error && notice({ tone: 'warn', title: 'This may be out of date' }, `${sentence(error.message)} The page keeps trying.`));
+  return element;
+}
+
+/** Says whether a feed is followed, with the button that changes it. The feed asks `element.paused`. */
+export function pauseSwitch(onfollow) {
+  const element = Object.assign(h('div', { class: 'row' }), { paused: false });
+  const draw = () => element.replaceChildren(element.paused ? badge('Paused') : badge('Live', 'ok'),
+    button(element.paused ? 'Follow' : 'Pause', { icon: element.paused ? 'play' : 'pause', onclick: toggle }));
+  function toggle() {
+    element.paused = !element.paused;
+    draw();
+    element.lastChild.focus();
+    if (!element.paused) onfollow?.();
+  }
+  draw();
+  return element;
+}
