@@ -1,0 +1,137 @@
+// The entities of a CSV file, given its layout. No DOM. Each function reads the file once, in bounded memory.
+import { TYPES, ValueError, keyOf, keyProblem, parseValue, quoted, sizeProblem, typeNamed } from '../values.js';
+import { isBlank, propertyColumns } from './layout.js';
+import { isGuarded, readRecords, unguard } from './records.js';
+
+const MAX_SAMPLE_ENTITIES = 5;
+const MAX_LISTED_PROBLEMS = 20;
+/** Keys are remembered to find those that come twice and those that the table has: about 500,000 short ones. */
+const MAX_KEYS_BYTES = 64 << 20;
+const KEY_OVERHEAD_BYTES = 80;
+
+/** The spellings from which a type is guessed, the narrowest first. What would lose a digit, such as 007, stays a String. */
+const GUESSES = new Map([
+  ['Int32', /^(0|-?[1-9]\d*)$/],
+  ['Int64', /^(0|-?[1-9]\d*)$/],
+  ['Double', /^-?(0|[1-9]\d{0,14})(\.\d{1,17}([eE][+-]?\d+)?)?$/],
+  ['Boolean', /^(true|false)$/i],
+  ['DateTime', /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d{1,7})?)?(Z|[+-]\d\d:\d\d)$/],
+  ['Guid', /^[\da-f-]{36}$/i],
+]);
+
+async function* readRows(file, layout, { signal, onProgress } = {}) {
+  for await (const { records, readBytes } of readRecords(file, layout)) {
+    signal?.throwIfAborted();
+    yield records.filter(({ line, cells }) => line > layout.headerLine && !isBlank(cells));
+    onProgress?.(readBytes);
+  }
+}
+
+function fits(type, text) {
+  try {
+    parseValue(type, text);
+    return true;
+  } catch (error) {
+    if (error instanceof ValueError) return false;
+    throw error;
+  }
+}
+
+/**
+ * A type for each column that has values without one, by its index: the first that all those values fit. A type that other
+ * rows of the column name comes first, because some versions of Storage Explorer name it only once.
+ */
+export async function guessTypes(file, layout, options) {
+  const columns = propertyColumns(layout).map(column => ({ ...column, named: new Set(), guesses: [...GUESSES.keys()] }));
+  // Where semicolons part the cells, 1.234 may well be a thousand and more.
+  const ambiguous = text => layout.delimiter === ';' && /^-?[1-9]\d{0,2}\.\d{3}$/.test(text);
+  for await (const rows of readRows(file, layout, options)) {
+    for (const { cells } of rows) {
+      if (cells.length < layout.header.length) continue;
+      for (const column of columns) {
+        const text = cells[column.index];
+        if (cells[column.typeIndex]?.trim()) {
+          if (column.named.size < 2) column.named.add(typeNamed(cells[column.typeIndex]));
+        } else if (text !== '') {
+          column.untyped = true;
+          column.guesses = column.guesses.filter(type => GUESSES.get(type).test(text) && !ambiguous(text) && fits(type, text));
+        }
+      }
+    }
+  }
+  return new Map(columns.filter(column => column.untyped).map(({ index, named, guesses }) =>
+    [index, (named.size === 1 && [...named][0]) || (guesses[0] ?? 'String')]));
+}
+
+/** Yields lists of rows: {line, entity, guarded} or {line, problem}. */
+export async function* readEntities(file, layout, options) {
+  const columns = propertyColumns(layout);
+  for await (const rows of readRows(file, layout, options)) {
+    yield rows.map(({ line, cells }) => {
+      try {
+        const entity = toEntity(layout.guarded ? cells.map(unguard) : cells, layout, columns);
+        return { line, entity, guarded: cells.some(isGuarded) };
+      } catch (error) {
+        if (error instanceof ValueError) return { line, problem: error.message };
+        throw error;
+      }
+    });
+  }
+}
+
+function toEntity(cells, { header, partitionKey, rowKey, types }, columns) {
+  if (cells.length < header.length || !isBlank(cells.slice(header.length))) {
+    const hint = cells.length > header.length ? ' Put quotes around a cell that holds the delimiter.' : '';
+    throw new ValueError(`The header has ${header.length} cells, this row has ${cells.length}.${hint}`);
+  }
+  if (header.every((heading, index) => heading === cells[index])) throw new ValueError('This row repeats the header.');
+  const entity = { partitionKey: cells[partitionKey] ?? '', rowKey: cells[rowKey], properties: new Map() };
+  for (const [name, key] of [['PartitionKey', entity.partitionKey], ['RowKey', entity.rowKey]]) {
+    if (keyProblem(key)) throw new ValueError(`${name} ${quoted(key)}: ${keyProblem(key)}`);
+  }
+  for (const { index, name, typeIndex } of columns) {
+    try {
+      const value = toValue(cells[index], cells[typeIndex]?.trim(), types.get(index) ?? 'String');
+      if (value) entity.properties.set(name, value);
+    } catch (error) {
+      throw error instanceof ValueError ? new ValueError(`${name}: ${error.message}`) : error;
+    }
+  }
+  const problem = sizeProblem(entity);
+  if (problem) throw new ValueError(problem);
+  return entity;
+}
+
+/** Undefined if the property is absent. An empty cell is a value only where its own type says String or Binary. */
+function toValue(text, label, columnType) {
+  const type = label ? typeNamed(label) : columnType;
+  if (!type) throw new ValueError(`${quoted(label)} is no type. There are ${TYPES.join(', ')}.`);
+  const canBeEmpty = type === 'String' || type === 'Binary';
+  const absent = canBeEmpty ? text === '' && !label : /^\s*(null\s*)?$/i.test(text);
+  return absent ? undefined : parseValue(type, text);
+}
+
+/**
+ * What an import would do: {entities, sample, problems, problemCount, guardedRows, keys}. `keys` has the line of each key,
+ * for as many of the first entities as MAX_KEYS_BYTES allows. A row with the key of an earlier one among those is a problem.
+ */
+export async function survey(file, layout, options) {
+  const found = { entities: 0, sample: [], problems: [], problemCount: 0, guardedRows: 0, keys: new Map() };
+  let keysBytes = 0;
+  for await (const rows of readEntities(file, layout, options)) {
+    for (const { line, entity, problem, guarded } of rows) {
+      const key = entity && keyOf(entity);
+      if (problem || found.keys.has(key)) {
+        const message = problem ?? `Line ${found.keys.get(key)} has the same PartitionKey and RowKey.`;
+        if (found.problemCount++ < MAX_LISTED_PROBLEMS) found.problems.push({ line, message });
+        continue;
+      }
+      if (found.entities++ < MAX_SAMPLE_ENTITIES) found.sample.push(entity);
+      if (guarded) found.guardedRows++;
+      keysBytes += KEY_OVERHEAD_BYTES + 2 * key.length;
+      // A copy, because a part of a string keeps its whole slice of the file in memory.
+      if (keysBytes <= MAX_KEYS_BYTES) found.keys.set(structuredClone(key), line);
+    }
+  }
+  return found;
+}

@@ -1,0 +1,103 @@
+// Properties of the console's CSV modules. Evaluated in a page of the console; gives the list of what went wrong.
+async seed => {
+  const { TYPES, doubleText, fromJson, toJson } = await import('/console/views/tables/values.js');
+  const { CsvError, RecordParser } = await import('/console/views/tables/csv/records.js');
+  const { detectLayout } = await import('/console/views/tables/csv/layout.js');
+  const { guessTypes, readEntities } = await import('/console/views/tables/csv/read.js');
+  const { CsvWriter } = await import('/console/views/tables/csv/write.js');
+
+  let state = seed | 1;
+  const below = bound => {
+    state ^= state << 13;
+    state ^= state >>> 17;
+    state ^= state << 5;
+    return (state >>> 0) % bound;
+  };
+  const pick = choices => choices[below(choices.length)];
+  const times = (count, make) => Array.from({ length: count }, make);
+  const bits = count => new DataView(new Uint8Array(times(count, () => below(256))).buffer);
+  const hex = count => times(count, () => below(16).toString(16)).join('');
+  const KEY_PIECES = ['a', ' ', ',', ';', '"', "'", "'", '=', '+', '-', '@', '|', '1', 'é', '😀', '\ufeff', '＝', 'null'];
+  const PIECES = [...KEY_PIECES, '\r', '\n', '\r\n', '\t', '\0', '\\'];
+  const NAMES = ['a', 'A', 'partitionkey', 'Row_Key', 'timestamp', '__proto__', 'größe', 'type', 'x\ufeff'];
+  const text = pieces => times(below(5), () => pick(pieces)).join('');
+  const VALUES = {
+    String: () => text(PIECES),
+    Int32: () => String(bits(4).getInt32(0)),
+    Int64: () => String(pick([bits(8).getBigInt64(0), 1n, -(2n ** 63n)])),
+    Double: () => doubleText(pick([bits(8).getFloat64(0), 1, 0, -0, NaN, Infinity, -Infinity, 5e-324, 1e21, 1.234])),
+    Boolean: () => pick(['true', 'false']),
+    DateTime: () => `${1601 + below(8399)}-02-28T23:59:59${pick(['', '.1', '.0000001', '.9999999'])}Z`,
+    Guid: () => [8, 4, 4, 4, 12].map(hex).join('-'),
+    Binary: () => btoa(String.fromCharCode(...times(below(5), () => pick([0xfb, below(256)])))),
+  };
+  const entity = () => ({
+    partitionKey: text(KEY_PIECES), rowKey: text(KEY_PIECES), timestamp: '2024-01-01T00:00:00.0000000Z',
+    properties: new Map(times(below(5), () => pick(TYPES)).map(type => [pick(NAMES), { type, text: VALUES[type]() }])),
+  });
+  const shown = ({ partitionKey, rowKey, properties }) =>
+    [partitionKey, rowKey, ...[...properties].map(([name, value]) => `${name} ${value.type} ${value.text}`).sort()];
+
+  const failures = [];
+  const expect = (what, actual, expected) => {
+    const [is, should] = [actual, expected].map(value => JSON.stringify(value));
+    if (is !== should) failures.push(`${what}: ${is.slice(0, 500)} instead of ${should.slice(0, 500)}`);
+  };
+  const refusal = error => (error instanceof CsvError ? error.message : error.stack);
+  const read = async file => {
+    const layout = await detectLayout(file);
+    layout.types = await guessTypes(file, layout);
+    const all = [];
+    for await (const rows of readEntities(file, layout)) all.push(...rows);
+    return all.map(row => (row.entity ? shown(row.entity) : `${row.line}: ${row.problem}`));
+  };
+  const parse = pieces => {
+    const parser = new RecordParser({ delimiter: ',' });
+    try {
+      return [...pieces.flatMap(piece => [...parser.push(piece)]), ...parser.end()];
+    } catch (error) {
+      return refusal(error);
+    }
+  };
+
+  // The last table is longer than one slice of a file.
+  for (const size of [...times(40, () => below(12)), 4000]) {
+    const entities = times(size, entity);
+    const writer = new CsvWriter();
+    entities.forEach(one => writer.add(one));
+    const file = writer.toBlob();
+    expect('written and read', await read(file), entities.map(shown));
+    expect('as JSON', entities.map(one => shown(fromJson(JSON.parse(toJson(one))))), entities.map(shown));
+    const cells = parse([await file.text()]).flatMap(record => record.cells);
+    expect('formulas', cells.filter(cell => /^\s*[=+@-]/.test(cell) && !Number.isFinite(Number(cell))), []);
+  }
+  for (let round = 0; round < 2000; round++) {
+    const noise = times(below(12), () => pick(['a', ' ', ',', '"', '"', '\r', '\n'])).join('');
+    expect(`${JSON.stringify(noise)} in pieces`, parse([...noise]), parse([noise]));
+  }
+
+  const plain = 'PartitionKey,RowKey,Name,Zip,Count\np,1,"Zoë\t€",007,5\n';
+  const units = (littleEndian, string) => Uint8Array.from([...string].flatMap(char => {
+    const code = char.charCodeAt(0);
+    return littleEndian ? [code & 255, code >> 8] : [code >> 8, code & 255];
+  }));
+  for (const [form, bytes] of Object.entries({
+    'UTF-8': plain,
+    'UTF-16LE': units(true, '\ufeff' + plain),
+    'UTF-16BE without a mark': units(false, plain),
+    'Windows-1252': Uint8Array.from(plain, char => (char === '€' ? 0x80 : char.charCodeAt(0))),
+    'semicolons, CRLF': 'sep=;\r\n' + plain.replaceAll(',', ';').replaceAll('\n', '\r\n'),
+    'tabs, CR': plain.replaceAll(',', '\t').replaceAll('\n', '\r'),
+    'blanks behind commas': plain.replaceAll(',', ', '),
+    'title, empty rows, letter case': `Report,,,,\n\n${plain.replace('PartitionKey,RowKey', 'partition key,ROWKEY')},,,,`,
+  })) {
+    expect(form, await read(new Blob([bytes])), [['p', '1', 'Count Int32 5', 'Name String Zoë\t€', 'Zip String 007']]);
+  }
+  expect('Storage Explorer', await read(new Blob(['PartitionKey,RowKey,n,n@type\np,1,1,Edm.Int64\np,2,2,\np,3,null,Int64'])),
+    [['p', '1', 'n Int64 1'], ['p', '2', 'n Int64 2'], ['p', '3']]);
+  expect('lines of problems', await read(new Blob(['PartitionKey,RowKey,n,n@type\np,1,"a\r\nb",String\np,2,2023-02-30,DateTime'])),
+    [['p', '1', 'n String a\r\nb'], '4: n: “2023-02-30” is no DateTime. Write the year first, as in 2024-12-31T23:59:00Z.']);
+  expect('an open quote', await read(new Blob(['PartitionKey,RowKey\np,1\np,"2\n'])).catch(refusal),
+    'Line 3: A quote begins here and is never closed.');
+  return failures.slice(0, 10);
+}
