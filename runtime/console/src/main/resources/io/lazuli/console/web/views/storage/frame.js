@@ -1,0 +1,57 @@
+/** What the views of one storage account have in common. */
+import { api } from '../../api.js';
+import { here, href } from '../../links.js';
+import { pageHeader, tabs } from '../../ui/index.js';
+
+const SECTIONS = { overview: 'Overview', containers: 'Containers', tables: 'Tables', queues: 'Queues' };
+const MAX_SEARCHED_ACCOUNTS = 8;
+const MAX_KNOWN_ACCOUNTS = 5000;
+const ACCOUNTS_KEPT_MILLIS = 10_000;
+
+const sectionHref = (account, section) => href(section === 'overview' ? ['storage', account] : ['storage', account, section]);
+
+/**
+ * The header and tabs of an account: view.root.append(...accountFrame(account, 'tables')).
+ * `section` is 'overview', 'containers', 'tables' or 'queues'. The options are those of `pageHeader`.
+ */
+export const accountFrame = (account, section, options) => [
+  pageHeader({ title: account, crumbs: [{ label: 'Storage', href: href(['storage']) }], ...options }),
+  tabs(Object.entries(SECTIONS).map(([id, label]) => ({ id, label, href: sectionHref(account, id) })), section, 'Account'),
+];
+
+/** The `crumbs` of the page of one container, table or queue. */
+export const accountCrumbs = (account, section) => [
+  { label: 'Storage', href: href(['storage']) },
+  { label: account, href: sectionHref(account, 'overview') },
+  { label: SECTIONS[section], href: sectionHref(account, section) },
+];
+
+let known = { atMillis: -Infinity };
+
+/** The names of the accounts, for searches. All search providers and keystrokes of a few seconds share one request. */
+export function accountNames() {
+  if (performance.now() - known.atMillis > ACCOUNTS_KEPT_MILLIS) {
+    const names = api.get('/accounts', { query: { maxResults: MAX_KNOWN_ACCOUNTS } })
+      .then(page => page.accounts.filter(account => account.state !== 'deleting').map(account => account.name));
+    known = { atMillis: performance.now(), names };
+    names.catch(forgetAccountNames);
+  }
+  return known.names;
+}
+
+export function forgetAccountNames() {
+  known = { atMillis: -Infinity };
+}
+
+/**
+ * Joins what `find(account, text)` gives for a few accounts, the open one first. The text 'ACCOUNT/TEXT' searches that account
+ * alone. An account that fails gives nothing.
+ */
+export async function searchAccounts(text, find) {
+  const names = await accountNames();
+  const [first, ...rest] = text.split('/');
+  if (rest.length > 0 && names.includes(first)) return find(first, rest.join('/'));
+  const open = /^\/storage\/([^/]+)/.exec(here().path)?.[1];
+  const searched = [...names.filter(name => name === open), ...names.filter(name => name !== open)].slice(0, MAX_SEARCHED_ACCOUNTS);
+  return (await Promise.allSettled(searched.map(account => find(account, text)))).flatMap(result => result.value ?? []);
+}
