@@ -1,0 +1,41 @@
+// The dialog that saves a table, or what a filter finds, as CSV.
+import { field, formDialog, h, plural, setChildren, toast } from '../../ui/index.js';
+import { exportEntities } from './transfer.js';
+
+/** The browser needs the address of a file only until its download has begun. */
+const KEEP_FILE_MILLIS = 60_000;
+
+export function exportDialog(table, filter) {
+  const status = h('p', { role: 'status' });
+  return formDialog({
+    title: `Export ${table.name}`, submit: 'Export',
+    fields: [
+      h('p', 'The CSV file opens in a spreadsheet. Imported again as it is, it gives the same values and types.'),
+      Boolean(filter) && field({ label: 'Only entities that match the filter', type: 'checkbox', name: 'filtered', checked: true }),
+      h('p', { class: 'muted small' }, 'A large table comes as several files of about 100 MB; let the browser download them all. '
+        + 'What changes during the export may or may not be in it.'),
+      status,
+    ],
+    async onsubmit({ filtered }, { signal }) {
+      let files = 0;
+      try {
+        const exported = await exportEntities(table, {
+          filter: filtered ? filter : undefined, signal,
+          onProgress: count => setChildren(status, `Read ${plural(count, 'entity', 'entities')}…`),
+          onFile: (blob, isLast) => download(blob, `${table.name}${++files === 1 && isLast ? '' : `-${files}`}.csv`),
+        });
+        toast(`Exported ${plural(exported, 'entity', 'entities')}${files > 1 ? ` in ${files} files` : ''}.`);
+      } catch (error) {
+        setChildren(status);
+        if (files > 0) toast(`The export is incomplete: it ended after ${plural(files, 'file')}.`, { tone: 'bad' });
+        if (!signal.aborted) throw error;
+      }
+    },
+  });
+}
+
+function download(blob, name) {
+  const address = URL.createObjectURL(blob);
+  h('a', { href: address, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(address), KEEP_FILE_MILLIS);
+}
