@@ -22,6 +22,7 @@ final class FakeAccounts implements AccountOperations, PartitionView, ChunkView,
     private static final AccountInfo SHOP = new AccountInfo("shop", 9, "active");
 
     private final FakeCloud cloud;
+    volatile String key1 = "a2V5MQ==";
 
     FakeAccounts(FakeCloud cloud) {
         this.cloud = cloud;
@@ -40,7 +41,7 @@ final class FakeAccounts implements AccountOperations, PartitionView, ChunkView,
 
     @Override
     public CompletionStage<Keys> keys(String account) {
-        return account.equals("shop") ? answer("keys " + account, new Keys(account, "a2V5MQ==", Optional.of("a2V5Mg==")))
+        return account.equals("shop") ? answer("keys " + account, new Keys(account, key1, Optional.of("a2V5Mg==")))
                 : refused(FabricErrorCode.ACCOUNT_NOT_FOUND);
     }
 
@@ -81,7 +82,7 @@ final class FakeAccounts implements AccountOperations, PartitionView, ChunkView,
     }
 
     @Override
-    public CompletionStage<PartitionPage> ranges(String marker, int maxTables) {
+    public CompletionStage<PartitionPage> ranges(Kind kind, String marker, int maxTables) {
         return answer("partitions '" + marker + "' " + maxTables, new PartitionPage(
                 List.of(new RangeStatus("shop", "orders", "1.t.shop-7/3", "a", "", 1, Optional.empty(), "live", 5, 600, 1.5, 2.5)),
                 Optional.of("more")));
