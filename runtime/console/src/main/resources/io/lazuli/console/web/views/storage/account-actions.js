@@ -1,0 +1,39 @@
+/** The dialogs that change accounts. Each gives whether it did. */
+import { api, path } from '../../api.js';
+import { confirmDestroy, field, formDialog, toast } from '../../ui/index.js';
+import { forgetAccountNames } from './frame.js';
+
+/** Gives the name of the new account. */
+export const createAccount = () => formDialog({
+  title: 'New storage account', submit: 'Create',
+  fields: field({ label: 'Name', name: 'name', required: true, autofocus: true, hint: '3 to 24 lower-case letters and digits.' }),
+  async onsubmit(values) {
+    const name = values.name.trim();
+    if (!/^[a-z0-9]{3,24}$/.test(name)) throw new Error('The name must have 3 to 24 characters: a-z and 0-9.');
+    await api.put(path`/accounts/${name}`);
+    forgetAccountNames();
+    toast(`Created the account ${name}.`);
+    return name;
+  },
+});
+
+export const deleteAccount = name => confirmDestroy({
+  title: 'Delete account?', names: [name], typeName: name,
+  text: 'Its keys stop working, and all its containers, tables and queues are deleted. Versions and soft delete keep nothing.',
+  async action() {
+    report(`The account ${name} is being deleted.`, await api.delete(path`/accounts/${name}`));
+    forgetAccountNames();
+  },
+});
+
+export const rollKey = (account, number) => confirmDestroy({
+  title: `Roll key ${number}?`, names: [`Key ${number} of ${account}`], submit: 'Roll key',
+  text: 'A new key replaces it. Programs that use the old key, and links that were signed with it, stop working.'
+    + (number === 1 ? ' The connection string and the links of this console use this key.' : ''),
+  action: async () => report(`Key ${number} was replaced.`, await api.post(path`/accounts/${account}/keys/${number}/roll`)),
+});
+
+function report(done, { unconfirmedNodes }) {
+  if (unconfirmedNodes.length === 0) toast(done);
+  else toast(`${done} Not reached: ${unconfirmedNodes.join(', ')}. The old key may work there for a short while.`, { tone: 'warn' });
+}

@@ -1,0 +1,111 @@
+/** One account: its size, how programs reach it, its keys, and what it keeps of deleted data. */
+import { api, ApiError, path } from '../../api.js';
+import { href, navigate } from '../../links.js';
+import { poll } from '../../live.js';
+import {
+  badge, button, card, copyButton, copyField, facts, formatBytes, formatNumber, formatPercent, h, loaded, notice, plural, stat, stats,
+} from '../../ui/index.js';
+import { deleteAccount, rollKey } from './account-actions.js';
+import { stateBadge } from './accounts.js';
+import { accountFrame } from './frame.js';
+import { protectionOf } from './protection.js';
+
+const REFRESH_MILLIS = 10_000;
+const NEARLY_FULL = 0.9;
+const MASK = '•'.repeat(20);
+const ENDPOINTS = { BlobEndpoint: 'Blob endpoint', TableEndpoint: 'Table endpoint', QueueEndpoint: 'Queue endpoint' };
+
+export async function showAccount(view) {
+  const { signal, params: { account } } = view;
+  const [info] = (await api.get('/accounts', { query: { marker: account, maxResults: 1 }, signal })).accounts;
+  if (info?.name !== account) throw new ApiError(404, 'AccountNotFound', `There is no account '${account}'.`);
+  view.root.append(...accountFrame(account, 'overview', {
+    badge: stateBadge(info.state),
+    actions: info.state === 'active' && button('Delete account', {
+      icon: 'trash', onclick: async () => await deleteAccount(account) && !signal.aborted && navigate(href(['storage'])),
+    }),
+  }));
+  if (info.state === 'deleting') {
+    view.root.append(notice({ tone: 'warn' }, 'This account is being deleted. Its name is free again when all its data are gone.'));
+    return;
+  }
+  view.root.append(
+    loaded(() => figures(account, signal)),
+    card({ title: 'Connect', subtitle: 'For any Azure Storage SDK or tool' }, loaded(() => connection(account, signal))),
+    keysCard(view, info),
+    card({ title: 'Protection of blobs', subtitle: 'What can be brought back after it was deleted or replaced' },
+      loaded(() => protection(account, signal))));
+}
+
+async function figures(account, signal) {
+  const [stored, quota, rate] = ['Stored', 'Quota', 'Transactions per second'].map(label => stat({ label }));
+  await poll(async () => {
+    const { storedBytes, bytes, transactionsPerSecond } = await api.get(path`/accounts/${account}/quota`, { signal });
+    const share = bytes > 0 ? storedBytes / bytes : 0;
+    stored.update({ value: formatBytes(storedBytes), hint: 'as last measured' });
+    quota.update(bytes > 0 ? {
+      value: formatBytes(bytes), hint: share >= 1 ? 'full: new data are refused' : `${formatPercent(share)} used`,
+      tone: share >= 1 ? 'bad' : share >= NEARLY_FULL ? 'warn' : undefined,
+    } : { value: 'No limit' });
+    rate.update(transactionsPerSecond > 0 ? { value: formatNumber(transactionsPerSecond), hint: 'at most' } : { value: 'No limit' });
+  }, { signal, everyMillis: REFRESH_MILLIS });
+  return stats(stored, quota, rate);
+}
+
+async function connection(account, signal) {
+  const read = async () => (await api.get(path`/accounts/${account}/connection-string`, { signal })).connectionString;
+  const parts = new Map((await read()).split(';').map(part => part.split(/=(.*)/s, 2)));
+  return values([
+    ['Connection string', secret('connection string', read)],
+    ...Object.entries(ENDPOINTS).filter(([key]) => parts.has(key))
+      .map(([key, label]) => [label, copyField(parts.get(key), label.toLowerCase())]),
+  ]);
+}
+
+function keysCard(view, { name, state }) {
+  const { signal } = view;
+  const read = async number => {
+    const key = (await api.get(path`/accounts/${name}/keys`, { signal }))[`key${number}`];
+    if (!key) throw new Error(`This account has no key ${number}.`);
+    return key;
+  };
+  const roll = number => button('Roll', {
+    icon: 'refresh', 'aria-label': `Roll key ${number}`, onclick: async () => await rollKey(name, number) && !signal.aborted && view.reload(),
+  });
+  return card({
+    title: 'Keys',
+    subtitle: state === 'configured' ? 'This account and its keys are set in the configuration of the nodes.'
+      : 'To change a key without an interruption, let programs use the other one first.',
+  }, values([1, 2].map(number => [`Key ${number}`, [secret(`key ${number}`, () => read(number)), state === 'active' && roll(number)]])));
+}
+
+/** A value that enters the page only when it is asked for. It is read anew each time, since a key may have been rolled. */
+function secret(name, read) {
+  const text = h('code', { 'aria-hidden': true }, MASK);
+  const small = { iconOnly: true, kind: 'quiet', small: true };
+  const toggle = button(`Show ${name}`, {
+    icon: 'eye', 'aria-pressed': false, ...small,
+    async onclick() {
+      const show = toggle.getAttribute('aria-pressed') === 'false';
+      text.textContent = show ? await read() : MASK;
+      text.setAttribute('aria-hidden', !show);
+      toggle.setAttribute('aria-pressed', show);
+    },
+  });
+  return h('div', { class: 'copy-field' }, text, toggle, copyButton(read, { label: `Copy ${name}`, ...small }));
+}
+
+const values = pairs => h('dl', { class: 'account-values' }, pairs.map(([name, value]) => [h('dt', name), h('dd', value)]));
+
+async function protection(account, signal) {
+  const { versioning, softDeleteDays, containerRetentionDays } = await protectionOf(account, signal);
+  const days = count => count > 0 ? badge(plural(count, 'day'), 'ok') : badge('Off');
+  return [
+    facts([
+      ['Versioning', versioning ? badge('On', 'ok') : badge('Off')],
+      ['Soft delete of blobs', days(softDeleteDays)],
+      ['Soft delete of containers', days(containerRetentionDays)],
+    ]),
+    h('p', { class: 'muted small' }, h('a', { href: href(['manual', 'storage-accounts']) }, 'How to change these settings')),
+  ];
+}

@@ -1,0 +1,11 @@
+import { api, path, storageXml, xmlText } from '../../api.js';
+
+/** What an account keeps of deleted data: `{ versioning, softDeleteDays, containerRetentionDays }`. 0 days is off. */
+export async function protectionOf(account, signal) {
+  const [settings, service] = await Promise.all([
+    api.get(path`/accounts/${account}/blob-settings`, { signal }),
+    storageXml(account, 'blob', '', { query: { restype: 'service', comp: 'properties' }, signal }),
+  ]);
+  const softDelete = xmlText(service, 'DeleteRetentionPolicy > Enabled') === 'true';
+  return { ...settings, softDeleteDays: softDelete ? Number(xmlText(service, 'DeleteRetentionPolicy > Days')) : 0 };
+}
