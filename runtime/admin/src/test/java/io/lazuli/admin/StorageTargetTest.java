@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class StorageTargetTest {
 
-    private static final List<String> PARTS = List.of("a", "/", "..", ".", "%", "%2F", "%25", "?", "#", "&", "=", "+", " ", "\r\n",
-            "\"", "\\", "$", "[", "|", "ä", "😀", "\u202e", "\0", "lazuli-path=");
+    private static final List<String> PARTS = List.of("a", "/", "..", ".", "%", "%2F", "%25", "?", "#", "&", "=", "+", " ",
+            "\r\n", "\"", "\\", "$", "[", "|", "ä", "😀", "\u202e", "\0", "lazuli-path=");
     private static final String PATH = StorageTarget.PREFIX + "shop/blob/";
 
     private final long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
