@@ -3,10 +3,14 @@ package io.lazuli.node;
 import com.typesafe.config.Config;
 import io.lazuli.admin.AdminApi;
 import io.lazuli.admin.AdminSettings;
+import io.lazuli.admin.ConsoleSetup;
 import io.lazuli.admin.ManagedCloud;
 import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.security.AccountKeys;
+import io.lazuli.security.StorageService;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.protocol.blob.BlobFrontEnd;
 import io.lazuli.storage.protocol.http.HttpEdge;
@@ -15,12 +19,16 @@ import io.lazuli.storage.protocol.http.RequestListener;
 import io.lazuli.storage.protocol.queue.QueueFrontEnd;
 import io.lazuli.storage.protocol.table.TableFrontEnd;
 import io.vertx.core.Vertx;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What an edge node listens on: the storage services and the management API, on the event loops of one Vert.x. */
 final class FrontEnds {
 
+    private static final Logger LOG = LoggerFactory.getLogger(FrontEnds.class);
     private static final long BIND_TIMEOUT_MILLIS = 10_000;
 
     private final HttpEdge blob;
@@ -53,10 +61,26 @@ final class FrontEnds {
         HttpEdge table = NodeStart.await(
                 TableFrontEnd.start(vertx, edge, host, ports.table(), services.tables(), accounts, clock, listeners),
                 BIND_TIMEOUT_MILLIS, "the table service at port " + ports.table());
+        Map<StorageService, Integer> storagePorts =
+                Map.of(StorageService.BLOB, blob.port(), StorageService.QUEUE, queue.port(), StorageService.TABLE, table.port());
+        ConsoleSetup console = new ConsoleSetup(
+                settings.cloudName(), settings.host(), storagePorts, ConsoleSetup.publicUrls(config), accounts, clock);
         AdminApi admin = NodeStart.await(
-                AdminApi.start(vertx, AdminSettings.of(config), host, ports.admin(), cloud, metrics),
+                AdminApi.start(vertx, AdminSettings.of(config), host, ports.admin(), cloud, metrics, console),
                 BIND_TIMEOUT_MILLIS, "the management API at port " + ports.admin());
+        if (ConsolePort.of(ports.admin()) != ports.admin()) {
+            openToBrowsers(admin, ConsolePort.of(ports.admin()));
+        }
         return new FrontEnds(blob, queue, table, admin);
+    }
+
+    /** No configuration names this port, so the node starts without it if it is taken. */
+    private static void openToBrowsers(AdminApi admin, int port) {
+        NodeStart.await(admin.listenAlso(port).exceptionally(failure -> {
+            LOG.warn("no console at port {}: {}; free the port, or change lazuli.ports.admin", port,
+                    Failures.cause(failure).getMessage());
+            return port;
+        }), BIND_TIMEOUT_MILLIS, "the console at port " + port);
     }
 
     /** Stops accepting and lets finish what is being served. */
