@@ -11,7 +11,7 @@
  * The first area whose `paths` match owns a path. `found` heads its search results.
  */
 export const areas = [
-  { name: 'overview', paths: /^\/(nodes(\/|$)|$)/, found: 'Nodes', icon: 'node' },
+  { name: 'overview', paths: /^\/$/, found: 'Nodes', icon: 'node' },
   { name: 'deployments', paths: /^\/deployments(\/|$)/, found: 'Deployments', icon: 'deployment' },
   { name: 'containers', paths: /^\/storage\/[^/]+\/containers(\/|$)/, found: 'Containers', icon: 'container' },
   { name: 'tables', paths: /^\/storage\/[^/]+\/tables(\/|$)/, found: 'Tables', icon: 'table' },

@@ -62,12 +62,13 @@ function connect() {
 }
 
 function listen(name) {
-  source[`lazuli-${name}`] ??= event => {
-    clearTimeout(timer);
-    timer = setTimeout(interrupted, SILENCE_MILLIS);
-    publish(name, JSON.parse(event.data));
-  };
-  source.addEventListener(name, source[`lazuli-${name}`]);
+  source.addEventListener(name, received);
+}
+
+function received(event) {
+  clearTimeout(timer);
+  timer = setTimeout(interrupted, SILENCE_MILLIS);
+  publish(event.type, JSON.parse(event.data));
 }
 
 function interrupted() {

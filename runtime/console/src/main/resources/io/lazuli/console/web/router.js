@@ -75,8 +75,10 @@ export async function reload() {
   }
 
   await build(path, {
-    root, query, signal, reload,
-    setQuery: changes => navigate(hrefWith(changes)),
+    root, query, signal,
+    // An action may end after its view was left.
+    reload: async () => here().path === path && reload(),
+    setQuery: changes => here().path === path && navigate(hrefWith(changes)),
     replaceQuery(changes) {
       if (signal.aborted) return;
       history.replaceState(history.state, '', hrefWith(changes));
@@ -89,7 +91,7 @@ export async function reload() {
   outlet.removeAttribute('aria-busy');
   document.title = [root.querySelector('h1')?.textContent, 'Lazuli'].filter(Boolean).join(' · ');
   if (scrollPositions.has(entry)) scrollTo(0, scrollPositions.get(entry));
-  const focusIsTaken = root.contains(document.activeElement) || document.activeElement.closest('dialog, [role=search]');
+  const focusIsTaken = root.contains(document.activeElement) || document.activeElement.closest('dialog, [aria-expanded=true]');
   if (previous && !focusIsTaken && !(samePath && restoreFocus(root))) root.querySelector('h1')?.focus({ preventScroll: true });
 }
 

@@ -19,14 +19,13 @@ export function frame({ signOut }) {
   const menuButton = button('Menu', {
     icon: 'menu', iconOnly: true, kind: 'quiet', class: 'menu-button', 'aria-expanded': false, onclick: () => showMenu(true),
   });
-  const sidebar = h('aside', { class: 'sidebar', 'aria-label': 'Menu' }, h('a', { class: 'brand', href: '#/' }, logo()), menu(),
+  const sidebar = h('aside', { class: 'sidebar', 'aria-label': 'Sidebar' },
+    button('Skip to the content', { class: 'skip', onclick: () => outlet.focus() }),
+    h('a', { class: 'brand', href: '#/' }, logo()), menu(),
     h('div', { class: 'sidebar-foot' }, themeSwitch(), signOut && button('Sign out', { kind: 'quiet', small: true, onclick: signOut })));
   const workspace = h('div', { class: 'workspace' }, h('header', { class: 'topbar' }, menuButton, searchField(), state),
     lostNodeBanner(() => patch(state, badge('No connection', 'bad'))), outlet);
-  const skip = button('Skip to the content', { class: 'skip', onclick: () => outlet.focus() });
-  const element = h('div', { class: 'frame' }, workspace);
-  sidebar.prepend(skip);
-  element.prepend(sidebar);
+  const element = h('div', { class: 'frame' }, sidebar, workspace);
 
   function showMenu(open) {
     if (open === workspace.inert) return;
@@ -53,8 +52,11 @@ function menu() {
     pages.map((page, i) => [page.group && h('div', { class: 'menu-group' }, page.group), links[i]]));
 }
 
-function healthBadge({ ready, problems, nodes }) {
-  if (!ready) return badge('Not ready', 'bad');
+function healthBadge({ ready, problems, nodes, groups }) {
+  const up = nodes.filter(node => node.state === 'up').length;
+  const tone = groups.every(group => group.leader) ? 'warn' : 'bad';
+  if (up < nodes.length) return badge(`${up} of ${plural(nodes.length, 'node')} up`, tone);
+  if (!ready) return badge('Not ready', tone);
   return problems.length > 0 ? badge(plural(problems.length, 'problem'), 'warn') : badge(`${plural(nodes.length, 'node')} up`, 'ok');
 }
 

@@ -1,7 +1,6 @@
 /** Notices that the node that served the page is gone. All that this needs is loaded with the page. */
 import { api } from '../api.js';
 import { latest, publish, subscribe } from '../live.js';
-import { reload } from '../router.js';
 import { button } from '../ui/button.js';
 import { h, patch, setChildren } from '../ui/dom.js';
 import { formatTime } from '../ui/format.js';
@@ -13,6 +12,9 @@ const MAX_LINKS = 4;
 /** What a proxy answers for a node that is gone. */
 const PROXY_FAILURES = [502, 503, 504];
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
+
+const ask = path => api.get(path, { signal: AbortSignal.timeout(PROBE_TIMEOUT_MILLIS) });
+const isAnswer = error => error.status > 0 && (error.code !== '' || !PROXY_FAILURES.includes(error.status));
 
 /** An element that says so while the node does not answer, and links the same view on the other nodes. */
 export function lostNodeBanner(onLost) {
@@ -35,16 +37,15 @@ export function lostNodeBanner(onLost) {
   async function probe() {
     if (probing) return;
     probing = true;
-    try {
-      publish('status', await api.get('/status', { signal: AbortSignal.timeout(PROBE_TIMEOUT_MILLIS) }));
-    } catch (error) {
-      if (error.status && (error.code || !PROXY_FAILURES.includes(error.status))) return;
+    // The session needs nothing from other nodes, so a node answers it at once even in a cloud that is ill.
+    if (await ask('/session').then(() => true, isAnswer)) {
+      await ask('/status').then(status => publish('status', status), () => {});
+    } else {
       lostAtMillis ??= Date.now();
       onLost();
       show();
-    } finally {
-      probing = false;
     }
+    probing = false;
   }
 
   subscribe('interrupted', probe);
@@ -53,7 +54,7 @@ export function lostNodeBanner(onLost) {
     lostAtMillis = undefined;
     setChildren(element);
     toast('The node answers again.');
-    if (document.querySelector('main .state.failed')) reload();
+    document.querySelectorAll('main .failed > .retry').forEach(retry => retry.click());
   });
   addEventListener('lazuli:navigate', show);
   // A filter changes the address without an event.
@@ -63,10 +64,11 @@ export function lostNodeBanner(onLost) {
   return element;
 }
 
-/** The nodes that serve a console. On one machine they keep the page's name for it, since the session's cookie goes by that name. */
+/** The nodes that serve a console. On one machine they keep the page's name for it, which the session's cookie goes by. */
 function consolesOf(status) {
   return (status?.nodes ?? []).filter(node => node.endpoints.admin).map(node => {
-    const url = new URL(node.endpoints.admin.includes('://') ? node.endpoints.admin : `http://${node.endpoints.admin}`);
+    const address = node.endpoints.console ?? node.endpoints.admin;
+    const url = new URL(address.includes('://') ? address : `http://${address}`);
     if (LOOPBACK.test(url.hostname) && LOOPBACK.test(location.hostname)) url.hostname = location.hostname;
     return { id: node.id, url, alive: node.state === 'up' };
   });

@@ -51,9 +51,7 @@ export function searchField() {
         group.results.map(option))));
     const all = options();
     list.hidden = all.length === 0;
-    setChildren(note, search.pending > 0 ? 'Searching…' : [
-      all.length === 0 ? ['Nothing found for “', userText(search.text), '”. '] : search.text && `${plural(all.length, 'result')}. `,
-      search.failed.length > 0 && `Could not search: ${search.failed.join(', ')}.`]);
+    setChildren(note, outcome(search, all.length));
     popup.hidden = false;
     input.ariaExpanded = all.length > 0;
     activate(all.find(element => element.hash === search.chosen) ?? all[0]);
@@ -121,4 +119,12 @@ function pageResults(text) {
   const wanted = text.toLowerCase();
   const found = pages.filter(page => `${page.title} ${page.words}`.toLowerCase().split(' ').some(word => word.startsWith(wanted)));
   return { title: 'Pages', results: found.map(page => ({ title: page.title, href: `#${page.path}`, icon: page.icon })) };
+}
+
+function outcome({ text, pending, failed }, count) {
+  if (pending > 0) return h('div', 'Searching…');
+  return [
+    count > 0 ? h('div', { class: 'sr-only' }, plural(count, 'result')) : h('div', 'Nothing found for “', userText(text), '”.'),
+    failed.length > 0 && h('div', `Could not search: ${failed.join(', ')}.`),
+  ];
 }

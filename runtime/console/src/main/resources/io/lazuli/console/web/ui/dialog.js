@@ -25,6 +25,8 @@ export function dialog({ title, body, actions, wide, onsubmit }) {
     open.abort();
     placeToasts();
     element.remove();
+    // What opened the dialog may be gone, as is the row of something deleted.
+    if (document.activeElement === document.body) document.querySelector('main h1')?.focus({ preventScroll: true });
     done();
   }));
   for (const name of ['hashchange', 'lazuli:signed-out']) addEventListener(name, () => element.close(), { signal: open.signal });

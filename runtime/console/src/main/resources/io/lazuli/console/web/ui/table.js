@@ -85,7 +85,11 @@ export function pager(view, { next, summary, param = 'marker' }) {
   if (following) pageBefore.set(following, current);
   if (pageBefore.size > MAX_REMEMBERED_PAGES) pageBefore.delete(pageBefore.keys().next().value);
   const later = Boolean(view.query[param]);
-  const link = (label, href) => button(label, { small: true, ...href ? { href } : { disabled: true } });
+  const toStartOfList = event => {
+    const list = event.currentTarget.closest('.pager').parentElement;
+    if (list.getBoundingClientRect().top < 0) list.scrollIntoView();
+  };
+  const link = (label, href) => button(label, { small: true, ...href ? { href, onclick: toStartOfList } : { disabled: true } });
   return h('div', { class: 'pager', hidden: !later && !next && !summary }, h('span', { class: 'muted small' }, summary),
     (later || Boolean(next)) && h('nav', { class: 'row', 'aria-label': 'Pages' },
       link('First', later && first), link('Previous', later && pageBefore.get(current)), link('Next', following)));
