@@ -51,7 +51,8 @@ class ManualTest {
     @Test
     void linksLeadToViewsAndAllElseIsText() {
         assertEquals("<p><a href=\"#/manual/b?section=two-words\">B</a>, <a href=\"#/manual/a?section=top\">up</a>,"
-                + " the <em>code</em>, notes, &lt;script&gt;x&lt;/script&gt;</p>\n", html(manual, "a").replace(" rel=\"nofollow\"", ""));
+                + " the <em>code</em>, notes, &lt;script&gt;x&lt;/script&gt;</p>\n",
+                        html(manual, "a").replace(" rel=\"nofollow\"", ""));
         assertTrue(html(manual, "c").contains("href=\"https://example.org/\""));
         assertFalse(html(manual, "c").contains("javascript"));
     }
@@ -74,7 +75,8 @@ class ManualTest {
         Pattern link = Pattern.compile("href=\"#/manual/([^\"?]+)\\?section=([^\"]+)\"");
         for (String name : names) {
             link.matcher(html(shipped, name)).results().forEach(found -> assertTrue(
-                    html(shipped, found.group(1)).contains("data-section=\"" + found.group(2) + "\""), name + ": " + found.group()));
+                    html(shipped, found.group(1)).contains("data-section=\"" + found.group(2) + "\""),
+                            name + ": " + found.group()));
         }
     }
 

@@ -1,6 +1,6 @@
 /**
- * Calls of the admin API. Paths are relative to /api/v1. Every call takes `{ query, headers, signal }` and fails with an ApiError,
- * or with an AbortError after its signal. A 401 shows the sign-in page, which returns to the same view.
+ * Calls of the admin API. Paths are relative to /api/v1. Every call takes `{ query, headers, signal }` and fails with an
+ * ApiError, or with an AbortError after its signal. A 401 shows the sign-in page, which returns to the same view.
  */
 import { queryString } from './links.js';
 
@@ -19,7 +19,10 @@ export const path = (parts, ...values) => String.raw({ raw: parts }, ...values.m
 
 export const apiUrl = (apiPath, query) => BASE + apiPath + queryString(query);
 
-/** JSON in and out: api.get(path, options), api.post(path, body, options), api.put(path, body, options), api.delete(path, options). */
+/**
+ * JSON in and out: api.get(path, options), api.post(path, body, options), api.put(path, body, options), api.delete(path,
+ * options).
+ */
 export const api = {
   get: (apiPath, options) => json('GET', apiPath, undefined, options),
   post: (apiPath, body, options) => json('POST', apiPath, body, options),
@@ -67,16 +70,24 @@ export const storageXml = async (...call) => parseXml(await (await storage(...ca
 
 export function parseXml(text) {
   const xml = new DOMParser().parseFromString(text, 'application/xml');
-  if (xml.querySelector('parsererror')) throw new ApiError(502, 'InvalidXml', 'The answer of the storage service cannot be read.');
+  if (xml.querySelector('parsererror')) {
+    throw new ApiError(502, 'InvalidXml', 'The answer of the storage service cannot be read.');
+  }
   return xml;
 }
 
-/** The text of the first element that a selector finds, as in xmlText(blob, 'Properties > Content-Length'); '' if there is none. */
+/**
+ * The text of the first element that a selector finds, as in xmlText(blob, 'Properties > Content-Length'); '' if there is
+ * none.
+ */
 export const xmlText = (parent, selector) => parent.querySelector(selector)?.textContent ?? '';
 
 export const escapeXml = text => text.replace(/[<>&"'\r]/g, character => `&#${character.charCodeAt(0)};`);
 
-/** Sends a Blob to an `apiUrl` or `storageUrl` and calls `onProgress(sentBytes, totalBytes)`. Gives `{ status, text, header(name) }`. */
+/**
+ * Sends a Blob to an `apiUrl` or `storageUrl` and calls `onProgress(sentBytes, totalBytes)`. Gives `{ status, text,
+ * header(name) }`.
+ */
 export function upload(url, body, { method = 'PUT', headers = {}, signal, onProgress } = {}) {
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();

@@ -42,9 +42,11 @@ async function start() {
   }
 }
 
-addEventListener('lazuli:signed-out', () => shell?.element.isConnected && showSignIn('Your session has ended. Sign in to go on.'));
+addEventListener('lazuli:signed-out', () => shell?.element.isConnected
+  && showSignIn('Your session has ended. Sign in to go on.'));
 // A file that is dropped beside a drop zone would replace the console.
 for (const name of ['dragover', 'drop']) {
-  addEventListener(name, event => event.dataTransfer?.types.includes('Files') && event.target.type !== 'file' && event.preventDefault());
+  addEventListener(name, event => event.dataTransfer?.types.includes('Files') && event.target.type !== 'file'
+    && event.preventDefault());
 }
 start();

@@ -1,6 +1,7 @@
 /**
  * Shows the view that the address names. A route's function gets `view` and appends to `view.root`, a column with even gaps,
- * beginning with a `pageHeader`. Until it appends something a loading state is shown; if it throws, an error state with "Try again".
+ * beginning with a `pageHeader`. Until it appends something a loading state is shown; if it throws, an error state with "Try
+ * again".
  *
  *   view.root                  the element to fill
  *   view.params                the decoded parameters of the route
@@ -133,7 +134,8 @@ function match(pattern, path) {
   const expression = pattern.replace(/:(\w+)/g, '(?<$1>[^/]+)').replace(/\*(\w+)/, '(?<$1>.+)');
   const found = new RegExp(`^${expression}$`).exec(path);
   try {
-    return found && Object.fromEntries(Object.entries(found.groups ?? {}).map(([name, text]) => [name, decodeURIComponent(text)]));
+    return found && Object.fromEntries(Object.entries(found.groups ?? {}).map(([name, text]) =>
+      [name, decodeURIComponent(text)]));
   } catch {
     return null;
   }

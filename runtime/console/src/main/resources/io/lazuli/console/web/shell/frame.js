@@ -22,7 +22,8 @@ export function frame({ signOut }) {
   const sidebar = h('aside', { class: 'sidebar', 'aria-label': 'Sidebar' },
     button('Skip to the content', { class: 'skip', onclick: () => outlet.focus() }),
     h('a', { class: 'brand', href: '#/' }, logo()), menu(),
-    h('div', { class: 'sidebar-foot' }, themeSwitch(), signOut && button('Sign out', { kind: 'quiet', small: true, onclick: signOut })));
+    h('div', { class: 'sidebar-foot' }, themeSwitch(),
+      signOut && button('Sign out', { kind: 'quiet', small: true, onclick: signOut })));
   const workspace = h('div', { class: 'workspace' }, h('header', { class: 'topbar' }, menuButton, searchField(), state),
     lostNodeBanner(() => patch(state, badge('No connection', 'bad'))), outlet);
   const element = h('div', { class: 'frame' }, sidebar, workspace);
@@ -57,7 +58,8 @@ function healthBadge({ ready, problems, nodes, groups }) {
   const tone = groups.every(group => group.leader) ? 'warn' : 'bad';
   if (up < nodes.length) return badge(`${up} of ${plural(nodes.length, 'node')} up`, tone);
   if (!ready) return badge('Not ready', tone);
-  return problems.length > 0 ? badge(plural(problems.length, 'problem'), 'warn') : badge(`${plural(nodes.length, 'node')} up`, 'ok');
+  return problems.length > 0 ? badge(plural(problems.length, 'problem'), 'warn')
+    : badge(`${plural(nodes.length, 'node')} up`, 'ok');
 }
 
 function themeSwitch() {

@@ -25,7 +25,8 @@ export function searchField() {
   function begin() {
     search?.controller.abort();
     const text = input.value.trim();
-    search = { text, controller: new AbortController(), groups: [pageResults(text)], pending: text ? areas.length : 0, failed: [] };
+    const pending = text ? areas.length : 0;
+    search = { text, pending, controller: new AbortController(), groups: [pageResults(text)], failed: [] };
     show();
     if (text) askSoon(search);
   }
@@ -33,8 +34,8 @@ export function searchField() {
   const askSoon = debounce(asked => asked === search && areas.forEach(async (area, i) => {
     const signal = AbortSignal.any([asked.controller.signal, AbortSignal.timeout(TIMEOUT_MILLIS)]);
     try {
-      const results = await (await loadArea(area)).search?.(asked.text, signal) ?? [];
-      asked.groups[i + 1] = { title: area.found, results: results.slice(0, MAX_RESULTS_PER_AREA).map(one => ({ icon: area.icon, ...one })) };
+      const results = (await (await loadArea(area)).search?.(asked.text, signal) ?? []).slice(0, MAX_RESULTS_PER_AREA);
+      asked.groups[i + 1] = { title: area.found, results: results.map(one => ({ icon: area.icon, ...one })) };
     } catch {
       asked.failed.push(area.found.toLowerCase());
     }
@@ -47,7 +48,8 @@ export function searchField() {
 
   function show() {
     setChildren(list, search.groups.filter(group => group.results.length > 0).map(group =>
-      h('div', { role: 'group', 'aria-label': group.title }, h('div', { class: 'search-group', 'aria-hidden': true }, group.title),
+      h('div', { role: 'group', 'aria-label': group.title },
+        h('div', { class: 'search-group', 'aria-hidden': true }, group.title),
         group.results.map(option))));
     const all = options();
     list.hidden = all.length === 0;
@@ -60,7 +62,8 @@ export function searchField() {
 
   const option = ({ title, detail, href, icon: picture }) =>
     h('a', { id: uniqueId(), class: 'search-option', role: 'option', tabindex: -1, href, onclick: open }, icon(picture),
-      h('div', h('span', { class: 'truncate' }, userText(title)), detail && h('span', { class: 'truncate muted small' }, detail)));
+      h('div', h('span', { class: 'truncate' }, userText(title)),
+        detail && h('span', { class: 'truncate muted small' }, detail)));
 
   function activate(element) {
     options().forEach(other => other.setAttribute('aria-selected', other === element));
@@ -117,7 +120,8 @@ export function searchField() {
 
 function pageResults(text) {
   const wanted = text.toLowerCase();
-  const found = pages.filter(page => `${page.title} ${page.words}`.toLowerCase().split(' ').some(word => word.startsWith(wanted)));
+  const found = pages.filter(page => `${page.title} ${page.words}`.toLowerCase().split(' ').some(word =>
+    word.startsWith(wanted)));
   return { title: 'Pages', results: found.map(page => ({ title: page.title, href: `#${page.path}`, icon: page.icon })) };
 }
 

@@ -9,7 +9,8 @@ export const logo = () => [h('img', { src: '/console/logo.svg', alt: '', width: 
 
 /** Asks for the admin token. The address stays as it is, so the view that it names follows. */
 export function signInPage(reason, onSignedIn) {
-  const token = field({ label: 'Admin token', name: 'token', type: 'password', required: true, autocomplete: 'current-password' });
+  const token = field({ label: 'Admin token', name: 'token', type: 'password', required: true,
+    autocomplete: 'current-password' });
   const problem = h('div', { role: 'alert', class: 'form-problem' }, reason && notice({ tone: 'info' }, reason));
   const submit = button('Sign in', { type: 'submit', kind: 'primary' });
 
@@ -17,10 +18,13 @@ export function signInPage(reason, onSignedIn) {
     setChildren(problem);
     try {
       await api.post('/session', { token: token.control.value.trim() });
-      if (!(await api.get('/session')).signedIn) throw new Error('The browser did not keep the session. Allow cookies for this address.');
+      if (!(await api.get('/session')).signedIn) {
+        throw new Error('The browser did not keep the session. Allow cookies for this address.');
+      }
       onSignedIn();
     } catch (error) {
-      setChildren(problem, notice({ tone: 'bad' }, error.status === 401 ? 'This is not the admin token of this cloud.' : sentence(error.message)));
+      const cause = error.status === 401 ? 'This is not the admin token of this cloud.' : sentence(error.message);
+      setChildren(problem, notice({ tone: 'bad' }, cause));
       token.control.select();
     }
   }

@@ -42,7 +42,8 @@ export function copyButton(text, { label = 'Copy', ...options } = {}) {
 
 /** A value in a box, with a button that copies it. `name` says what it is: 'connection string'. */
 export const copyField = (text, name) =>
-  h('div', { class: 'copy-field' }, h('code', text), copyButton(text, { label: `Copy ${name}`, iconOnly: true, kind: 'quiet', small: true }));
+  h('div', { class: 'copy-field' }, h('code', text),
+    copyButton(text, { label: `Copy ${name}`, iconOnly: true, kind: 'quiet', small: true }));
 
 export async function copyText(text) {
   try {

@@ -3,6 +3,9 @@ import { formatCompact, formatTime } from './format.js';
 
 const SERIES_COLORS = 8;
 const AXIS_FONT = '11px system-ui, sans-serif';
+/** By the least distance of two ticks in seconds. The rest of a row tells uPlot to add no second line. */
+const TIME_LABELS = [[86_400, '{MMM} {D}'], [60, '{HH}:{mm}'], [0.001, '{HH}:{mm}:{ss}']]
+  .map(row => [...row, ...Array(6).fill(null), 1]);
 let library;
 
 const loadLibrary = () => library ??= Promise.all([import('/console/lib/uplot/uPlot.esm.js'),
@@ -21,7 +24,9 @@ function resolveColor(name, alpha = 1) {
  * `kind` is 'area', 'line' or 'bars' (stacked). `format` writes a value, `formatX` a time; `max` fixes the top; `utc` is for days
  * of bills. A value may be null. `element.update(data)` shows new data. It follows its width and the theme until `signal` aborts.
  */
-export function chart({ label, series, data, kind = 'area', format = formatCompact, formatX = formatTime, height = 180, max, utc, signal }) {
+export function chart({
+  label, series, data, kind = 'area', format = formatCompact, formatX = formatTime, height = 180, max, utc, signal,
+}) {
   const colors = series.map((one, i) => one.color ?? `--series-${i % SERIES_COLORS + 1}`);
   const canvas = h('div', { class: 'chart-canvas', role: 'img', style: { height: `${height}px` } });
   const legend = h('figcaption', { class: 'chart-legend' });
@@ -37,8 +42,9 @@ export function chart({ label, series, data, kind = 'area', format = formatCompa
 
   function showLegend(pointedAt) {
     const at = pointedAt ?? (bars ? -1 : current[0].length - 1);
-    patch(legend, series.map((one, i) => h('span', h('i', { style: { background: `var(${colors[i]})` } }), one.label,
-      at >= 0 && h('b', show(current[i + 1][at])))), Number.isInteger(pointedAt) && h('span', { class: 'chart-time' }, formatX(current[0][at])));
+    const entries = series.map((one, i) =>
+      h('span', h('i', { style: { background: `var(${colors[i]})` } }), one.label, at >= 0 && h('b', show(current[i + 1][at]))));
+    patch(legend, entries, Number.isInteger(pointedAt) && h('span', { class: 'chart-time' }, formatX(current[0][at])));
   }
 
   const show = value => value === null || value === undefined ? '–' : format(value);
@@ -49,21 +55,22 @@ export function chart({ label, series, data, kind = 'area', format = formatCompa
       : `${one.label}: latest ${format(values.at(-1))}, highest ${format(values.reduce((a, b) => Math.max(a, b)))}.`;
   }
 
-  function paddedRange(from, to) {
+  /** Leaves room for half a bar at each end. */
+  function paddedRange() {
     const step = current[0].length > 1 ? (current[0][1] - current[0][0]) / 1000 : 86_400;
-    return from === null ? [null, null] : [current[0][0] / 1000 - step / 2, current[0].at(-1) / 1000 + step / 2];
+    return current[0].length === 0 ? [null, null] : [current[0][0] / 1000 - step / 2, current[0].at(-1) / 1000 + step / 2];
   }
 
   function options(Plot) {
     const axis = { stroke: resolveColor('--muted'), font: AXIS_FONT, ticks: { show: false } };
-    const clock = [[86_400, '{MMM} {D}'], [60, '{HH}:{mm}'], [0.001, '{HH}:{mm}:{ss}']].map(step => [...step, ...Array(6).fill(null), 1]);
     return {
       width: canvas.clientWidth, height, legend: { show: false }, padding: [10, 12, 0, 0],
       cursor: { y: false, drag: { x: false, y: false }, points: bars ? { show: false } : {} },
       ...utc && { tzDate: seconds => Plot.tzDate(new Date(seconds * 1000), 'Etc/UTC') },
-      scales: { x: bars ? { range: (_, from, to) => paddedRange(from, to) } : {}, y: { range: (_, low, high) => [0, max ?? (high * 1.1 || 1)] } },
-      axes: [{ ...axis, grid: { show: false }, size: 26, space: 80, values: clock }, {
-        ...axis, grid: { stroke: resolveColor('--border'), width: 1 }, space: 36, values: (_, ticks) => ticks.map(tick => format(tick)),
+      scales: { x: bars ? { range: paddedRange } : {}, y: { range: (_, low, high) => [0, max ?? (high * 1.1 || 1)] } },
+      axes: [{ ...axis, grid: { show: false }, size: 26, space: 80, values: TIME_LABELS }, {
+        ...axis, grid: { stroke: resolveColor('--border'), width: 1 }, space: 36,
+        values: (_, ticks) => ticks.map(tick => format(tick)),
         size: (_, texts) => 14 + 6.5 * Math.max(2, ...(texts ?? []).map(text => String(text).length)),
       }],
       series: [{}, ...order.map(i => ({

@@ -6,8 +6,8 @@ import { toastError } from './toast.js';
 const MAX_DROPPED_FILES = 100_000;
 
 /**
- * A place to drop or choose files. `onfiles([{ file, path }])` gets them; `path` includes the folders that were dropped or chosen.
- * `folders` allows folders, `multiple` several files. `compact` makes it one line.
+ * A place to drop or choose files. `onfiles([{ file, path }])` gets them; `path` includes the folders that were dropped or
+ * chosen. `folders` allows folders, `multiple` several files. `compact` makes it one line.
  */
 export function dropZone({ label = 'Drop files here', hint, accept, multiple, folders, compact, onfiles }) {
   const picker = (text, attributes) => {
@@ -60,13 +60,15 @@ async function droppedFiles(transfer) {
   return files;
 }
 
+const fileOf = entry => new Promise((resolve, reject) => entry.file(resolve, reject));
+
 async function collect(directory, files) {
   const reader = directory.createReader();
   const nextEntries = () => new Promise((resolve, reject) => reader.readEntries(resolve, reject));
   for (let entries = await nextEntries(); entries.length > 0; entries = await nextEntries()) {
     for (const entry of entries) {
       if (entry.isDirectory) await collect(entry, files);
-      else files.push({ file: await new Promise((resolve, reject) => entry.file(resolve, reject)), path: entry.fullPath.slice(1) });
+      else files.push({ file: await fileOf(entry), path: entry.fullPath.slice(1) });
       if (files.length > MAX_DROPPED_FILES) throw new Error(`Drop at most ${MAX_DROPPED_FILES} files at a time.`);
     }
   }

@@ -9,10 +9,12 @@ export function field({ label, hint, type = 'text', options, mono, ...attributes
   const id = uniqueId();
   const common = { id, class: mono && 'mono', 'aria-describedby': hint ? `${id}-hint` : null, ...attributes };
   const typed = { autocomplete: 'off', autocapitalize: 'off', spellcheck: 'false' };
-  const control = options ? h('select', common, options.map(option => h('option', { value: option.value ?? option }, option.label ?? option)))
+  const control = options
+    ? h('select', common, options.map(option => h('option', { value: option.value ?? option }, option.label ?? option)))
     : type === 'textarea' ? h('textarea', { rows: 5, ...typed, ...common }) : h('input', { type, ...typed, ...common });
   const name = h('label', { for: id }, label);
-  const element = h('div', { class: ['field', type === 'checkbox' && 'check'] }, type === 'checkbox' ? [control, name] : [name, control],
+  const element = h('div', { class: ['field', type === 'checkbox' && 'check'] },
+    type === 'checkbox' ? [control, name] : [name, control],
     hint && h('div', { class: 'hint', id: `${id}-hint` }, hint));
   return Object.assign(element, { control });
 }
@@ -20,8 +22,9 @@ export function field({ label, hint, type = 'text', options, mono, ...attributes
 /** The values of the named controls in an element: booleans for check boxes, arrays for files, else strings. */
 export function formValues(parent) {
   const controls = [...parent.querySelectorAll('input[name], select[name], textarea[name]')];
-  return Object.fromEntries(controls.filter(control => control.type !== 'radio' || control.checked).map(control =>
-    [control.name, control.type === 'checkbox' ? control.checked : control.type === 'file' ? [...control.files] : control.value]));
+  const valueOf = ({ type, checked, files, value }) => type === 'checkbox' ? checked : type === 'file' ? [...files] : value;
+  return Object.fromEntries(controls.filter(control => control.type !== 'radio' || control.checked)
+    .map(control => [control.name, valueOf(control)]));
 }
 
 /** A field for a toolbar that calls `onchange(text)` shortly after typing. */

@@ -3,7 +3,10 @@ import { hrefWith } from '../links.js';
 import { h, userText } from './dom.js';
 import { icon } from './icons.js';
 
-/** The top of every view; its title becomes the tab's. `crumbs` are the views above: [{ label, href }]. `badge` follows the title. */
+/**
+ * The top of every view; its title becomes the tab's. `crumbs` are the views above: [{ label, href }]. `badge` follows the
+ * title.
+ */
 export function pageHeader({ title, subtitle, crumbs = [], badge, actions }) {
   return h('header', { class: 'page-header' },
     crumbs.length > 0 && breadcrumbs(crumbs),

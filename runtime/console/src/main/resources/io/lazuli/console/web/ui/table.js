@@ -10,10 +10,12 @@ const MAX_REMEMBERED_PAGES = 1000;
  * A column with `actions: true` holds buttons; its title is only read out. On a phone each row becomes a block of named values,
  * unless `scroll` is set, for grids of data. `empty` is shown when there are no rows.
  * `element.update(rows)` changes only cells that look different (see `patch`), so focus and selected text stay.
- * With `onselect: rows => {}` rows have check boxes, named by `rowLabel(row)` or the key; `element.selected()` gives the checked rows.
+ * With `onselect: rows => {}` rows have check boxes, named by `rowLabel(row)` or the key; `element.selected()` gives the
+ * checked rows.
  */
 export function table({ label, columns, rows = [], key = (row, index) => index, empty, scroll, onselect, rowLabel = key }) {
-  const classes = column => [column.align === 'right' && 'num', column.actions && 'actions', column.hideOnPhone && 'hide-on-phone',
+  const classes = column => [column.align === 'right' && 'num', column.actions && 'actions',
+    column.hideOnPhone && 'hide-on-phone',
     column === columns[0] && 'lead', column.class];
   let shown = new Map();
   const selected = () => [...shown.values()].filter(line => line.box?.checked).map(line => line.row);
@@ -30,7 +32,8 @@ export function table({ label, columns, rows = [], key = (row, index) => index, 
   const body = h('tbody');
   const grid = h('div', { class: 'table-scroll', ...scroll && { tabindex: 0, role: 'group', 'aria-label': label } },
     h('table', { 'aria-label': label }, h('thead', h('tr', all && h('th', { class: 'select' }, all), columns.map(column =>
-      h('th', { scope: 'col', class: classes(column) }, column.actions ? h('span', { class: 'sr-only' }, column.title ?? 'Actions')
+      h('th', { scope: 'col', class: classes(column) },
+        column.actions ? h('span', { class: 'sr-only' }, column.title ?? 'Actions')
         : column.title)))), body));
   const nothing = h('div', typeof empty === 'object' ? empty : emptyState({ title: empty ?? 'Nothing here yet' }));
   const element = h('div', { class: ['table', !scroll && 'stacking', onselect && 'selectable'] }, grid, nothing);

@@ -12,7 +12,8 @@ document.body.append(region);
 /** A short message about what just happened. `tone` is 'ok', 'info', 'warn' or 'bad'. */
 export function toast(message, { tone = 'ok' } = {}) {
   const element = h('div', { class: ['toast', `tone-${tone}`] }, icon(tone), h('div', { class: 'toast-text' }, message),
-    h('button', { type: 'button', class: 'button quiet small icon-only', 'aria-label': 'Dismiss', onclick: () => element.remove() },
+    h('button', { type: 'button', class: 'button quiet small icon-only', 'aria-label': 'Dismiss',
+      onclick: () => element.remove() },
       icon('close')));
   placeToasts();
   region.append(element);

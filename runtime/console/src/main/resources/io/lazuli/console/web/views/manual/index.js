@@ -18,10 +18,8 @@ export async function search(text) {
 /** Each is fetched once. */
 function file(name) {
   if (!files.has(name)) {
-    files.set(name, request(`/console/manual/${name}.json`, { cache: 'no-cache' }).then(response => response.json()).catch(error => {
-      files.delete(name);
-      throw error;
-    }));
+    files.set(name, request(`/console/manual/${name}.json`, { cache: 'no-cache' }).then(response => response.json()));
+    files.get(name).catch(() => files.delete(name));
   }
   return files.get(name);
 }
@@ -46,11 +44,14 @@ async function contentsView(view) {
 }
 
 const contents = pages => h('ul', { class: 'manual-contents' }, pages.map(({ name, title, summary }) =>
-  h('li', h('a', { class: 'card', href: href(['manual', name]) }, h('strong', title), h('span', { class: 'muted small' }, summary)))));
+  h('li', h('a', { class: 'card', href: href(['manual', name]) }, h('strong', title),
+    h('span', { class: 'muted small' }, summary)))));
 
 async function results(query) {
   const hits = find((await file('text')).sections, query);
-  if (hits.length === 0) return card({}, emptyState({ icon: 'search', title: 'Nothing found', text: 'Try fewer or other words.' }));
+  if (hits.length === 0) {
+    return card({}, emptyState({ icon: 'search', title: 'Nothing found', text: 'Try fewer or other words.' }));
+  }
   const marked = text => splitAtMatches(text, query).map((piece, i) => i % 2 ? h('mark', piece) : piece);
   return [
     h('p', { class: 'muted small', role: 'status' },
@@ -67,17 +68,18 @@ async function pageView(view) {
   const position = pages.findIndex(page => page.name === name);
   if (position < 0) {
     view.root.append(pageHeader({ title: 'Page not found', crumbs }),
-      emptyState({ icon: 'book', title: 'The manual has no such page', action: button('Show the contents', { href: '#/manual' }) }));
+      emptyState({ icon: 'book', title: 'The manual has no such page',
+        action: button('Show the contents', { href: '#/manual' }) }));
     return;
   }
   const { title, html } = await file(`pages/${name}`);
   const article = prose(html);
   const headings = [...article.querySelectorAll('[data-section]')];
-  const neighbour = (page, label) => page && h('a', { class: 'card', href: href(['manual', page.name]), rel: label.toLowerCase().slice(0, 4) },
+  const neighbour = (page, rel, label) => page && h('a', { class: 'card', href: href(['manual', page.name]), rel },
     h('span', { class: 'muted small' }, label), h('strong', page.title));
   view.root.append(pageHeader({ title, crumbs }), h('div', { class: 'manual-page' },
     h('div', { class: 'stack' }, article, h('nav', { class: 'manual-neighbours', 'aria-label': 'Other pages' },
-      neighbour(pages[position - 1], 'Previous'), neighbour(pages[position + 1], 'Next'))),
+      neighbour(pages[position - 1], 'prev', 'Previous'), neighbour(pages[position + 1], 'next', 'Next'))),
     headings.length > 1 && h('nav', { class: 'manual-outline', 'aria-label': 'On this page' }, h('strong', 'On this page'),
       headings.map(heading => h('a', {
         class: heading.tagName !== 'H2' && 'deeper', href: href(['manual', name], { section: heading.dataset.section }),
