@@ -31,6 +31,12 @@ class ConsoleIT {
     @Nested
     class Shell extends ShellTests {}
 
+    @Nested
+    class Deployments extends DeploymentTests {}
+
+    @Nested
+    class Billing extends BillingTests {}
+
     /** Last, because it kills a node. */
     @Nested
     @Order(Integer.MAX_VALUE)
