@@ -49,21 +49,20 @@ export const restoreContainer = entry => containerRequest(entry, 'PUT', { comp: 
 export const listBlobs = (place, { prefix, folders, include, marker, max, signal }) => firstWithEntries(marker, async from => {
   const query = { restype: 'container', comp: 'list', prefix, delimiter: folders ? '/' : null, include, marker: from, maxresults: max };
   const root = (await storageXml(place.account, 'blob', place.container, { query, signal })).documentElement;
-  const endpoint = root.getAttribute('ServiceEndpoint');
   return {
-    entries: [...child(root, 'Blobs').children].map(element => entry(place, endpoint, element)),
+    entries: [...child(root, 'Blobs').children].map(element => entry(place, element)),
     next: child(root, 'NextMarker').textContent,
   };
 });
 
-function entry({ account, container }, endpoint, element) {
+function entry({ account, container }, element) {
   const written = child(element, 'Name');
   const name = written.getAttribute('Encoded') === 'true' ? decodeURIComponent(written.textContent) : written.textContent;
   if (element.tagName === 'BlobPrefix') return { account, container, name, folder: true };
   const { Snapshot, VersionId, IsCurrentVersion, Deleted, HasVersionsOnly } = children(element);
   const properties = children(child(element, 'Properties'));
   return {
-    account, container, name, endpoint, properties,
+    account, container, name, properties,
     sizeBytes: Number(properties['Content-Length']),
     snapshot: Snapshot,
     formerVersion: Snapshot || IsCurrentVersion === 'true' ? undefined : VersionId,
@@ -122,10 +121,8 @@ export const snapshotBlob = blob => request(blobUrl(blob, { comp: 'snapshot' }),
  * Gives whether the copy is complete; a large one goes on in the background.
  */
 export async function promote(former, replace) {
-  const encode = encodeURIComponent;
-  const state = former.snapshot ? `snapshot=${encode(former.snapshot)}` : `versionid=${encode(former.formerVersion)}`;
-  const headers = { 'x-ms-copy-source': `${former.endpoint}${former.container}/${encode(former.name)}?${state}` };
-  if (former.tags.length > 0) headers['x-ms-tags'] = former.tags.map(tag => tag.map(encode).join('=')).join('&');
+  const headers = { 'x-ms-copy-source': blobUrl(former) };
+  if (former.tags.length > 0) headers['x-ms-tags'] = former.tags.map(tag => tag.map(encodeURIComponent).join('=')).join('&');
   if (!replace) headers['If-None-Match'] = '*';
   const response = await request(blobUrl(currentOf(former)), { method: 'PUT', headers });
   return response.headers.get('x-ms-copy-status') === 'success';

@@ -24,7 +24,7 @@ export async function preview(blob, signal) {
 function image(blob) {
   if (blob.sizeBytes > MAX_IMAGE_BYTES) return none('This image is too large for a preview', 'Download it to open it.');
   const size = h('span', 'Image');
-  // The entity tag keeps the browser from showing an image that it has from before the blob was replaced.
+  // Within one page a browser reuses the image of an address, also after the blob was replaced.
   const picture = h('img', {
     src: blobUrl(blob, { etag: blob.properties.Etag }), alt: `Preview of ${blob.name}`,
     onload: () => { size.textContent = `${picture.naturalWidth} × ${picture.naturalHeight} pixels`; },
