@@ -52,7 +52,7 @@ class ManualTest {
     void linksLeadToViewsAndAllElseIsText() {
         assertEquals("<p><a href=\"#/manual/b?section=two-words\">B</a>, <a href=\"#/manual/a?section=top\">up</a>,"
                 + " the <em>code</em>, notes, &lt;script&gt;x&lt;/script&gt;</p>\n",
-                        html(manual, "a").replace(" rel=\"nofollow\"", ""));
+                html(manual, "a").replace(" rel=\"nofollow\"", ""));
         assertTrue(html(manual, "c").contains("href=\"https://example.org/\""));
         assertFalse(html(manual, "c").contains("javascript"));
     }
@@ -76,7 +76,7 @@ class ManualTest {
         for (String name : names) {
             link.matcher(html(shipped, name)).results().forEach(found -> assertTrue(
                     html(shipped, found.group(1)).contains("data-section=\"" + found.group(2) + "\""),
-                            name + ": " + found.group()));
+                    name + ": " + found.group()));
         }
     }
 

@@ -19,10 +19,7 @@ export const path = (parts, ...values) => String.raw({ raw: parts }, ...values.m
 
 export const apiUrl = (apiPath, query) => BASE + apiPath + queryString(query);
 
-/**
- * JSON in and out: api.get(path, options), api.post(path, body, options), api.put(path, body, options), api.delete(path,
- * options).
- */
+/** JSON in and out. */
 export const api = {
   get: (apiPath, options) => json('GET', apiPath, undefined, options),
   post: (apiPath, body, options) => json('POST', apiPath, body, options),
@@ -76,10 +73,7 @@ export function parseXml(text) {
   return xml;
 }
 
-/**
- * The text of the first element that a selector finds, as in xmlText(blob, 'Properties > Content-Length'); '' if there is
- * none.
- */
+/** The text of the first element that a selector finds, or '': xmlText(blob, 'Properties > Content-Length'). */
 export const xmlText = (parent, selector) => parent.querySelector(selector)?.textContent ?? '';
 
 export const escapeXml = text => text.replace(/[<>&"'\r]/g, character => `&#${character.charCodeAt(0)};`);

@@ -1,7 +1,6 @@
 /**
  * Shows the view that the address names. A route's function gets `view` and appends to `view.root`, a column with even gaps,
- * beginning with a `pageHeader`. Until it appends something a loading state is shown; if it throws, an error state with "Try
- * again".
+ * beginning with a `pageHeader`. Until it appends something a loading state is shown; if it throws, the error.
  *
  *   view.root                  the element to fill
  *   view.params                the decoded parameters of the route

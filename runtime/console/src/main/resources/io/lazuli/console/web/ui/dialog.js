@@ -38,8 +38,7 @@ export function dialog({ title, body, actions, wide, onsubmit }) {
 /**
  * A dialog with `fields` (any elements) and a button named `submit`. `onsubmit(values, dialogElement)` does the work; while it
  * runs the button is busy, and if it throws, the dialog stays and shows why. Gives what it returned (true for nothing), or
- * undefined
- * if the dialog was closed.
+ * undefined if the dialog was closed.
  */
 export async function formDialog({ title, fields, submit = 'Save', danger, wide, onsubmit = values => values }) {
   let result;

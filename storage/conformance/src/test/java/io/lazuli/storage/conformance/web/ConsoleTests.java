@@ -78,8 +78,8 @@ abstract class ConsoleTests {
 
     /** Calls the management API as a program does; the call must succeed. @param body sent as JSON, or null */
     JsonNode api(String method, String path, Object body) {
-        RequestOptions options = RequestOptions.create().setMethod(method).setHeader("Authorization",
-                "Bearer " + TOKEN).setTimeout(0);
+        RequestOptions options = RequestOptions.create().setMethod(method).setTimeout(0)
+                .setHeader("Authorization", "Bearer " + TOKEN);
         APIResponse response = page.request().fetch(origin + "/api/v1" + path, body == null ? options : options.setData(body));
         assertTrue(response.ok(), response::text);
         try {

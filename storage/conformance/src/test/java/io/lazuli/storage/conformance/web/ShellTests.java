@@ -120,8 +120,7 @@ abstract class ShellTests extends ConsoleTests {
         page.getByLabel("Search the manual").fill("poison queue");
         assertThat(page).hasURL(Pattern.compile("q=poison%20queue"));
         page.reload();
-        assertThat(page.locator(".manual-results mark").first()).hasText(Pattern.compile("poison|queue",
-                Pattern.CASE_INSENSITIVE));
+        assertThat(page.locator(".manual-results mark").first()).hasText(Pattern.compile("[Pp]oison|[Qq]ueue"));
         page.locator(".manual-results a[href*='section=']").first().click();
         assertThat(page.locator(".prose :is(h2, h3):focus")).isInViewport();
     }
