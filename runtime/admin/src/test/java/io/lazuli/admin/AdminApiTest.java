@@ -122,6 +122,9 @@ class AdminApiTest extends AdminTest {
             POST   | /accounts/shop/keys/3/roll                 |             | 400 | InvalidRequest
             POST   | /accounts/shop/keys/x/roll                 |             | 400 | InvalidRequest
             GET    | /accounts/shop                             |             | 405 | MethodNotAllowed
+            GET    | /partitions?kind=files                     |             | 400 | InvalidRequest
+            GET    | /events?severity=fatal                     |             | 400 | InvalidRequest
+            GET    | /events?marker=x                           |             | 400 | InvalidRequest
             GET    | /partitions?maxTables=0                    |             | 400 | InvalidRequest
             """)
     void wrongRequestsAreRefusedAndNothingIsAsked(String method, String path, String body, int status, String code) throws Exception {

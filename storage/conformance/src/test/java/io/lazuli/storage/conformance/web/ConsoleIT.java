@@ -31,6 +31,9 @@ class ConsoleIT {
     @Nested
     class Shell extends ShellTests {}
 
+    @Nested
+    class Watching extends WatchingTests {}
+
     /** Last, because it kills a node. */
     @Nested
     @Order(Integer.MAX_VALUE)

@@ -2,6 +2,8 @@
 import { subscribe } from '../../live.js';
 import { chart, formatCompact, formatDuration, formatNumber, h, patch } from '../../ui/index.js';
 
+/** The charts begin with the short window and widen as samples come. */
+const MIN_WINDOW_MILLIS = 30_000;
 const WINDOW_MILLIS = 180_000;
 /** The line is broken where the stream was closed for longer. */
 const GAP_MILLIS = 8000;
@@ -34,7 +36,8 @@ function panel({ title, unit, figure, format, total, alarming, kind }, signal) {
   const plot = chart({ label: `${title}, ${unit}`, series: [{ label: 'Storage' }, { label: 'Web' }], format, kind, height: 120, signal });
   const update = () => {
     const endMillis = samples.at(-1)?.atMillis ?? Date.now();
-    const points = [{ atMillis: endMillis - WINDOW_MILLIS - 1 }, ...samples.length > 0 ? samples : [{ atMillis: endMillis }]];
+    const startMillis = Math.min(samples[0]?.atMillis ?? endMillis, endMillis - MIN_WINDOW_MILLIS) - 1;
+    const points = [{ atMillis: startMillis }, ...samples.length > 0 ? samples : [{ atMillis: endMillis }]];
     const [storage, web] = ['storage', 'web'].map(source => points.map(point => point[source]?.[figure] ?? null));
     plot.update([points.map(point => point.atMillis), storage, web]);
     const now = total(storage.at(-1) ?? undefined, web.at(-1) ?? undefined);

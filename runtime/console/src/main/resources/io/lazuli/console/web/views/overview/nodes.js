@@ -41,7 +41,7 @@ export function nodeTable() {
 }
 
 const name = node => [h('strong', { title: node.endpoints.cluster }, userText(node.id)),
-  h('div', { class: 'muted small' }, node.roles.join(' · '))];
+  h('div', { class: 'muted small nowrap' }, node.roles.join(', '))];
 
 function state(node) {
   const upMillis = Date.now() - node.startedAtMillis;

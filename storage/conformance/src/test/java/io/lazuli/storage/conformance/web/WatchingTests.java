@@ -1,0 +1,80 @@
+package io.lazuli.storage.conformance.web;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.azure.data.tables.TableServiceClientBuilder;
+import com.azure.storage.blob.BlobServiceClientBuilder;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** The overview, the events and the partitions. */
+abstract class WatchingTests extends ConsoleTests {
+
+    @Test
+    void theOverviewShowsTheLoadOfEveryNodeAndCountsRequests() {
+        open("/");
+        assertThat(heading()).hasText("Overview");
+        for (String node : cloud.nodeIds()) {
+            assertThat(page.getByLabel("CPU of " + node)).isVisible();
+        }
+        Locator requests = page.locator(".load-chart .stat-value").first();
+        page.waitForCondition(() -> {
+            api("GET", "/storage/devstoreaccount1/table/Tables?$format=application/json", null);
+            return requests.textContent().matches(".*[1-9].*");
+        });
+    }
+
+    @Test
+    void theOverviewSaysWhatIsWrongFirstAndWhatToDo() {
+        ObjectNode status = (ObjectNode) api("GET", "/status", null);
+        status.putArray("problems")
+                .add("node-9 is gone, with its <b>copies</b>; the other nodes serve them. Start it, or: lazuli node replace node-9")
+                .add("group 1 has no leader, so its data can be neither read nor written. Start the nodes that are down");
+        page.route("**/api/v1/status", route -> route.fulfill(new Route.FulfillOptions().setBody(status.toString())));
+        page.route("**/api/v1/live", route -> route.fulfill(new Route.FulfillOptions()
+                .setContentType("text/event-stream").setBody("event: status\ndata: " + status + "\n\n")));
+        open("/");
+
+        assertThat(page.locator(".health h2")).hasText("Some data can be neither read nor written.");
+        assertThat(page.locator(".issues li").first()).containsText("Start the nodes that are down");
+        assertThat(page.locator(".issues li").nth(1)).containsText("<b>copies</b>");
+        assertThat(page.locator(".issues code").first()).hasText("lazuli node replace node-9");
+    }
+
+    @Test
+    void anEventAppearsByItselfAndFiltersAreInTheAddress() {
+        open("/events");
+        assertThat(heading()).hasText("Events");
+        api("PUT", "/accounts/watched", null);
+        page.getByLabel("Filter events").fill("ACCOUNT watched");
+        assertThat(page.locator("tbody tr")).hasText(Pattern.compile("Account watched was created"));
+        assertThat(page).hasURL(Pattern.compile("text=ACCOUNT%20watched"));
+
+        button("Errors").click();
+        assertThat(page.getByText("No event matches")).isVisible();
+        page.goBack();
+        assertThat(link("watched")).hasAttribute("href", "#/storage/watched");
+    }
+
+    @Test
+    void partitionsOfAllKindsAreTilesAndRows() {
+        new TableServiceClientBuilder().connectionString(connectionString).buildClient().createTable("spreadtable");
+        new BlobServiceClientBuilder().connectionString(connectionString).buildClient().createBlobContainer("spread-container");
+        api("PUT", "/queues/spread-queue", null);
+        open("/partitions?filter=spread");
+        assertThat(page.locator("a.tile")).hasCount(3);
+        assertThat(page.getByLabel("Queue devstoreaccount1/spread-queue"))
+                .hasAttribute("href", "#/storage/devstoreaccount1/queues/spread-queue");
+
+        button("Table").click();
+        assertThat(row("spread-container")).containsText("Container in devstoreaccount1");
+        for (JsonNode range : api("GET", "/partitions", null).get("ranges")) {
+            assertTrue(range.get("partition").asText().contains(".t."), "without a kind only tables are listed");
+        }
+    }
+}
