@@ -15,6 +15,8 @@ import io.lazuli.storage.partition.directory.queues.AccountRows;
 import io.lazuli.storage.partition.directory.queues.DirectoryEntry;
 import io.lazuli.storage.partition.queue.QueueBacklog;
 import io.lazuli.storage.partition.queue.QueueService.QueueEntry;
+import io.lazuli.storage.partition.range.RangeRows;
+import io.lazuli.storage.partition.range.RangeSize;
 import io.lazuli.storage.partition.table.TableService.RangeInfo;
 import io.lazuli.storage.partition.table.TableService.TableListing;
 import io.lazuli.storage.store.LeaderBoard;
@@ -27,6 +29,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /** The ranges of all accounts' tables, containers and queues, asked of the accounts' directories one after the other. Keeps nothing. */
 final class CloudPartitions implements PartitionView {
@@ -34,6 +37,8 @@ final class CloudPartitions implements PartitionView {
     /** Accounts that one page looks at, most of which may have no table. */
     private static final int MAX_ACCOUNTS = 200;
     private static final int MAX_KEY_CHARS = 120;
+    private static final int MAX_SIZE_READS = 1_000;
+    private static final long SIZE_TIMEOUT_MILLIS = 2_000;
     private static final int NOT_FOUND = 404;
 
     private final Partitions.Services services;
@@ -61,7 +66,28 @@ final class CloudPartitions implements PartitionView {
         return accounts.list(account, MAX_ACCOUNTS).thenCompose(page -> {
             String table = !page.accounts().isEmpty() && page.accounts().getFirst().name().equals(account) ? marker.substring(slash + 1) : "";
             return new Walk(kind, page, maxTables).from(0, table);
-        }).exceptionallyCompose(failure -> CompletableFuture.failedStage(StorageFailures.forAdmin(failure)));
+        }).thenCompose(this::withStoredSizes).exceptionallyCompose(failure -> CompletableFuture.failedStage(StorageFailures.forAdmin(failure)));
+    }
+
+    /** A directory knows no size of a range that has not been in use lately. Its row does, and reading that wakes nobody. */
+    private CompletionStage<PartitionPage> withStoredSizes(PartitionPage page) {
+        List<CompletableFuture<RangeStatus>> ranges = new ArrayList<>();
+        int reads = 0;
+        for (RangeStatus range : page.ranges()) {
+            boolean unknown = range.bytes() == 0 && PartitionId.parse(range.partition()).kind().isRange();
+            ranges.add(unknown && reads++ < MAX_SIZE_READS ? withStoredSize(range) : CompletableFuture.completedFuture(range));
+        }
+        return CompletableFuture.allOf(ranges.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all -> new PartitionPage(ranges.stream().map(CompletableFuture::join).toList(), page.nextMarker()));
+    }
+
+    private CompletableFuture<RangeStatus> withStoredSize(RangeStatus range) {
+        PartitionId partition = PartitionId.parse(range.partition());
+        return rows.get(partition, RangeRows.sizeKey(partition.name()), ReadPoint.latest()).toCompletableFuture()
+                .thenApply(row -> row.map(RangeSize::decode).map(size -> new RangeStatus(
+                        range.account(), range.table(), range.partition(), range.low(), range.high(), range.group(), range.node(),
+                        range.state(), size.entities(), size.bytes(), range.writesPerSecond(), range.readsPerSecond())).orElse(range))
+                .exceptionally(unavailable -> range).completeOnTimeout(range, SIZE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** One page: account by account until it has all tables that it may. */

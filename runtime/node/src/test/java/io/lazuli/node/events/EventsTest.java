@@ -131,7 +131,7 @@ class EventsTest {
         }
 
         List<String> told = List.of(look(new Survey(Optional.of(new Members(List.of(), List.of(), Set.of(), false)),
-                Optional.empty(), Map.of(), Optional.empty(), Optional.of(many))).split(", "));
+                Optional.empty(), Map.of(), Optional.empty(), Optional.of(Map.copyOf(many)))).split(", "));
 
         assertEquals(Changes.MAX_EVENTS + 1, told.size());
         assertEquals(List.of("lost a", "omitted "), told.subList(Changes.MAX_EVENTS - 1, told.size()));

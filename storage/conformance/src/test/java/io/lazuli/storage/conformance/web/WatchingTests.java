@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.azure.data.tables.TableServiceClientBuilder;
+import com.azure.data.tables.models.TableEntity;
 import com.azure.storage.blob.BlobServiceClientBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -63,12 +64,14 @@ abstract class WatchingTests extends ConsoleTests {
 
     @Test
     void partitionsOfAllKindsAreTilesAndRows() {
-        new TableServiceClientBuilder().connectionString(connectionString).buildClient().createTable("spreadtable");
+        new TableServiceClientBuilder().connectionString(connectionString).buildClient().createTable("spreadtable")
+                .createEntity(new TableEntity("p", "r"));
         new BlobServiceClientBuilder().connectionString(connectionString).buildClient().createBlobContainer("spread-container");
         api("PUT", "/queues/spread-queue", null);
         open("/partitions?filter=spread");
         assertThat(page.locator("a.tile")).hasCount(3);
-        assertThat(page.getByLabel("Queue devstoreaccount1/spread-queue"))
+        assertThat(page.getByTitle("Table devstoreaccount1/spreadtable, 1 entity")).isVisible();
+        assertThat(page.getByTitle("Queue devstoreaccount1/spread-queue"))
                 .hasAttribute("href", "#/storage/devstoreaccount1/queues/spread-queue");
 
         button("Table").click();

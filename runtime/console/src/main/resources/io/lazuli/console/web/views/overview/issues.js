@@ -18,24 +18,25 @@ export function issuesOf({ status, deployments, instances, reasons }) {
   const gone = status.nodes.filter(isGone);
   const hasProblem = node => status.problems.some(text => text.startsWith(`${node.id} is gone`));
   const goneHeadline = `${gone.length === 1 ? `${gone[0].id} is` : `${gone.length} nodes are`} down, and the rest of the cloud carries on.`;
-  const problems = status.problems.map(text => text.includes('has no leader')
-    ? { ...split(text), tone: 'bad', headline: 'Some data can be neither read nor written.', link: manual('Data safety', 'data-safety') }
-    : {
-      ...split(text), tone: 'warn', headline: gone.length > 0 ? goneHeadline : 'Some data have fewer copies than they should.',
-      link: text.includes(' is gone') && manual('Replace a node', 'replace-a-node'),
-    });
+  const blocked = status.problems.filter(text => text.includes('has no leader'));
+  const problems = withoutRepeats(status.problems.filter(text => !blocked.includes(text))).map(text => ({
+    ...split(text), tone: 'warn', headline: gone.length > 0 ? goneHeadline : 'Some data have fewer copies than they should.',
+    link: text.includes(' is gone') && manual('How to replace it', 'replace-a-node'),
+  }));
   return [
-    ...problems.filter(problem => problem.tone === 'bad'),
+    ...blocked.map(text => ({
+      ...split(text), tone: 'bad', headline: 'Some data can be neither read nor written.', link: manual('Data safety', 'data-safety'),
+    })),
     ...leaderless.length > 0 ? [] : reasons.map(text => ({
       tone: 'bad', headline: 'The cloud is not ready.', title: text, link: manual('The doctor', 'doctor'),
       advice: "This passes by itself while nodes start. If it stays, run 'lazuli doctor'",
     })),
-    ...problems.filter(problem => problem.tone !== 'bad'),
+    ...roleIssues(instances, isFailing, 'bad', 'failing', 'Read its log, then restart it or roll the deployment back'),
+    ...problems,
     ...gone.filter(node => !hasProblem(node)).map(node => ({
       tone: 'warn', headline: goneHeadline, title: `${node.id} ${node.state === 'down' ? 'is down' : 'does not answer'}`,
       advice: 'Start it again, unless it was shut down on purpose', link: { label: 'Its events', href: href(['events'], { subject: node.id }) },
     })),
-    ...roleIssues(instances, isFailing, 'bad', 'failing', 'Read its log, then restart it or roll the deployment back'),
     ...roleIssues(instances, one => one.state === 'Pending' && one.lastError, 'warn', 'waiting for a node', 'Add a node, or scale down'),
     ...deployments.filter(deployment => deployment.missingSettings?.length > 0).map(({ name, missingSettings }) => ({
       tone: 'warn', headline: `${name} cannot start yet.`, title: `Deployment ${name} lacks settings`,
@@ -45,6 +46,14 @@ export function issuesOf({ status, deployments, instances, reasons }) {
       ...split(text), tone: 'warn', headline: `The cloud serves, but ${node.id} has a warning.`,
     }))),
   ];
+}
+
+/** Groups that lack copies in the same way make one line. */
+function withoutRepeats(problems) {
+  const alike = Map.groupBy(problems, text => text.replace(/\bgroup \d+(?= has |\. | go on)/g, 'group'));
+  return [...alike.values()].map(texts => texts.length === 1 ? texts[0] : texts[0]
+    .replace(/^group \d+ has/, `groups ${texts.map(text => /\d+/.exec(text)[0]).join(', ')} have`)
+    .replace(/writes of group \d+/, 'their writes'));
 }
 
 function roleIssues(instances, matches, tone, how, advice) {

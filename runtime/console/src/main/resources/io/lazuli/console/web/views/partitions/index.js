@@ -63,7 +63,8 @@ async function partitions(view) {
 
   view.root.append(
     pageHeader({ title: 'Partitions', subtitle: 'Each partition is served by the node that leads its Raft group.' }),
-    toolbar(view, measure, asTable, show), notes, nothing, content);
+    toolbar(view, measure, asTable, show), notes, nothing, content,
+    h('p', { class: 'muted small' }, 'Sizes are those of rows, without the content of blobs above 32 KiB. Queues have only a count.'));
   await poll(read, {
     signal, everyMillis: POLL_MILLIS,
     onError: error => { patch(notes, notice({ tone: 'warn', title: 'These figures are old.' }, sentence(error.message))).hidden = false; },

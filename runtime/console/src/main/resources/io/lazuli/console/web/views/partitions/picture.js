@@ -77,8 +77,8 @@ function groupMap({ group, ranges, value }, { busiest, measure, widthPx }) {
       const lines = [h('strong', range?.name ?? `${others.length} more`), own === undefined ? entriesOf(range) : MEASURES[measure].format(own),
         range && keysOf(range)].filter(Boolean).slice(0, width < LABEL_WIDTH_PX ? 0 : Math.floor(height / LINE_HEIGHT_PX));
       const label = range ? describe(range) : `${others.length} smaller partitions; the table lists them`;
-      return h(range ? 'a' : 'div', { class: 'tile', style, href: range?.href, title: label, 'aria-label': label, role: range ? null : 'img' },
-        lines.map(line => h('span', { class: 'truncate' }, line)));
+      return h(range ? 'a' : 'div', { class: 'tile', style, href: range?.href, title: label },
+        lines.map(line => h('span', { class: 'truncate', 'aria-hidden': true }, line)), h('span', { class: 'sr-only' }, label));
     })));
 }
 
