@@ -40,6 +40,9 @@ class ConsoleIT {
     @Nested
     class Blobs extends BlobTests {}
 
+    @Nested
+    class Watching extends WatchingTests {}
+
     /** Last, because it kills a node. */
     @Nested
     @Order(Integer.MAX_VALUE)
