@@ -24,9 +24,9 @@ abstract class DeploymentTests extends ConsoleTests {
 
     private static final String NAME = "greeter";
     private static final String ODD = "<b>a+b</b> & #?% שלום 🎉";
-    private static final String GREET = "echo says $GREETING; echo and waits; exec sleep 3600";
+    private static final String GREET = "sh, -c, \"echo says $GREETING; echo and waits; exec sleep 3600\"";
     private static final String SERVICE = """
-            roles.voice { kind = worker, command = [sh, -c, "%s"], settings.GREETING = Hello }
+            roles.voice { kind = worker, command = [%s], settings.GREETING = Hello }
             roles.report { kind = job, command = [sh, -c, "echo report of $1; [ $1 = ever ] && exec sleep 3600; exit 3", sh] }
             """;
 
@@ -90,9 +90,9 @@ abstract class DeploymentTests extends ConsoleTests {
     }
 
     private void seeTheDiffOfABadUpdateAndItsFailure() throws IOException {
-        choose("greeter.zip", zip("exit 7"));
+        choose("greeter.zip", zip("no-such-program"));
         dialogButton("Deploy").click();
-        assertThat(row("voice.command")).containsText("exit 7");
+        assertThat(row("voice.command")).containsText("no-such-program");
         assertThat(dialog()).containsText("Set by hand, and kept: voice.instances, voice.settings.GREETING");
         assertEquals(2, api("GET", "/deployments/" + NAME + "/history", null).path("versions").size());
         dialog().getByText("Pace of the update").click();

@@ -99,15 +99,13 @@ export function rollBack(live, { version, packageDigest }) {
   });
 }
 
-export const cancelUpdate = (live, version) => confirmDestroy({
+export const cancelUpdate = (live, version, before = live.history.current) => confirmDestroy({
   title: `Undo the update to version ${version}?`, submit: 'Undo update',
   text: 'The instances that have the new version get the old one back. Migrations are not undone.',
   recovery: 'You can make the same update again.',
   async action() {
-    // Without an update under way, the same request would roll back to a version.
-    const { update } = await api.get(`${live.base}/history`);
-    if (update?.version !== version) throw new Error('The update has ended meanwhile. You can roll back in the history.');
-    await api.post(`${live.base}/rollback`, {});
+    // Naming the version before is right even if the update has ended meanwhile, well or badly.
+    await api.post(`${live.base}/rollback`, {}, { query: { version: before } });
     begun(live, `Undoing version ${version}.`);
   },
 });

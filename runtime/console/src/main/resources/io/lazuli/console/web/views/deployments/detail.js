@@ -44,7 +44,7 @@ export async function showDeployment(view) {
       deployment.stopped ? button('Start', { icon: 'play', onclick: () => start(live) })
         : button('Stop', { icon: 'stop', onclick: () => void stop(live) }),
       button('Remove', { icon: 'trash', onclick: () => void remove(live) }),
-      button('Update', { icon: 'upload', kind: 'primary', onclick: () => choosePackage(name) }),
+      button('Update', { icon: 'upload', kind: !history.update && !history.staged && 'primary', onclick: () => choosePackage(name) }),
     ]);
     patch(stopped, deployment.missingSettings?.length > 0 && notice({
       tone: 'warn', title: 'It cannot start without these settings',

@@ -5,6 +5,9 @@ const MAX_CHARS = 1 << 20;
 const NEAR_END_PIXELS = 40;
 const SOURCE_COLORS = 8;
 
+/** In the browser's time zone, with the date unless it is today. */
+const shortTime = stamp => formatTime(stamp).replace(formatTime(Date.now()).slice(0, 11), '') + stamp.slice(19, 23);
+
 /**
  * The newest records of a log. It stays at its end unless the reader has scrolled up. `element.add(records)` appends,
  * `element.filter(text)` hides the records without that text, `element.explain(text)` sets what an empty pane says.
@@ -24,7 +27,7 @@ export function logPane({ label, withSources }) {
   function line({ stamp, level, text, source }) {
     if (!colors.has(source)) colors.set(source, `var(--series-${colors.size % SOURCE_COLORS + 1})`);
     return h('div', { class: ['log-line', `level-${level.toLowerCase()}`] },
-      stamp && h('time', { datetime: stamp, title: formatTime(stamp) }, formatTime(stamp).slice(11) + stamp.slice(19, 23)),
+      stamp && h('time', { datetime: stamp, title: formatTime(stamp) }, shortTime(stamp)),
       withSources && h('span', { class: 'log-source', style: { 'border-color': colors.get(source) } }, source),
       h('span', { class: 'log-text' }, !['', 'OUT', 'GAP'].includes(level) && h('span', { class: 'log-level' }, `${level} `), h('bdi', text)));
   }

@@ -28,7 +28,7 @@ export async function requestsTab(view, live) {
       { title: 'Took', align: 'right', class: 'nowrap', cell: ({ durationMicros }) => formatDuration(durationMicros / 1000) },
       { title: 'Instance', class: 'nowrap', cell: ({ instance }) => instance || '–' },
       { title: 'Time', class: 'nowrap', cell: ({ atMillis }) => h('span', { title: formatTime(atMillis) }, formatTime(atMillis).slice(11)) },
-      { title: 'Request id', hideOnPhone: true, cell: ({ requestId }) => h('span', { class: 'mono muted small wrap' }, requestId) },
+      { title: 'Request id', hideOnPhone: true, cell: ({ requestId }) => h('span', { class: 'mono muted small request-id' }, requestId) },
     ],
   });
 

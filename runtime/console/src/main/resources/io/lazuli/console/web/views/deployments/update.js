@@ -32,28 +32,30 @@ function tellEnd(entry, { staged }) {
 }
 
 function progressCard(live, update, { cause, outcome, error }) {
-  const { version, stage, step, steps } = update;
+  const { version, stage, steps } = update;
+  // An update pauses after its step, unless that step has failed.
+  const step = update.step + (stage === 'paused' && !error ? 1 : 0);
   const reverting = stage === 'reverting';
   const title = reverting ? `Undoing version ${version}${outcome === 'failed' ? ', which has failed' : ''}`
     : stage === 'paused' ? `The update to version ${version} is paused` : `${DOINGS[cause] ?? DOINGS.deploy} version ${version}`;
   const subtitle = {
     migrating: ['The jobs of before-update are running. ', h('a', { href: deploymentHref(live.name, { tab: 'jobs' }) }, 'Show their runs')],
-    paused: `${Math.min(step, steps.length)} of ${plural(steps.length, 'step')} done. It waits for you.`,
+    paused: error ? 'It has failed and cannot be undone. Resume it, or update with a mended package.'
+      : `${Math.min(step, steps.length)} of ${plural(steps.length, 'step')} done. It waits for you.`,
     reverting: 'The steps are undone, the last one first.',
     rolling: step < steps.length ? `Step ${step + 1} of ${steps.length}. It goes on if you leave this page.`
       : 'The new version is watched once more.',
   }[stage];
   const actions = [
     stage === 'paused' && button('Resume', { icon: 'play', kind: 'primary', onclick: () => resume(live) }),
-    !reverting && (cause !== 'rollback' || stage === 'paused')
-      && button('Undo update', { icon: 'undo', onclick: () => void cancelUpdate(live, version) }),
+    !reverting && !error && button('Undo update', { icon: 'undo', onclick: () => void cancelUpdate(live, version) }),
   ];
   return card({ title, subtitle, actions }, h('div', { class: 'stack' },
     error && notice({ tone: 'bad' }, h('span', { class: 'wrap' }, sentence(error))),
-    steps.length > 0 && h('ol', { class: 'update-steps' }, steps.map((one, index) => stepItem(one, index, update)))));
+    steps.length > 0 && h('ol', { class: 'update-steps' }, steps.map((one, index) => stepItem(one, index, stage, step)))));
 }
 
-function stepItem({ instances }, index, { stage, step }) {
+function stepItem({ instances }, index, stage, step) {
   const [look, symbol, word] = stage === 'migrating' ? ['waiting', 'clock', 'Waiting']
     : index < step ? ['done', 'check', 'Done']
       : stage === 'reverting' ? (index === step ? ['undoing', 'undo', 'Putting back'] : ['waiting', 'minus', 'Old version'])
