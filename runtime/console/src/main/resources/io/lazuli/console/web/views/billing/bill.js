@@ -10,7 +10,9 @@ export async function billTab(view) {
   const [bill, keys] = await Promise.all([api.get('/bill', { query: reportQuery(view), signal }), tagKeys(signal)]);
   const groups = bill.groups.toSorted((a, b) => Number(b.total) - Number(a.total));
   return [
-    reportToolbar(view, { month: bill.month, keys }, button('Show the usage', { icon: 'chart', href: href(['usage'], reportQuery(view)) })),
+    reportToolbar(view, { month: bill.month, keys }, button('Show the usage', {
+      icon: 'chart', href: href(['usage'], reportQuery(view)),
+    })),
     totals(bill),
     ...groups.length > 0 ? [groupsCard(view, bill, groups), linesCard(view, bill, groups.flatMap(group => group.lines))]
       : [card({}, emptyState({ icon: 'bill', title: `No charges in ${monthName(bill.month)}`, text: 'Nothing was counted.' }))],
@@ -23,7 +25,9 @@ const totals = ({ estimate, total, forecast, currency, asOf }) => stats(
     hint: forecast ? `Usage until ${asOf.slice(0, 16).replace('T', ' ')} UTC`
       : estimate ? 'It becomes final one day after the end of its month' : 'It does not change any more',
   }),
-  forecast && stat({ label: 'Forecast for the month', value: money(forecast, currency), hint: 'If usage goes on as in the last 24 hours' }));
+  forecast && stat({
+    label: 'Forecast', value: money(forecast, currency), hint: 'For the month, if usage goes on as in the last 24 hours',
+  }));
 
 const groupsCard = (view, { by, total, forecast, currency }, rows) => card({ title: by ? 'By tag' : 'By owner', flush: true },
   pagedTable(view, {
@@ -43,10 +47,10 @@ const linesCard = (view, { currency }, rows) => card({ title: 'Lines', flush: tr
   label: 'Lines of the bill', rows, param: 'lines',
   columns: [
     { title: 'Owner', cell: ({ owner }) => userText(owner) },
-    { title: 'Item', cell: ({ item, from }) => userText(from.endsWith('-01') ? item : `${item}, from ${from}`) },
+    { title: 'Item', class: 'wide', cell: ({ item, from }) => from.endsWith('-01') ? item : `${item}, from ${from}` },
     { title: 'Quantity', align: 'right', cell: ({ quantity }) => decimal(quantity) },
     {
-      title: 'Price',
+      title: 'Price', class: 'nowrap',
       cell: ({ price, per, unit }) =>
         h('span', decimal(price), h('span', { class: 'muted' }, ` per ${per === 1 ? unit : `${decimal(String(per))} ${unit}s`}`)),
     },

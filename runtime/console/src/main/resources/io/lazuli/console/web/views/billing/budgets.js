@@ -1,6 +1,8 @@
 import { api, path } from '../../api.js';
 import { href } from '../../links.js';
-import { badge, button, card, confirmDestroy, emptyState, field, formDialog, h, progress, toast, userText } from '../../ui/index.js';
+import {
+  badge, button, card, confirmDestroy, emptyState, field, formDialog, h, progress, toast, userText,
+} from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
 import { decimal, money, share } from './report.js';
 
@@ -15,10 +17,12 @@ export async function budgetsTab(view) {
     actions: button('New budget', { icon: 'plus', kind: 'primary', onclick: () => edit(view, {}, budgets) }),
   }, pagedTable(view, {
     label: 'Budgets', rows: budgets,
-    empty: emptyState({ icon: 'bill', title: 'No budgets', text: 'Set one for the whole cloud, one owner, or all owners with a tag.' }),
+    empty: emptyState({
+      icon: 'bill', title: 'No budgets', text: 'Set one for the whole cloud, one owner, or all owners with a tag.',
+    }),
     columns: [
       {
-        title: 'Budget',
+        title: 'Budget', class: 'budget-name',
         cell: ({ name, scope }) => [userText(name),
           h('div', { class: 'small' }, h('a', { href: href(['bills'], { for: scope }) }, userText(scope || 'The whole cloud')))],
       },
@@ -27,7 +31,8 @@ export async function budgetsTab(view) {
       { title: 'State', cell: budget => h('div', state(budget), h('div', { class: 'muted small wrap' }, rules(budget))) },
       {
         actions: true,
-        cell: budget => [budget.stopping && action('Resume', budget, resume), action('Edit', budget, edit), action('Remove', budget, remove)],
+        cell: budget => [budget.stopping && action('Resume', budget, resume), action('Edit', budget, edit),
+          action('Remove', budget, remove)],
       },
     ],
   }));
@@ -35,7 +40,8 @@ export async function budgetsTab(view) {
 
 const tone = ({ reachedPercent }) => reachedPercent >= FULL_PERCENT ? 'bad' : reachedPercent > 0 ? 'warn' : 'ok';
 
-const spent = budget => h('div', { class: 'budget-spent' }, `${decimal(budget.spent)} of ${money(budget.amount, budget.currency)}`,
+const spent = budget => h('div', { class: 'budget-spent' },
+  `${decimal(budget.spent)} of ${money(budget.amount, budget.currency)}`,
   progress({ label: `Spent of ${budget.name}`, value: share(budget.spent, budget.amount), tone: tone(budget) }));
 
 function state(budget) {
@@ -62,7 +68,8 @@ async function edit(view, budget, others = []) {
         hint: 'deployment/NAME, account/NAME, or a tag such as team=shop.' }),
       field({ label: 'Warn at these percentages', name: 'warnAt', value: budget.warnAt?.join(', ') ?? '80, 100' }),
       field({ label: 'Webhook (optional)', name: 'webhook', inputmode: 'url',
-        hint: budget.webhookHost ? `Leave it empty to keep the one at ${budget.webhookHost}.` : 'This URL gets each warning as a POST.' }),
+        hint: budget.webhookHost ? `Leave it empty to keep the one at ${budget.webhookHost}.`
+          : 'This URL gets each warning as a POST.' }),
       budget.webhookHost && field({ label: 'Remove the webhook', name: 'unhook', type: 'checkbox' }),
       field({ label: 'Stop its deployments at 100%', name: 'stop', type: 'checkbox', checked: budget.stop,
         hint: 'Their roles are scaled to 0. Data stay.' }),
@@ -84,7 +91,8 @@ async function edit(view, budget, others = []) {
 async function resume(view, { name }) {
   const resumed = await formDialog({
     title: `Resume ${name}?`, submit: 'Resume',
-    fields: h('p', 'What only this budget has stopped starts again. It stops nothing more until the next month, or until you change it.'),
+    fields: h('p', 'What only this budget has stopped starts again. ',
+      'It stops nothing more until the next month, or until you change it.'),
     onsubmit: () => api.post(path`/budgets/${name}/resume`, {}),
   });
   if (resumed) done(view, 'The deployments start at the next check.');
@@ -92,7 +100,8 @@ async function resume(view, { name }) {
 
 async function remove(view, { name }) {
   const removed = await confirmDestroy({
-    title: 'Remove this budget?', names: [name], submit: 'Remove', text: 'Its warnings end, and what only it has stopped starts again.',
+    title: 'Remove this budget?', names: [name], submit: 'Remove',
+    text: 'Its warnings end, and what only it has stopped starts again.',
     recovery: 'You can set it up again. Usage and bills stay.', action: () => api.delete(path`/budgets/${name}`),
   });
   if (removed) done(view, 'The budget is removed.');

@@ -22,7 +22,9 @@ export const routes = { '/usage': showUsage, '/bills': showBills };
 async function showBills(view) {
   const current = TABS.find(tab => tab.id === view.query.tab) ?? TABS[0];
   names = undefined;
-  view.root.append(pageHeader({ title: 'Bills', subtitle: 'Your prices, applied to what was used. All dates are UTC.' }), tabs(TABS, current.id));
+  view.root.append(pageHeader({
+    title: 'Bills', subtitle: 'Your prices, applied to what was used. All dates are UTC.',
+  }), tabs(TABS, current.id));
   view.root.append(...[await current.show(view)].flat().filter(Boolean));
 }
 

@@ -19,12 +19,16 @@ export async function pricesTab(view) {
   return [
     h('div', { class: 'toolbar' },
       h('select', { 'aria-label': 'Price sheet', value: from, onchange: event => view.setQuery({ from: event.target.value }) },
-        Object.keys(sheets).reverse().map(value => h('option', { value }, sheetName(value), value === current && ' (applies today)'))),
+        Object.keys(sheets).reverse().map(value =>
+          h('option', { value }, sheetName(value), value === current && ' (applies today)'))),
       h('span', { class: 'spacer' }),
       from.slice(0, 7) >= today.slice(0, 7) && button('Remove sheet', { icon: 'trash', onclick: () => remove(view, from) }),
-      button('Change prices', { icon: 'edit', kind: 'primary', onclick: () => edit(view, sheets[from], from > today ? from : today) })),
+      button('Change prices', {
+        icon: 'edit', kind: 'primary', onclick: () => edit(view, sheets[from], from > today ? from : today),
+      })),
     card({
-      title: 'Price sheet', subtitle: 'The most specific item applies. Free amounts and steps count per owner and month.', flush: true,
+      title: 'Price sheet', subtitle: 'The most specific item applies. Free amounts and steps count per owner and month.',
+      flush: true,
     }, table({
       label: 'Prices', rows: all.filter(entry => entry !== currency), empty: 'The sheet has no prices, so all usage is free',
       columns: [
@@ -40,7 +44,9 @@ async function edit(view, sheet, day) {
   const saved = await formDialog({
     title: 'Change prices', wide: true,
     fields: [
-      field({ label: 'Price sheet', name: 'sheet', type: 'textarea', rows: 14, mono: true, value: sheet, required: true, wrap: 'off' }),
+      field({
+        label: 'Price sheet', name: 'sheet', type: 'textarea', rows: 14, mono: true, value: sheet, required: true, wrap: 'off',
+      }),
       field({
         label: 'Applies from', name: 'from', type: 'date', value: day, required: true,
         hint: 'A day of the open month or later. It replaces a sheet that begins on the same day. Final bills do not change.',
@@ -53,7 +59,8 @@ async function edit(view, sheet, day) {
 
 async function remove(view, from) {
   const removed = await confirmDestroy({
-    title: 'Remove this price sheet?', names: [sheetName(from)], submit: 'Remove', text: 'The sheet before it applies to its days instead.',
+    title: 'Remove this price sheet?', names: [sheetName(from)], submit: 'Remove',
+    text: 'The sheet before it applies to its days instead.',
     action: () => api.delete(path`/prices/${from}`),
   });
   if (removed) show(view, null, 'The price sheet is removed.');

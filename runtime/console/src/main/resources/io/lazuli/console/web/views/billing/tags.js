@@ -17,11 +17,14 @@ export async function tagsTab(view) {
       { title: 'Owner', cell: ({ owner }) => userText(owner) },
       {
         title: 'Tags',
-        cell: ({ own }) => h('div', { class: 'row' }, lines(own).map(tag => h('a', { href: href(['bills'], { for: tag }) }, userText(tag)))),
+        cell: ({ own }) => h('div', { class: 'row' },
+          lines(own).map(tag => h('a', { href: href(['bills'], { for: tag }) }, userText(tag)))),
       },
       {
         actions: true,
-        cell: ({ owner, own }) => button('Edit', { small: true, 'aria-label': `Edit the tags of ${owner}`, onclick: () => edit(view, owner, own) }),
+        cell: ({ owner, own }) => button('Edit', {
+          small: true, 'aria-label': `Edit the tags of ${owner}`, onclick: () => edit(view, owner, own),
+        }),
       },
     ],
   }));

@@ -11,10 +11,10 @@ const MAX_COLORED_GROUPS = 7;
 /** `per` is how many of the API's units make one that is shown. */
 const METERS = {
   instances: { title: 'Instance time', per: HOUR_SECONDS, format: hours => `${formatNumber(hours, hours < 1 ? 3 : 1)} h` },
-  storage: { title: 'Stored data', per: HOUR_SECONDS, format: byteHours => `${formatBytes(byteHours)}-hours` },
+  storage: { title: 'Stored data', per: HOUR_SECONDS, binary: true, format: byteHours => `${formatBytes(byteHours)}-hours` },
   transactions: { title: 'Requests', per: 1, format: formatNumber },
-  egress: { title: 'Data sent', per: 1, format: formatBytes },
-  ingress: { title: 'Data received', per: 1, format: formatBytes },
+  egress: { title: 'Data sent', per: 1, binary: true, format: formatBytes },
+  ingress: { title: 'Data received', per: 1, binary: true, format: formatBytes },
 };
 
 /** Quantities are whole numbers beyond the exact range of a float, so they are added before they are scaled. */
@@ -25,23 +25,30 @@ const ofMeter = (meter, lines) => lines.filter(line => line.meter === meter);
 
 export async function showUsage(view) {
   const { signal } = view;
-  view.root.append(pageHeader({ title: 'Usage', subtitle: 'What each storage account and each deployment has used. Days are UTC.' }));
+  view.root.append(pageHeader({
+    title: 'Usage', subtitle: 'What each storage account and each deployment has used. Days are UTC.',
+  }));
   const read = per => api.get('/usage', { query: { ...reportQuery(view), per }, signal });
   // The API refuses a report of too many lines; that of the whole month is shorter.
-  const byDayOrTotal = read('day').catch(async error => error.status === 400 ? { ...await read('total'), undated: true } : Promise.reject(error));
+  const byDayOrTotal = read('day').catch(async error =>
+    error.status === 400 ? { ...await read('total'), undated: true } : Promise.reject(error));
   const [usage, keys] = await Promise.all([byDayOrTotal, tagKeys(signal)]);
   const month = usage.from.slice(0, 7);
-  view.root.append(reportToolbar(view, { month, keys }, button('Show the bill', { icon: 'bill', href: href(['bills'], reportQuery(view)) })));
+  view.root.append(reportToolbar(view, { month, keys }, button('Show the bill', {
+    icon: 'bill', href: href(['bills'], reportQuery(view)),
+  })));
   if (usage.lines.length === 0) {
     view.root.append(card({}, emptyState({
-      icon: 'chart', title: `Nothing was counted in ${monthName(month)}`, text: 'Instances, stored data, requests and traffic count as usage.',
+      icon: 'chart', title: `Nothing was counted in ${monthName(month)}`,
+      text: 'Instances, stored data, requests and traffic count as usage.',
     })));
     return;
   }
   const groups = [...Map.groupBy(usage.lines, line => line.group)].map(([name, lines]) => ({ name, lines }))
     .sort((a, b) => a.name.localeCompare(b.name));
   view.root.append(
-    usage.undated ? notice({}, 'There are too many owners for charts by day. Choose one below, or split by a tag.') : charts(usage, groups, signal),
+    usage.undated ? notice({}, 'There are too many owners for charts by day. Choose one below, or split by a tag.')
+      : charts(usage, groups, signal),
     groupsCard(view, usage, groups));
   if (view.query.for) view.root.append(detailsCard(view, usage));
 }
@@ -60,12 +67,15 @@ function charts(usage, groups, signal) {
     { label: 'Others', color: '--muted', lines: ranked.slice(MAX_COLORED_GROUPS).flatMap(group => group.lines) },
   ];
   return h('div', { class: 'usage-charts' }, meters.map(meter => {
-    const { title, format } = METERS[meter];
+    const { title, format, binary } = METERS[meter];
     const series = all.map(one => ({ ...one, lines: ofMeter(meter, one.lines) })).filter(one => one.lines.length > 0);
     const values = series.map(({ lines }) => Map.groupBy(lines, line => Date.parse(line.start)))
       .map(byDay => days.map(day => quantity(meter, byDay.get(day) ?? [])));
+    // Drawn in KiB, MiB and so on, the axis gets round marks.
+    const unit = binary ? 1024 ** Math.floor(Math.log2(Math.max(1, ...values.flat())) / 10) : 1;
     return card({ title, actions: h('span', { class: 'usage-total' }, format(totals[meter])) }, chart({
-      label: `${title} by day`, kind: 'bars', utc: true, height: 160, series, data: [days, ...values], format, signal,
+      label: `${title} by day`, kind: 'bars', utc: true, height: 160, series, signal,
+      data: [days, ...values.map(own => own.map(value => value / unit))], format: value => format(value * unit),
       formatX: millis => new Date(millis).toISOString().slice(0, 10),
     }));
   }));

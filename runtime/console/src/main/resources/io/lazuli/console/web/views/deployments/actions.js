@@ -94,7 +94,8 @@ export function rollBack(live, { version, packageDigest }) {
     async onsubmit(values) {
       const query = changeQuery([['version', version], ...policy(values), ['requestId', requestId]]);
       const { effect } = await api.post(`${live.base}/rollback${query}`, {});
-      begun(live, effect === 'unchanged' ? `Nothing changes: ${live.name} runs this already.` : `Rolling back to version ${version}.`);
+      begun(live, effect === 'unchanged' ? `Nothing changes: ${live.name} runs this already.`
+        : `Rolling back to version ${version}.`);
     },
   });
 }
@@ -132,7 +133,8 @@ export function swap(live) {
 }
 
 export const discardStaged = live => confirmDestroy({
-  title: `Discard the staged version ${live.history.staged}?`, submit: 'Discard', text: 'Its instances stop. The live version goes on.',
+  title: `Discard the staged version ${live.history.staged}?`, submit: 'Discard',
+  text: 'Its instances stop. The live version goes on.',
   recovery: 'You can stage its package again.',
   async action() {
     await api.delete(`${live.base}/staged`);

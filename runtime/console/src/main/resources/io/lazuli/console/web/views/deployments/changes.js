@@ -32,7 +32,10 @@ export const assignments = text => text.split('\n').filter(line => line.trim()).
   return assignment(found[1], found[2], found[3].trim());
 });
 
-export const policyFields = () => h('details', { class: 'more-options' }, h('summary', 'Pace of the update'), h('div', { class: 'stack' },
+const moreOptions = (summary, ...fields) =>
+  h('details', { class: 'more-options' }, h('summary', summary), h('div', { class: 'stack' }, fields));
+
+export const policyFields = () => moreOptions('Pace of the update',
   field({
     label: 'Pause', name: 'pauseAfter', hint: `Instances are replaced in up to ${UPDATE_DOMAINS} groups, the update domains.`,
     options: [{ value: '', label: 'Do not pause' }, ...Array.from({ length: UPDATE_DOMAINS },
@@ -42,10 +45,11 @@ export const policyFields = () => h('details', { class: 'more-options' }, h('sum
   field({
     label: 'Seconds that an instance may take to become ready', name: 'healthTimeoutSeconds', inputmode: 'numeric',
     placeholder: 'The start-timeout of its role',
-  })));
+  }));
 
 /** The pairs for the values of `policyFields`. */
-export const policy = values => ['pauseAfter', 'minReadySeconds', 'healthTimeoutSeconds'].map(name => [name, values[name].trim()]);
+export const policy = values =>
+  ['pauseAfter', 'minReadySeconds', 'healthTimeoutSeconds'].map(name => [name, values[name].trim()]);
 
 /** The value of a key. That of a setting may be a secret, so it is shown only when asked for. */
 export function shownValue(key, value) {

@@ -41,7 +41,8 @@ export async function deployFiles(files, name) {
     fields: [
       h('p', { class: 'muted' }, userText(file.name), `, ${formatBytes(file.size)}, package `, shortDigest(stored.digest)),
       !name && field({
-        label: 'Name', name: 'name', value: stored.name || nameFromFile(file.name), required: true, maxlength: 63, autofocus: true,
+        label: 'Name', name: 'name', value: stored.name || nameFromFile(file.name), required: true, maxlength: 63,
+        autofocus: true,
         hint: 'Lower-case letters, digits and hyphens. If the name exists, you see what would change first.',
       }),
       field({
@@ -86,7 +87,9 @@ async function store(file) {
     const digest = await sha256(file, { signal, onProgress: show('Reading') });
     const base = path`/packages/${digest}`;
     if (!await orMissing(api.get(base, { signal }))) {
-      await upload(apiUrl(base), file, { signal, headers: { 'Content-Type': 'application/java-archive' }, onProgress: show('Sending') });
+      await upload(apiUrl(base), file, {
+        signal, headers: { 'Content-Type': 'application/java-archive' }, onProgress: show('Sending'),
+      });
     }
     const { name } = await api.get(`${base}/name`, { signal });
     element.close();
@@ -95,6 +98,7 @@ async function store(file) {
   } catch (error) {
     setChildren(body, h('p', userText(file.name)),
       h('div', { role: 'alert' }, notice({ tone: 'bad', title: 'The package was not stored' }, sentence(error.message))));
+    cancel.textContent = 'OK';
     return undefined;
   }
 }
@@ -124,7 +128,8 @@ function confirmUpdate({ name, pairs, existing, differences }) {
       policyFields(),
     ],
     async onsubmit(values) {
-      const query = changeQuery([...pairs, ...policy(values), [values.staged ? 'staged' : 'update', true], ['requestId', requestId]]);
+      const query = changeQuery([...pairs, ...policy(values), [values.staged ? 'staged' : 'update', true],
+        ['requestId', requestId]]);
       const { effect, version } = await api.put(path`/deployments/${name}` + query);
       toast(effect === 'unchanged' ? `Nothing changes: ${name} runs this already.`
         : `${values.staged ? 'Staging' : 'Updating to'} version ${version}.`, { tone: 'info' });

@@ -31,20 +31,25 @@ export async function showDeployment(view) {
   const { name } = view.params;
   const [state, subtitle, actions, sections] = [h('span'), h('span'), h('div', { class: 'row' }), h('div')];
   const stale = staleNotice();
-  view.root.append(pageHeader({ title: name, crumbs: [{ label: 'Deployments', href: '#/deployments' }], badge: state, subtitle, actions }));
+  view.root.append(pageHeader({
+    title: name, crumbs: [{ label: 'Deployments', href: '#/deployments' }], badge: state, subtitle, actions,
+  }));
   const live = await follow(name, view.signal, stale);
   const current = TABS.find(tab => tab.id === view.query.tab) ?? TABS[0];
   const stopped = h('div', { class: 'live-slot' });
   live.watch(() => {
     const { deployment, instances, history } = live;
     patch(state, deploymentBadge(deployment, instances, history.update));
-    patch(subtitle, history.current > 0 && [`Version ${history.current} · package `, shortDigest(deployment.packageDigest), ' · '],
+    patch(subtitle,
+      history.current > 0 && [`Version ${history.current} · package `, shortDigest(deployment.packageDigest), ' · '],
       'created ', timeAgo(deployment.createdAtMillis));
     patch(actions, !deployment.removing && [
       deployment.stopped ? button('Start', { icon: 'play', onclick: () => start(live) })
         : button('Stop', { icon: 'stop', onclick: () => void stop(live) }),
       button('Remove', { icon: 'trash', onclick: () => void remove(live) }),
-      button('Update', { icon: 'upload', kind: !history.update && !history.staged && 'primary', onclick: () => choosePackage(name) }),
+      button('Update', {
+        icon: 'upload', kind: !history.update && !history.staged && 'primary', onclick: () => choosePackage(name),
+      }),
     ]);
     patch(stopped, deployment.missingSettings?.length > 0 && notice({
       tone: 'warn', title: 'It cannot start without these settings',

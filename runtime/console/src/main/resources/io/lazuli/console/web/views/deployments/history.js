@@ -5,7 +5,8 @@ import { capitalized, shortDigest, stateBadge } from './parts.js';
 const CAUSES = { deploy: 'Deploy', set: 'Change of settings', rollback: 'Rollback', stage: 'Staging', swap: 'Swap' };
 
 export async function historyTab(view, live) {
-  const standing = version => version === live.history.current ? badge('Live', 'info') : version === live.history.staged && badge('Staged');
+  const standing = version => version === live.history.current ? badge('Live', 'info')
+    : version === live.history.staged && badge('Staged');
   const canReturnTo = ({ version, outcome, cause }) =>
     outcome === 'succeeded' && cause !== 'stage' && version !== live.history.current && !live.history.update;
   const versions = table({
@@ -18,16 +19,20 @@ export async function historyTab(view, live) {
       {
         title: 'Outcome',
         cell: ({ outcome, error }) =>
-          h('div', stateBadge(capitalized(outcome)), error && h('div', { class: 'muted small wrap instance-error' }, error)),
+          h('div', outcome === 'running' ? badge('Under way', 'info') : stateBadge(capitalized(outcome)),
+            error && h('div', { class: 'muted small wrap instance-error' }, error)),
       },
       {
         actions: true,
         cell: entry => canReturnTo(entry) && button('Roll back', {
-          icon: 'undo', small: true, 'aria-label': `Roll back to version ${entry.version}`, onclick: () => void rollBack(live, entry),
+          icon: 'undo', small: true, 'aria-label': `Roll back to version ${entry.version}`,
+          onclick: () => void rollBack(live, entry),
         }),
       },
     ],
   });
   live.watch(() => versions.update(live.history.versions.toReversed()));
-  return card({ title: 'Versions', subtitle: 'The last ten, among them always the last two that were live.', flush: true }, versions);
+  return card({
+    title: 'Versions', subtitle: 'The last ten, among them always the last two that were live.', flush: true,
+  }, versions);
 }

@@ -16,7 +16,9 @@ export async function search(text, signal) {
   const named = deployments.filter(({ name }) => matches(name)).sort((a, b) => a.name.length - b.name.length);
   const others = deployments.filter(({ name }) => !matches(name));
   return [
-    ...named.map(({ name, roles }) => ({ title: name, detail: roles.map(role => role.name).join(', '), href: deploymentHref(name) })),
+    ...named.map(({ name, roles }) => ({
+      title: name, detail: roles.map(role => role.name).join(', '), href: deploymentHref(name),
+    })),
     ...others.flatMap(({ name, roles }) => roles.filter(role => matches(`${name} ${role.name}`)).map(role => ({
       title: `${name}/${role.name}`, detail: role.kind === 'job' ? 'Job' : 'Role',
       href: deploymentHref(name, { tab: role.kind === 'job' ? 'jobs' : null }),

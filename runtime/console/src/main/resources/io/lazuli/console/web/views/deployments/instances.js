@@ -14,7 +14,8 @@ export async function instancesTab(view, live) {
       { title: 'Addresses', cell: ({ urls }) => urls?.length ? h('div', urls.map(url => h('div', address(url)))) : '–' },
       {
         actions: true,
-        cell: ({ name, kind }) => kind === 'job' ? button('Runs', { small: true, href: deploymentHref(live.name, { tab: 'jobs' }) })
+        cell: ({ name, kind }) => kind === 'job'
+          ? button('Runs', { small: true, href: deploymentHref(live.name, { tab: 'jobs' }) })
           : button('Scale', { small: true, 'aria-label': `Scale ${name}`, onclick: () => void scale(live, name) }),
       },
     ],
@@ -23,7 +24,10 @@ export async function instancesTab(view, live) {
     label: 'Instances', key: instance => `${instanceName(instance)} ${instance.staged} ${instance.version}`,
     empty: emptyState({ icon: 'deployment', title: 'No instances', text: 'It is stopped, scaled to 0, or has only jobs.' }),
     columns: [
-      { title: 'Instance', cell: instance => [h('span', { class: 'wrap' }, instanceName(instance)), instance.staged && [' ', badge('Staged')]] },
+      {
+        title: 'Instance', cell: instance =>
+          [h('span', { class: 'wrap' }, instanceName(instance)), instance.staged && [' ', badge('Staged')]],
+      },
       { title: 'State', cell: instance => h('div', stateBadge(instance.state), lastError(instance)) },
       { title: 'Since', class: 'nowrap', cell: ({ sinceMillis }) => timeAgo(sinceMillis) },
       { title: 'Node', class: 'nowrap', cell: ({ node, pid }) => h('span', { title: pid && `Process ${pid}` }, node ?? '–') },
@@ -32,9 +36,12 @@ export async function instancesTab(view, live) {
       {
         actions: true,
         cell: instance => [
-          button('Logs', { small: true, kind: 'quiet', 'aria-label': `Logs of ${instanceName(instance)}`, href: logsHref(instance) }),
+          button('Logs', {
+            small: true, kind: 'quiet', 'aria-label': `Logs of ${instanceName(instance)}`, href: logsHref(instance),
+          }),
           !instance.staged && button('Restart', {
-            small: true, kind: 'quiet', 'aria-label': `Restart ${instanceName(instance)}`, onclick: () => void restart(live, instance),
+            small: true, kind: 'quiet', 'aria-label': `Restart ${instanceName(instance)}`,
+            onclick: () => void restart(live, instance),
           }),
         ],
       },

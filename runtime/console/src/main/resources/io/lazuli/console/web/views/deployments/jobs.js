@@ -3,8 +3,8 @@ import { api, path } from '../../api.js';
 import { navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import {
-  badge, button, card, confirmDestroy, emptyState, facts, field, formDialog, formatDuration, formatTime, h, notice, patch, sentence,
-  table, timeAgo, toast,
+  badge, button, card, confirmDestroy, emptyState, facts, field, formDialog, formatDuration, formatTime, h, notice, patch,
+  sentence, table, timeAgo, toast,
 } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
 import { newRequestId } from './changes.js';
@@ -19,7 +19,8 @@ const TRIGGERS = { Manual: 'By hand', Schedule: 'Schedule', Update: 'Update' };
 const runName = ({ role, number }) => `${role}/${number}`;
 const runPath = (live, { role, number }) => live.base + path`/jobs/${role}/runs/${number}`;
 const runHref = (live, run) => deploymentHref(live.name, { tab: 'jobs', run: runName(run) });
-const took = ({ startedAtMillis, endedAtMillis }) => formatDuration(startedAtMillis && endedAtMillis && endedAtMillis - startedAtMillis);
+const took = ({ startedAtMillis, endedAtMillis }) =>
+  formatDuration(startedAtMillis && endedAtMillis && endedAtMillis - startedAtMillis);
 const trigger = run => `${TRIGGERS[run.trigger] ?? run.trigger}${run.attempt > 1 ? `, attempt ${run.attempt}` : ''}`;
 
 export const jobsTab = (view, live) => view.query.run ? showRun(view, live) : showJobs(view, live);
@@ -28,7 +29,9 @@ async function showJobs(view, live) {
   const stale = staleNotice();
   const jobs = table({
     label: 'Jobs', key: ({ role }) => role,
-    empty: emptyState({ icon: 'clock', title: 'No jobs', text: 'A job is a role that ends, such as a migration or a nightly report.' }),
+    empty: emptyState({
+      icon: 'clock', title: 'No jobs', text: 'A job is a role that ends, such as a migration or a nightly report.',
+    }),
     columns: [
       { title: 'Job', cell: ({ role }) => h('span', { class: 'wrap' }, role) },
       {
@@ -36,10 +39,15 @@ async function showJobs(view, live) {
         cell: ({ schedule, timeZone, beforeUpdate }) => schedule ? h('span', h('code', schedule), ` ${timeZone}`)
           : beforeUpdate ? 'Before an update' : 'By hand',
       },
-      { title: 'Next run', cell: ({ nextMillis, overdue }) => overdue ? badge('Waits for another run', 'warn') : timeAgo(nextMillis) },
+      {
+        title: 'Next run', cell: ({ nextMillis, overdue }) =>
+          overdue ? badge('Waits for another run', 'warn') : timeAgo(nextMillis),
+      },
       {
         actions: true,
-        cell: ({ role }) => button('Run', { icon: 'play', small: true, 'aria-label': `Run ${role}`, onclick: () => startRun(live, role) }),
+        cell: ({ role }) => button('Run', {
+          icon: 'play', small: true, 'aria-label': `Run ${role}`, onclick: () => startRun(live, role),
+        }),
       },
     ],
   });
@@ -49,7 +57,8 @@ async function showJobs(view, live) {
       { title: 'Run', cell: run => h('a', { href: runHref(live, run), class: 'wrap' }, runName(run)) },
       {
         title: 'State',
-        cell: ({ state, error }) => h('div', stateBadge(state), error && h('div', { class: 'muted small wrap instance-error' }, error)),
+        cell: ({ state, error }) =>
+          h('div', stateBadge(state), error && h('div', { class: 'muted small wrap instance-error' }, error)),
       },
       { title: 'Exit code', align: 'right', cell: ({ exitCode }) => exitCode ?? '–' },
       { title: 'Trigger', cell: trigger },
@@ -70,6 +79,7 @@ async function showJobs(view, live) {
 async function showRun(view, live) {
   const [role, number] = view.query.run.split('/');
   const pane = logPane({ label: 'Log of the run' });
+  pane.classList.add('of-run');
   const [actions, summary] = [h('div', { class: 'row' }), h('div', { class: 'stack' })];
   const stale = staleNotice();
   const complete = new AbortController();
@@ -93,9 +103,12 @@ async function showRun(view, live) {
     }
   }
 
-  await poll(read, { signal: AbortSignal.any([view.signal, complete.signal]), everyMillis: RUN_POLL_MILLIS, onError: stale.show });
+  await poll(read, {
+    signal: AbortSignal.any([view.signal, complete.signal]), everyMillis: RUN_POLL_MILLIS, onError: stale.show,
+  });
   requestAnimationFrame(pane.toEnd);
-  return [stale, card({ title: h('span', { class: 'wrap' }, `Run ${role}/${number}`), actions }, summary), card({ flush: true }, pane)];
+  return [stale, card({ title: h('span', { class: 'wrap' }, `Run ${role}/${number}`), actions }, summary),
+    card({ flush: true }, pane)];
 }
 
 const runFacts = (live, run) => facts([
@@ -104,7 +117,8 @@ const runFacts = (live, run) => facts([
   ['Trigger', `${trigger(run)}, with version ${run.version}`],
   run.startedAtMillis && ['Started', `${formatTime(run.startedAtMillis)}${run.node ? ` on ${run.node}` : ''}`],
   run.startedAtMillis && run.endedAtMillis && ['Took', took(run)],
-  run.retriedAs && ['Tried again as', h('a', { href: runHref(live, { ...run, number: run.retriedAs }) }, `${run.role}/${run.retriedAs}`)],
+  run.retriedAs && ['Tried again as',
+    h('a', { href: runHref(live, { ...run, number: run.retriedAs }) }, `${run.role}/${run.retriedAs}`)],
 ]);
 
 async function startRun(live, role, given = []) {

@@ -15,7 +15,9 @@ export async function showList(view) {
   const list = pagedTable(view, {
     label: 'Deployments', key: ({ name }) => name, empty: emptyState({ icon: 'search', title: 'No deployment matches' }),
     columns: [
-      { title: 'Name', cell: ({ name, roles }) => [h('a', { href: deploymentHref(name), class: 'wrap' }, name), roleNames(roles)] },
+      {
+        title: 'Name', cell: ({ name, roles }) => [h('a', { href: deploymentHref(name), class: 'wrap' }, name), roleNames(roles)],
+      },
       { title: 'State', cell: deployment => deploymentBadge(deployment, instances.get(deployment.name) ?? []) },
       { title: 'Ready', class: 'nowrap', cell: readyText },
       { title: 'Address', cell: mainAddress },

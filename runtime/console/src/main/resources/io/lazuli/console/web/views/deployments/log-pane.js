@@ -16,7 +16,9 @@ export function logPane({ label, withSources }) {
   const lines = h('div');
   const note = h('p', { class: 'log-note muted' });
   // A busy log must not be read out line by line.
-  const element = h('div', { class: 'log-pane mono', role: 'log', 'aria-live': 'off', 'aria-label': label, tabindex: 0 }, lines, note);
+  const element = h('div', {
+    class: 'log-pane mono', role: 'log', 'aria-live': 'off', 'aria-label': label, tabindex: 0,
+  }, lines, note);
   const kept = [];
   const colors = new Map();
   let chars = 0;
@@ -29,7 +31,8 @@ export function logPane({ label, withSources }) {
     return h('div', { class: ['log-line', `level-${level.toLowerCase()}`] },
       stamp && h('time', { datetime: stamp, title: formatTime(stamp) }, shortTime(stamp)),
       withSources && h('span', { class: 'log-source', style: { 'border-color': colors.get(source) } }, source),
-      h('span', { class: 'log-text' }, !['', 'OUT', 'GAP'].includes(level) && h('span', { class: 'log-level' }, `${level} `), h('bdi', text)));
+      h('span', { class: 'log-text' }, !['', 'OUT', 'GAP'].includes(level) && h('span', { class: 'log-level' }, `${level} `),
+        h('bdi', text)));
   }
 
   function settle() {

@@ -20,7 +20,8 @@ export async function logsTab(view, live) {
 
   live.watch(() => {
     const roles = [...Map.groupBy(instances(), instance => instance.role)];
-    const values = roles.flatMap(([role, own]) => [...own.length > 1 && roles.length > 1 ? [role] : [], ...own.map(instanceName)]);
+    const values = roles.flatMap(([role, own]) =>
+      [...own.length > 1 && roles.length > 1 ? [role] : [], ...own.map(instanceName)]);
     patch(choice, [...new Set(['', ...values, chosen])].map(value =>
       h('option', { value }, value.includes('/') ? value : value ? `All of ${value}` : 'All instances')));
     if (choice.value !== chosen) choice.value = chosen;
@@ -31,14 +32,16 @@ export async function logsTab(view, live) {
     const wanted = instances().filter(instance => instance.node && ['', instance.role, instanceName(instance)].includes(chosen));
     const { records, failures } = await feed.read(wanted.slice(0, MAX_FOLLOWED_INSTANCES));
     pane.add(records);
-    pane.explain(wanted.length > 0 ? 'Nothing has been written yet. New lines appear here.' : 'No instance runs, so there is no log to read.');
+    pane.explain(wanted.length > 0 ? 'Nothing has been written yet. New lines appear here.'
+      : 'No instance runs, so there is no log to read.');
     const [first, ...others] = failures;
     patch(problems,
       first && notice({
-        tone: 'warn', title: `The log of ${first.name}${others.length ? ` and ${plural(others.length, 'other')}` : ''} cannot be read now`,
+        tone: 'warn',
+        title: `The log of ${first.name}${others.length ? ` and ${plural(others.length, 'other')}` : ''} cannot be read now`,
       }, sentence(first.error.message)),
       wanted.length > MAX_FOLLOWED_INSTANCES
-        && notice({}, `These are the first ${MAX_FOLLOWED_INSTANCES} of ${wanted.length} instances. Choose another one to see its log.`));
+        && notice({}, `These are the first ${MAX_FOLLOWED_INSTANCES} of ${wanted.length} instances. Choose one to see it.`));
   }
 
   const filter = filterField({
@@ -53,6 +56,7 @@ export async function logsTab(view, live) {
   poll(read, { signal: view.signal, everyMillis: POLL_MILLIS }).catch(error => pane.explain(sentence(error.message)));
   return [
     h('div', { class: 'toolbar' }, choice, filter, h('span', { class: 'spacer' }), pause), problems, card({ flush: true }, pane),
-    h('p', { class: 'muted small' }, `The page keeps the last ${formatNumber(MAX_RECORDS)} lines, and the filter searches those.`),
+    h('p', { class: 'muted small' },
+      `The page keeps the last ${formatNumber(MAX_RECORDS)} lines, and the filter searches those.`),
   ];
 }

@@ -17,7 +17,7 @@ export const capitalized = word => word[0].toUpperCase() + word.slice(1);
 /** For the state of an instance or a run. */
 export const stateBadge = state => badge(state, TONES[state]);
 
-export const shortDigest = digest => h('code', { title: digest }, digest.slice(0, SHOWN_DIGEST_CHARS));
+export const shortDigest = digest => h('code', { title: digest, class: 'nowrap' }, digest.slice(0, SHOWN_DIGEST_CHARS));
 
 export const isTroubled = instance => ['Cycling', 'Failed', 'Unhealthy', 'Unreachable'].includes(instance.state)
   || instance.state === 'Pending' && Boolean(instance.lastError);
@@ -31,7 +31,9 @@ export function deploymentBadge(deployment, instances, update) {
   const { ready, wanted } = readiness(deployment);
   if (deployment.removing) return badge('Removing', 'warn');
   if (deployment.stopped) return badge('Stopped');
-  if (update) return { paused: badge('Update paused', 'warn'), reverting: badge('Reverting', 'warn') }[update.stage] ?? badge('Updating', 'info');
+  if (update?.stage === 'paused') return badge('Update paused', 'warn');
+  if (update?.stage === 'reverting') return badge('Undoing an update', 'warn');
+  if (update) return badge('Updating', 'info');
   if (instances.some(isTroubled)) return ready > 0 ? badge('Degraded', 'warn') : badge('Failing', 'bad');
   if (ready < wanted) return badge('Starting', 'info');
   return wanted > 0 ? badge('Running', 'ok') : badge('Idle');

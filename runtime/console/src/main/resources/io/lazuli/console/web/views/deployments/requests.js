@@ -1,8 +1,8 @@
 import { api } from '../../api.js';
 import { poll } from '../../live.js';
 import {
-  badge, card, emptyState, filterField, formatDuration, formatNumber, formatPercent, formatTime, h, notice, patch, plural, stat, stats,
-  userText,
+  badge, card, emptyState, filterField, formatDuration, formatNumber, formatPercent, formatTime, h, notice, patch, plural, stat,
+  stats, userText,
 } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
 import { pauseSwitch, staleNotice } from './parts.js';
@@ -18,17 +18,26 @@ export async function requestsTab(view, live) {
   const pause = pauseSwitch();
   const stale = staleNotice();
   const silent = h('div', { class: 'live-slot' });
-  const [count, errors, median, slow] = ['Recent requests', 'Server errors', 'Median time', '95th percentile'].map(label => stat({ label }));
+  const [count, errors, median, slow] =
+    ['Recent requests', 'Server errors', 'Median time', '95th percentile'].map(label => stat({ label }));
   const list = pagedTable(view, {
     label: 'Requests', key: request => request.serial,
-    empty: emptyState({ icon: 'events', title: 'No requests', text: 'Requests to its addresses appear here, if they match the filter.' }),
+    empty: emptyState({
+      icon: 'events', title: 'No requests', text: 'Requests to its addresses appear here, if they match the filter.',
+    }),
     columns: [
       { title: 'Request', cell: ({ method, path }) => h('span', { class: 'mono' }, `${method} `, userText(path)) },
       { title: 'Status', cell: ({ status }) => badge(status, statusTone(status)) },
       { title: 'Took', align: 'right', class: 'nowrap', cell: ({ durationMicros }) => formatDuration(durationMicros / 1000) },
       { title: 'Instance', class: 'nowrap', cell: ({ instance }) => instance || '–' },
-      { title: 'Time', class: 'nowrap', cell: ({ atMillis }) => h('span', { title: formatTime(atMillis) }, formatTime(atMillis).slice(11)) },
-      { title: 'Request id', hideOnPhone: true, cell: ({ requestId }) => h('span', { class: 'mono muted small request-id' }, requestId) },
+      {
+        title: 'Time', class: 'nowrap',
+        cell: ({ atMillis }) => h('span', { title: formatTime(atMillis) }, formatTime(atMillis).slice(11)),
+      },
+      {
+        title: 'Request id', hideOnPhone: true,
+        cell: ({ requestId }) => h('span', { class: 'mono muted small request-id' }, requestId),
+      },
     ],
   });
 
@@ -38,8 +47,12 @@ export async function requestsTab(view, live) {
     const millis = shown.map(request => request.durationMicros / 1000).sort((a, b) => a - b);
     const percentile = fraction => formatDuration(millis[Math.ceil(fraction * millis.length) - 1]);
     const failed = shown.filter(({ status }) => status >= 500).length;
-    count.update({ value: formatNumber(shown.length), hint: shown.length > 0 ? `since ${formatTime(shown.at(-1).atMillis)}` : '' });
-    errors.update({ value: formatNumber(failed), tone: failed > 0 && 'bad', hint: failed > 0 ? formatPercent(failed / shown.length) : '' });
+    count.update({
+      value: formatNumber(shown.length), hint: shown.length > 0 ? `since ${formatTime(shown.at(-1).atMillis)}` : '',
+    });
+    errors.update({
+      value: formatNumber(failed), tone: failed > 0 && 'bad', hint: failed > 0 ? formatPercent(failed / shown.length) : '',
+    });
     median.update({ value: percentile(0.5) });
     slow.update({ value: percentile(0.95) });
     list.update(shown);
@@ -50,7 +63,8 @@ export async function requestsTab(view, live) {
     const page = await api.get(`${live.base}/requests`, { query: { marker, maxPerGateway: MAX_REQUESTS }, signal: view.signal });
     marker = page.nextMarker;
     const fresh = page.requests.map(one => ({
-      ...one, serial: serial++, searched: `${one.method} ${one.path} ${one.status} ${one.instance} ${one.requestId}`.toLowerCase(),
+      ...one, serial: serial++,
+      searched: `${one.method} ${one.path} ${one.status} ${one.instance} ${one.requestId}`.toLowerCase(),
     }));
     requests = [...fresh.reverse(), ...requests].sort((a, b) => b.atMillis - a.atMillis).slice(0, MAX_REQUESTS);
     stale.show();
@@ -68,7 +82,7 @@ export async function requestsTab(view, live) {
   });
   await poll(read, { signal: view.signal, onError: stale.show });
   return [
-    stats(count, errors, median, slow), h('div', { class: 'toolbar' }, filter, h('span', { class: 'spacer' }), pause), stale, silent,
-    card({ flush: true }, list),
+    stats(count, errors, median, slow), h('div', { class: 'toolbar' }, filter, h('span', { class: 'spacer' }), pause),
+    stale, silent, card({ flush: true }, list),
   ];
 }

@@ -54,7 +54,9 @@ const settingsTable = (view, live, rows) => pagedTable(view, {
       actions: true,
       cell: row => [
         row.value !== undefined
-          && button('Reset', { small: true, kind: 'quiet', 'aria-label': `Reset ${row.key}`, onclick: () => void reset(live, row) }),
+          && button('Reset', {
+            small: true, kind: 'quiet', 'aria-label': `Reset ${row.key}`, onclick: () => void reset(live, row),
+          }),
         button('Change', { small: true, 'aria-label': `Change ${row.key}`, onclick: () => void change(live, row) }),
       ],
     },
@@ -76,7 +78,8 @@ function change(live, { role, property, key, value }) {
         field({ label: 'Name', name: 'name', required: true, mono: true }),
       ],
       field({
-        label: 'Value', name: 'value', value, mono: true, autofocus: Boolean(key), hint: HINTS[property],
+        label: 'Value', name: 'value', value, mono: true, autofocus: Boolean(key),
+        hint: HINTS[property] ?? 'It takes the place of the value in the package, also if it is empty.',
         ...value?.includes('\n') && { type: 'textarea' },
       }),
       policyFields(),
@@ -89,7 +92,8 @@ function change(live, { role, property, key, value }) {
 }
 
 const reset = (live, { key, property }) => confirmDestroy({
-  title: 'Return to the value of the package?', names: [key], submit: 'Reset', text: 'The value that was set by hand goes, by an update.',
+  title: 'Return to the value of the package?', names: [key], submit: 'Reset',
+  text: 'The value that was set by hand goes, by an update.',
   recovery: property === 'instances' ? 'You can scale the role again.' : 'A rollback brings it back.',
   action: () => set(live, [['unset', key]]),
 });

@@ -39,7 +39,8 @@ function progressCard(live, update, { cause, outcome, error }) {
   const title = reverting ? `Undoing version ${version}${outcome === 'failed' ? ', which has failed' : ''}`
     : stage === 'paused' ? `The update to version ${version} is paused` : `${DOINGS[cause] ?? DOINGS.deploy} version ${version}`;
   const subtitle = {
-    migrating: ['The jobs of before-update are running. ', h('a', { href: deploymentHref(live.name, { tab: 'jobs' }) }, 'Show their runs')],
+    migrating: ['The jobs of before-update are running. ',
+      h('a', { href: deploymentHref(live.name, { tab: 'jobs' }) }, 'Show their runs')],
     paused: error ? 'It has failed and cannot be undone. Resume it, or update with a mended package.'
       : `${Math.min(step, steps.length)} of ${plural(steps.length, 'step')} done. It waits for you.`,
     reverting: 'The steps are undone, the last one first.',
@@ -85,5 +86,6 @@ function stagedNotice(live) {
     title: `Version ${staged} is staged`,
     actions: [button('Discard', { small: true, onclick: () => void discardStaged(live) }),
       button('Swap', { small: true, kind: 'primary', onclick: () => void swap(live) })],
-  }, `${ready} of ${plural(live.staged.length, 'instance')} ready. `, stagedRoles.flatMap(role => role.urls).map(url => [address(url), ' ']));
+  }, `${ready} of ${plural(live.staged.length, 'instance')} ready. `,
+    stagedRoles.flatMap(role => role.urls).map(url => [address(url), ' ']));
 }
