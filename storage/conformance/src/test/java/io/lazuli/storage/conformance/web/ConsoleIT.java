@@ -37,6 +37,9 @@ class ConsoleIT {
     @Nested
     class Billing extends BillingTests {}
 
+    @Nested
+    class Blobs extends BlobTests {}
+
     /** Last, because it kills a node. */
     @Nested
     @Order(Integer.MAX_VALUE)
