@@ -57,7 +57,7 @@ abstract class BlobTests extends ConsoleTests {
 
         button("Roll key 1").click();
         dialogButton("Roll key").click();
-        assertThat(toasts()).containsText("Key 1 was replaced");
+        assertThat(dialog()).hasCount(0);
         assertNotEquals(key, api("GET", "/accounts/blobkeys/keys", null).get("key1").asText());
         assertThat(page.locator("main")).not().containsText(key);
 
@@ -116,7 +116,8 @@ abstract class BlobTests extends ConsoleTests {
         assertThat(dialog()).containsText("2 blobs");
         dialog().getByLabel("to confirm").fill("delete");
         dialogButton("Delete").click();
-        assertThat(toasts()).containsText("Deleted 2 blobs");
+        assertThat(link("trip")).hasCount(0);
+        assertThat(dialog()).hasCount(0);
         assertEquals(List.of("trips"), names(container));
 
         page.keyboard().press("/");
@@ -199,7 +200,9 @@ abstract class BlobTests extends ConsoleTests {
         api("PUT", "/accounts/blobkeeper/blob-settings?versioning=true&containerRetentionDays=3", null);
         BlobContainerClient container = service(
                 api("GET", "/accounts/blobkeeper/connection-string", null).get("connectionString").asText()).createBlobContainer("kept");
-        container.getBlobClient("a.txt").upload(BinaryData.fromString("first"));
+        // A node follows changed settings a little later.
+        page.waitForCondition(() -> container.getBlobClient("a.txt").getBlockBlobClient()
+                .upload(BinaryData.fromString("first"), true).getVersionId() != null);
         open("/storage/blobkeeper/containers/kept");
         button("Delete a.txt").click();
         assertThat(dialog()).containsText("stays as a version");

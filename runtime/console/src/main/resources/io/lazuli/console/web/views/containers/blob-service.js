@@ -14,6 +14,7 @@ export const WITH_DELETED = 'deleted,deletedwithversions';
 const stateQuery = blob => ({ snapshot: blob.snapshot, versionid: blob.formerVersion });
 export const blobUrl = (blob, query) =>
   storageUrl(blob.account, 'blob', `${blob.container}/${blob.name}`, { ...stateQuery(blob), ...query });
+export const downloadLink = blob => ({ href: blobUrl(blob, { 'lazuli-download': 1 }), download: '' });
 export const currentOf = ({ account, container, name }) => ({ account, container, name });
 export const isFormer = blob => Boolean(blob.snapshot || blob.formerVersion);
 

@@ -5,8 +5,8 @@ import {
   badge, button, card, facts, formatBytes, formatNumber, formatTime, h, loaded, notice, pageHeader, tabs, userText,
 } from '../../ui/index.js';
 import { askToDelete } from './blob-actions.js';
-import { blobUrl, currentOf, findBlob, isFormer, listHistory } from './blob-service.js';
-import { history } from './history.js';
+import { currentOf, downloadLink, findBlob, isFormer, listHistory } from './blob-service.js';
+import { historyOf } from './history.js';
 import { askForLink } from './link-dialog.js';
 import { blobHref, folderCrumbs, folderHref, folderOf, visible } from './places.js';
 import { preview } from './preview.js';
@@ -36,7 +36,7 @@ export async function showBlob(view) {
       { id: 'overview', label: 'Overview', href: blobHref(blob) },
       { id: 'history', label: 'Versions and snapshots', href: blobHref(blob, { tab: 'history' }) },
     ], tab === 'history' ? tab : 'overview', 'Blob'),
-    tab === 'history' ? loaded(() => history(view, wanted, blob)) : overview(blob, view.signal));
+    tab === 'history' ? loaded(() => historyOf(view, wanted, blob)) : overview(blob, view.signal));
 }
 
 /** A blob that is deleted may have left something that can be restored. */
@@ -46,7 +46,7 @@ async function showRemains(view, wanted) {
     throw new ApiError(404, 'BlobNotFound', `There is no such ${wanted.snapshot ? 'snapshot' : wanted.formerVersion ? 'version' : 'blob'}.`);
   }
   view.root.append(notice({ tone: 'warn', title: 'This blob is deleted' }, 'You can restore it from what is listed below.'),
-    await history(view, wanted));
+    await historyOf(view, wanted));
 }
 
 const actions = (view, blob) => [
@@ -58,7 +58,7 @@ const actions = (view, blob) => [
     button('Share', { icon: 'link', onclick: () => askForLink(blob) }),
   ],
   blob.properties.AccessTier !== 'Archive'
-    && button('Download', { icon: 'download', kind: 'primary', href: blobUrl(blob, { 'lazuli-download': 1 }), download: '' }),
+    && button('Download', { icon: 'download', kind: 'primary', ...downloadLink(blob) }),
 ];
 
 const overview = (blob, signal) => h('div', { class: 'blob-overview' },

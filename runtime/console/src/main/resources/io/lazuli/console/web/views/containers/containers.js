@@ -1,6 +1,6 @@
 /** The containers of an account. */
 import { navigate } from '../../links.js';
-import { badge, button, card, confirmDestroy, emptyState, field, formDialog, pager, plural, table, timeAgo, toast } from '../../ui/index.js';
+import { badge, button, confirmDestroy, field, formDialog, plural, timeAgo, toast } from '../../ui/index.js';
 import { accountFrame } from '../storage/frame.js';
 import { protectionOf } from '../storage/protection.js';
 import { createContainer, deleteContainer, listContainers, restoreContainer } from './blob-service.js';
@@ -13,23 +13,26 @@ const NAME = /^(\$root|\$web|(?=.{3,63}$)[a-z0-9]+(-[a-z0-9]+)*)$/;
 const PUBLIC = { blob: 'Public blobs', container: 'Public blobs and list' };
 export const LOGS = '$logs';
 
-export function showContainers(view) {
+export async function showContainers(view) {
   const { account } = view.params;
   const create = kind => button('New container', { icon: 'plus', kind, onclick: () => askToCreate(view) });
-  const { toolbar, list } = filteredListing(view, 'Filter containers', async signal => {
-    const { filter, marker, deleted } = view.query;
-    const page = await listContainers(account, { prefix: filter?.trim().toLowerCase(), marker, deleted, max: PAGE_CONTAINERS, signal });
-    const empty = filter || marker || page.next ? { icon: 'search', title: 'No containers found', text: 'Names are matched from their start.' }
-      : { icon: 'container', title: 'No containers yet', text: 'A container holds blobs: files of any kind and size.', action: create() };
-    return [
-      card({ flush: true }, table({ label: 'Containers', rows: page.entries, columns: columns(list), empty: emptyState(empty) })),
-      pager(view, { next: page.next }),
-    ];
+  const list = filteredListing(view, {
+    label: 'Containers', key: entry => `${entry.container}/${entry.version}`, columns: columns(() => list.reload()),
+    async load(signal) {
+      const { filter, marker, deleted } = view.query;
+      const prefix = filter?.trim().toLowerCase();
+      const { entries, next } = await listContainers(account, { prefix, marker, deleted, max: PAGE_CONTAINERS, signal });
+      const empty = filter || marker || next
+        ? { icon: 'search', title: 'No containers found', text: 'Names are matched from their start.' }
+        : { icon: 'container', title: 'No containers yet', text: 'A container holds files of any size.', action: create() };
+      return { rows: entries, next, empty };
+    },
   });
-  view.root.append(...accountFrame(account, 'containers', { actions: create('primary') }), toolbar, list);
+  view.root.append(...accountFrame(account, 'containers', { actions: create('primary') }), list);
+  await list.reload();
 }
 
-const columns = list => [
+const columns = reload => [
   {
     title: 'Name',
     cell: entry => nameCell('container', entry.container, !entry.deleted && folderHref(entry),
@@ -41,9 +44,11 @@ const columns = list => [
   {
     actions: true,
     cell: entry => entry.deleted
-      ? button('Restore', { icon: 'undo', small: true, 'aria-label': `Restore ${entry.container}`, onclick: () => restore(entry, list) })
+      ? button('Restore', {
+        icon: 'undo', small: true, 'aria-label': `Restore ${entry.container}`, onclick: () => restore(entry).then(reload),
+      })
       : entry.container !== LOGS
-        && rowButton(`Delete ${entry.container}`, 'trash', { onclick: async () => await askToDelete(entry) && list.reload() }),
+        && rowButton(`Delete ${entry.container}`, 'trash', { onclick: async () => await askToDelete(entry) && reload() }),
   },
 ];
 
@@ -85,8 +90,7 @@ async function askToDelete(place) {
   });
 }
 
-async function restore(entry, list) {
+async function restore(entry) {
   await restoreContainer(entry);
   toast(`Restored the container ${entry.container}.`);
-  await list.reload();
 }

@@ -1,9 +1,9 @@
 /** A container, or one folder of it: its blobs and folders, a page at a time. */
 import {
-  acceptDrops, badge, button, card, debounce, emptyState, formatBytes, h, pageHeader, pager, plural, setChildren, table, timeAgo,
+  acceptDrops, badge, button, debounce, formatBytes, h, pageHeader, plural, setChildren, timeAgo,
 } from '../../ui/index.js';
 import { askToDelete, askToRestore, isDeleted } from './blob-actions.js';
-import { blobUrl, currentOf, listBlobs, WITH_DELETED } from './blob-service.js';
+import { currentOf, downloadLink, listBlobs, WITH_DELETED } from './blob-service.js';
 import { LOGS } from './containers.js';
 import { askForLink } from './link-dialog.js';
 import { filteredListing, rowButton } from './listing.js';
@@ -14,7 +14,7 @@ import { uploadEvents } from './uploads.js';
 const PAGE_ENTRIES = 100;
 const REFRESH_AFTER_UPLOAD_MILLIS = 400;
 
-export function showFolder(view) {
+export async function showFolder(view) {
   const place = view.params;
   const folder = folderOf(view.query.prefix ?? '');
   // A link may have any prefix. What follows its last slash is a filter.
@@ -24,36 +24,37 @@ export function showFolder(view) {
   const selection = h('div', { class: 'selection-bar row', hidden: true });
   const changing = change => async () => await change() && !view.signal.aborted && list.reload();
 
-  const { toolbar, list } = filteredListing(view, 'Filter blobs', async signal => {
-    const { filter = '', marker, deleted } = view.query;
-    selection.hidden = true;
-    const page = await listBlobs(place, {
-      prefix: folder + filter, folders: true, include: deleted && WITH_DELETED, marker, max: PAGE_ENTRIES, signal,
-    });
-    selection.hidden = true;
-    const rows = page.entries.toSorted((a, b) => Boolean(b.folder) - Boolean(a.folder));
-    return [
-      card({ flush: true }, table({
-        label: 'Blobs', rows, rowLabel: entry => labelOf(entry, folder), columns: columns(view, folder, changing),
-        onselect: chosen => showSelection(selection, chosen, view.query.deleted, changing),
-        empty: emptyState(emptiness(view.query, page, folder, upload())),
-      })),
-      pager(view, { next: page.next, summary: rows.length > 0 && summary(rows, Boolean(marker || page.next)) }),
-    ];
+  const list = filteredListing(view, {
+    label: 'Blobs', key: identity, rowLabel: entry => labelOf(entry, folder), columns: columns(view, folder, changing),
+    onselect: chosen => showSelection(selection, chosen, view.query.deleted, changing),
+    async load(signal) {
+      const { filter = '', marker, deleted } = view.query;
+      const page = await listBlobs(place, {
+        prefix: folder + filter, folders: true, include: deleted && WITH_DELETED, marker, max: PAGE_ENTRIES, signal,
+      });
+      const rows = page.entries.toSorted((a, b) => Boolean(b.folder) - Boolean(a.folder));
+      return {
+        rows, next: page.next, summary: rows.length > 0 && summary(rows, Boolean(marker || page.next)),
+        empty: emptiness(view.query, page, folder, upload()),
+      };
+    },
   });
 
   const crumbs = folderCrumbs(place, folder);
-  const area = h('div', { class: 'stack folder-area' }, toolbar, list, selection);
+  const area = h('div', { class: 'stack folder-area' }, list, selection);
   view.root.append(pageHeader({ title: crumbs.pop().label, crumbs, actions: upload('primary') }), area);
   if (writable) acceptDrops(area, files => startUploads(place, folder, files));
   scrollTo(0, 0);
 
-  // A selection is worth more than a fresh list.
-  const refresh = debounce(() => !view.signal.aborted && selection.hidden && list.reload(), REFRESH_AFTER_UPLOAD_MILLIS);
+  const refresh = debounce(list.reload, REFRESH_AFTER_UPLOAD_MILLIS);
   uploadEvents.addEventListener('stored', ({ detail: blob }) => {
     if (blob.account === place.account && blob.container === place.container && blob.name.startsWith(folder)) refresh();
   }, { signal: view.signal });
+  await list.reload();
 }
+
+/** A blob that has changed is a new row, so that no button acts on what it was before. */
+const identity = entry => JSON.stringify([entry.name, entry.properties?.Etag, entry.formerVersion, isDeleted(entry)]);
 
 const labelOf = (entry, folder) => visible(entry.name.slice(folder.length, entry.folder ? -1 : undefined));
 
@@ -68,8 +69,8 @@ function columns(view, folder, changing) {
     }
     return [
       !entry.folder && [
-        rowButton(`Download ${label}`, 'download', { href: blobUrl(entry, { 'lazuli-download': 1 }), download: '' }),
-        rowButton(`Share ${label}`, 'link', { onclick: () => askForLink(entry) }),
+        rowButton(`Download ${label}`, 'download', { ...downloadLink(entry), class: 'hide-on-phone' }),
+        rowButton(`Share ${label}`, 'link', { onclick: () => askForLink(entry), class: 'hide-on-phone' }),
       ],
       rowButton(`Delete ${label}`, 'trash', { onclick: changing(() => askToDelete([entry])) }),
     ];

@@ -1,7 +1,7 @@
 /** The versions and snapshots of one blob. */
 import { badge, button, card, confirmDestroy, emptyState, formatBytes, formatTime, h, pager, plural, table, toast } from '../../ui/index.js';
 import { protectionOf } from '../storage/protection.js';
-import { blobUrl, deleteBlob, findBlob, isFormer, listHistory, promote, snapshotBlob, undeleteBlob } from './blob-service.js';
+import { deleteBlob, downloadLink, findBlob, isFormer, listHistory, promote, snapshotBlob, undeleteBlob } from './blob-service.js';
 import { rowButton } from './listing.js';
 import { blobHref, visible } from './places.js';
 import * as recovery from './recovery.js';
@@ -13,12 +13,12 @@ const kindOf = state => state.snapshot ? 'Snapshot' : state.formerVersion ? 'Ver
 const labelOf = state => `${kindOf(state).toLowerCase()} of ${formatTime(timeOf(state))}`;
 
 /** `current` is undefined if the blob is deleted. */
-export async function history(view, blob, current) {
+export async function historyOf(view, blob, current) {
   const page = await listHistory(blob, { marker: view.query.marker, max: PAGE_STATES, signal: view.signal });
   const rows = page.entries.toReversed().sort((a, b) => isFormer(a) - isFormer(b) || new Date(timeOf(b)) - new Date(timeOf(a)));
   const changing = change => async () => await change() && !view.signal.aborted && view.reload();
   const paged = Boolean(page.next || view.query.marker);
-  return h('div', { class: 'stack' },
+  return h('div', { class: 'stack compact-rows' },
     card({
       title: 'Versions and snapshots', flush: true, subtitle: paged && 'Later pages have the newer ones.',
       actions: current && button('Take a snapshot', { icon: 'plus', onclick: changing(() => snapshotBlob(blob)) }),
@@ -46,7 +46,7 @@ function actions(state, changing) {
   if (state.softDeleted) return named('Undelete', undelete);
   return [
     isFormer(state) && named('Restore', restore),
-    rowButton(`Download ${labelOf(state)}`, 'download', { href: blobUrl(state, { 'lazuli-download': 1 }), download: '' }),
+    rowButton(`Download ${labelOf(state)}`, 'download', downloadLink(state)),
     isFormer(state) && rowButton(`Delete ${labelOf(state)}`, 'trash', { onclick: changing(() => askToDelete(state)) }),
   ];
 }

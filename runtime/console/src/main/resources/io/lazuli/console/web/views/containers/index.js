@@ -8,7 +8,7 @@ import { blobHref, folderHref, visible } from './places.js';
 
 const MAX_FOUND = 5;
 
-await loadStyles(new URL('containers.css', import.meta.url));
+await Promise.all(['../storage/storage.css', 'containers.css'].map(sheet => loadStyles(new URL(sheet, import.meta.url))));
 
 export const routes = {
   '/storage/:account/containers': showContainers,

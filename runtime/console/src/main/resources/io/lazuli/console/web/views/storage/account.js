@@ -38,7 +38,7 @@ export async function showAccount(view) {
 }
 
 async function figures(account, signal) {
-  const [stored, quota, rate] = ['Stored', 'Quota', 'Transactions per second'].map(label => stat({ label }));
+  const [stored, quota, rate] = ['Stored', 'Quota', 'Request rate'].map(label => stat({ label }));
   await poll(async () => {
     const { storedBytes, bytes, transactionsPerSecond } = await api.get(path`/accounts/${account}/quota`, { signal });
     const share = bytes > 0 ? storedBytes / bytes : 0;
@@ -47,7 +47,7 @@ async function figures(account, signal) {
       value: formatBytes(bytes), hint: share >= 1 ? 'full: new data are refused' : `${formatPercent(share)} used`,
       tone: share >= 1 ? 'bad' : share >= NEARLY_FULL ? 'warn' : undefined,
     } : { value: 'No limit' });
-    rate.update(transactionsPerSecond > 0 ? { value: formatNumber(transactionsPerSecond), hint: 'at most' } : { value: 'No limit' });
+    rate.update(transactionsPerSecond > 0 ? { value: formatNumber(transactionsPerSecond), hint: 'a second at most' } : { value: 'No limit' });
   }, { signal, everyMillis: REFRESH_MILLIS });
   return stats(stored, quota, rate);
 }

@@ -27,7 +27,7 @@ export async function showAccounts(view) {
       { title: 'Name', cell: nameCell },
       { title: 'Stored', align: 'right', cell: account => storedCell(quotas.get(account.name)) },
       { title: 'Created', cell: account => timeAgo(account.createdAtMillis), hideOnPhone: true },
-      { title: 'Open', cell: sectionLinks },
+      { title: 'Open', cell: sectionLinks, hideOnPhone: true },
       {
         actions: true,
         cell: ({ name, state }) => state === 'active' && button(`Delete ${name}`, {
@@ -50,7 +50,7 @@ export async function showAccounts(view) {
     list.update(accounts);
     patch(pages, pager(view, { next: page.nextMarker }));
   }, { signal, everyMillis: REFRESH_MILLIS });
-  view.root.append(card({ flush: true }, list), pages);
+  view.root.append(h('div', { class: 'stack compact-rows' }, card({ flush: true }, list), pages));
 
   // The list does not wait for the sizes. One that cannot be read stays a dash.
   inParallel(accounts.filter(account => account.state !== 'deleting'), PARALLEL_READS, async ({ name }) => {
