@@ -76,7 +76,8 @@ abstract class BlobTests extends ConsoleTests {
                 "<img src=x onerror=alert(1)> \"#?%2F+&\\ 💎 שלום", "<img src=x onerror=alert(1)> \"#?%2F+&\\ 💎 שלום",
                 "bell\u0007%41", "bell␇%41",
                 "..", "..");
-        upload(shownByName.keySet().stream().map(name -> text(name, "I am " + shownByName.get(name))).toArray(FilePayload[]::new));
+        upload(shownByName.keySet().stream().map(name -> text(name, "I am " + shownByName.get(name)))
+                .toArray(FilePayload[]::new));
         assertThat(uploads()).containsText("Uploaded 3 files");
         assertEquals(shownByName.keySet().stream().sorted().toList(), names(container));
         button("Close uploads").click();
@@ -173,7 +174,7 @@ abstract class BlobTests extends ConsoleTests {
     }
 
     @Test
-    void htmlIsShownAsTextAndALinkWithAnEndReadsIt() {
+    void htmlIsShownAsTextAndALinkReadsItUntilItExpires() {
         String html = "<script>window.ran = true</script><img src=x onerror='window.ran = true'>";
         openNewContainer("with-html");
         upload(new FilePayload("page.html", "text/html", html.getBytes(UTF_8)));
@@ -192,14 +193,18 @@ abstract class BlobTests extends ConsoleTests {
         Instant end = Instant.parse(URLDecoder.decode(url.replaceFirst(".*[?&]se=([^&]*).*", "$1"), UTF_8)).minusSeconds(86_400);
         assertTrue(end.isAfter(before.minusSeconds(1)) && !end.isAfter(after), url);
         assertEquals(403, page.request().get(url.replaceFirst("se=\\d{4}", "se=2999")).status());
+
+        Map<String, Object> shortest = Map.of("container", "with-html", "blob", "page.html", "seconds", 1);
+        String expiring = api("POST", "/accounts/devstoreaccount1/links", shortest).get("url").asText();
+        page.waitForCondition(() -> page.request().get(expiring).status() == 403);
     }
 
     @Test
     void whatTheAccountKeepsIsPromisedAndBroughtBack() {
         api("PUT", "/accounts/blobkeeper", null);
         api("PUT", "/accounts/blobkeeper/blob-settings?versioning=true&containerRetentionDays=3", null);
-        BlobContainerClient container = service(
-                api("GET", "/accounts/blobkeeper/connection-string", null).get("connectionString").asText()).createBlobContainer("kept");
+        String connection = api("GET", "/accounts/blobkeeper/connection-string", null).get("connectionString").asText();
+        BlobContainerClient container = service(connection).createBlobContainer("kept");
         // A node follows changed settings a little later.
         page.waitForCondition(() -> container.getBlobClient("a.txt").getBlockBlobClient()
                 .upload(BinaryData.fromString("first"), true).getVersionId() != null);

@@ -29,7 +29,8 @@ export async function askToDelete(entries) {
     text: [
       folders.length > 0 && `A folder goes with all that is in it${counted ? `: ${counted}` : ''}. `,
       !kept && 'Snapshots are deleted too. ',
-      !kept && known.some(blob => blob.currentVersion) && 'Only blobs that were written while versioning was on stay as versions.',
+      !kept && known.some(blob => blob.currentVersion)
+        && 'Only blobs that were written while versioning was on stay as versions.',
     ].filter(Boolean).join(''),
     typeName: !kept && folders.length > 0 ? 'delete' : undefined,
     action: dialog => run.over(entries, {}, dialog),

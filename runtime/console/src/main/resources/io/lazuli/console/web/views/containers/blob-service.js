@@ -33,7 +33,8 @@ export const listContainers = (account, { prefix, marker, max, deleted, signal }
   const xml = await storageXml(account, 'blob', '', { query, signal });
   const entries = [...xml.querySelectorAll('Containers > Container')].map(element => {
     const { Name, Version, Deleted } = children(element);
-    return { account, container: Name, version: Version, deleted: Deleted === 'true', properties: children(child(element, 'Properties')) };
+    return { account, container: Name, version: Version, deleted: Deleted === 'true', properties: children(child(element,
+      'Properties')) };
   });
   return { entries, next: xmlText(xml, ':root > NextMarker') };
 });
@@ -41,14 +42,17 @@ export const listContainers = (account, { prefix, marker, max, deleted, signal }
 const containerRequest = ({ account, container }, method, query, headers) =>
   storage(account, 'blob', container, { method, query: { restype: 'container', ...query }, headers });
 
-export const createContainer = (place, access) => containerRequest(place, 'PUT', {}, access ? { 'x-ms-blob-public-access': access } : {});
+export const createContainer = (place, access) =>
+  containerRequest(place, 'PUT', {}, access ? { 'x-ms-blob-public-access': access } : {});
 export const deleteContainer = place => containerRequest(place, 'DELETE');
 export const restoreContainer = entry => containerRequest(entry, 'PUT', { comp: 'undelete' },
   { 'x-ms-deleted-container-name': entry.container, 'x-ms-deleted-container-version': entry.version });
 
 /** Gives `{ entries, next }`. With `folders`, what lies below a further slash is one entry with `folder: true`. */
 export const listBlobs = (place, { prefix, folders, include, marker, max, signal }) => firstWithEntries(marker, async from => {
-  const query = { restype: 'container', comp: 'list', prefix, delimiter: folders ? '/' : null, include, marker: from, maxresults: max };
+  const query = {
+    restype: 'container', comp: 'list', prefix, delimiter: folders ? '/' : null, include, marker: from, maxresults: max,
+  };
   const root = (await storageXml(place.account, 'blob', place.container, { query, signal })).documentElement;
   return {
     entries: [...child(root, 'Blobs').children].map(element => entry(place, element)),

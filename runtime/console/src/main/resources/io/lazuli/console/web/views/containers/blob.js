@@ -27,7 +27,9 @@ export async function showBlob(view) {
     subtitle: [formatBytes(blob.sizeBytes), blob.properties['Content-Type']].filter(Boolean).join(' · '),
   }));
   if (isFormer(blob)) {
-    view.root.append(notice({ actions: button('Back to the history', { small: true, href: blobHref(currentOf(blob), { tab: 'history' }) }) },
+    view.root.append(notice({
+      actions: button('Back to the history', { small: true, href: blobHref(currentOf(blob), { tab: 'history' }) }),
+    },
       `This is the blob as it was at ${formatTime(snapshot ?? version)}.`), overview(blob, view.signal));
     return;
   }
@@ -43,7 +45,8 @@ export async function showBlob(view) {
 async function showRemains(view, wanted) {
   const remains = wanted.name && !isFormer(wanted) && await listHistory(wanted, { max: 1, signal: view.signal });
   if (!remains?.entries?.length) {
-    throw new ApiError(404, 'BlobNotFound', `There is no such ${wanted.snapshot ? 'snapshot' : wanted.formerVersion ? 'version' : 'blob'}.`);
+    throw new ApiError(404, 'BlobNotFound',
+      `There is no such ${wanted.snapshot ? 'snapshot' : wanted.formerVersion ? 'version' : 'blob'}.`);
   }
   view.root.append(notice({ tone: 'warn', title: 'This blob is deleted' }, 'You can restore it from what is listed below.'),
     await historyOf(view, wanted));
@@ -80,13 +83,15 @@ function properties({ name, sizeBytes, currentVersion, properties: known }) {
     ['Created', formatTime(known['Creation-Time'])],
     ['Kind', known.BlobType.replace('Blob', ' blob') + (known.Sealed ? ', sealed' : '')],
     ['Tier', [known.AccessTier, known.ArchiveStatus].filter(Boolean).join(', ')],
-    ...['Content-Type', 'Content-Encoding', 'Content-Language', 'Content-Disposition', 'Cache-Control'].map(key => [key, known[key]]),
+    ...['Content-Type', 'Content-Encoding', 'Content-Language', 'Content-Disposition', 'Cache-Control'].map(key =>
+      [key, known[key]]),
     ['Content-MD5', mono(known['Content-MD5'])],
     ['ETag', mono(known.Etag)],
     ['Version', mono(currentVersion)],
     ['Lease', known.LeaseState !== 'available' && known.LeaseState],
     ['Copy', [known.CopyStatus, known.CopyStatusDescription].filter(Boolean).join(': ')],
-    ['Immutable until', known.ImmutabilityPolicyUntilDate && `${formatTime(known.ImmutabilityPolicyUntilDate)}, ${known.ImmutabilityPolicyMode}`],
+    ['Immutable until', known.ImmutabilityPolicyUntilDate
+      && `${formatTime(known.ImmutabilityPolicyUntilDate)}, ${known.ImmutabilityPolicyMode}`],
     ['Legal hold', known.LegalHold === 'true' && 'Yes'],
   ].filter(([, value]) => value);
 }

@@ -39,7 +39,8 @@ const columns = reload => [
       entry.deleted && badge(`Deleted, ${plural(Number(entry.properties.RemainingRetentionDays), 'day')} left`, 'warn'),
       entry.properties.LeaseStatus === 'locked' && badge('Leased', 'info')),
   },
-  { title: 'Access', cell: ({ properties }) => properties.PublicAccess ? badge(PUBLIC[properties.PublicAccess], 'warn') : 'Private' },
+  { title: 'Access', cell: ({ properties }) =>
+    properties.PublicAccess ? badge(PUBLIC[properties.PublicAccess], 'warn') : 'Private' },
   { title: 'Modified', cell: ({ properties }) => timeAgo(properties.DeletedTime ?? properties['Last-Modified']) },
   {
     actions: true,
@@ -56,7 +57,9 @@ async function askToCreate(view) {
   const created = await formDialog({
     title: 'New container', submit: 'Create',
     fields: [
-      field({ label: 'Name', name: 'name', required: true, autofocus: true, hint: '3 to 63 lower-case letters, digits and hyphens.' }),
+      field({
+        label: 'Name', name: 'name', required: true, autofocus: true, hint: '3 to 63 lower-case letters, digits and hyphens.',
+      }),
       field({
         label: 'Who may read it without a key', name: 'access',
         options: [

@@ -22,7 +22,12 @@ export async function showFolder(view) {
   const writable = place.container !== LOGS;
   const upload = kind => writable && button('Upload', { icon: 'upload', kind, onclick: () => askToUpload(place, folder) });
   const selection = h('div', { class: 'selection-bar row', hidden: true });
-  const changing = change => async () => await change() && !view.signal.aborted && list.reload();
+  const changing = change => async () => {
+    if (!await change() || view.signal.aborted) return;
+    // The buttons of a selection go with it.
+    if (selection.contains(document.activeElement)) list.focus({ preventScroll: true });
+    await list.reload();
+  };
 
   const list = filteredListing(view, {
     label: 'Blobs', key: identity, rowLabel: entry => labelOf(entry, folder), columns: columns(view, folder, changing),
@@ -65,7 +70,9 @@ function columns(view, folder, changing) {
   const actions = entry => {
     const label = labelOf(entry, folder);
     if (isDeleted(entry)) {
-      return button('Restore', { icon: 'undo', small: true, 'aria-label': `Restore ${label}`, onclick: changing(() => askToRestore([entry])) });
+      return button('Restore', {
+        icon: 'undo', small: true, 'aria-label': `Restore ${label}`, onclick: changing(() => askToRestore([entry])),
+      });
     }
     return [
       !entry.folder && [
@@ -99,13 +106,19 @@ function showSelection(bar, chosen, withDeleted, changing) {
   bar.hidden = chosen.length === 0;
   setChildren(bar, h('strong', { role: 'status' }, `${chosen.length} selected`),
     restorable.length > 0 && button('Restore selected', { icon: 'undo', onclick: changing(() => askToRestore(restorable)) }),
-    present.length > 0 && button('Delete selected', { icon: 'trash', kind: 'danger', onclick: changing(() => askToDelete(present)) }));
+    present.length > 0 && button('Delete selected', {
+      icon: 'trash', kind: 'danger', onclick: changing(() => askToDelete(present)),
+    }));
 }
 
 function emptiness({ filter, marker }, page, folder, upload) {
-  if (page.next) return { icon: 'search', title: 'Nothing on this page', text: 'There are more names to look through. Go to the next page.' };
+  if (page.next) {
+    return { icon: 'search', title: 'Nothing on this page', text: 'There are more names to look through. Go to the next page.' };
+  }
   if (marker) return { icon: 'search', title: 'No more blobs' };
-  if (filter) return { icon: 'search', title: 'No blobs found', text: 'Names are matched from their start, and letter case counts.' };
+  if (filter) {
+    return { icon: 'search', title: 'No blobs found', text: 'Names are matched from their start, and letter case counts.' };
+  }
   return { icon: 'upload', title: `This ${folder ? 'folder' : 'container'} is empty`, text: 'Drop files or folders here.', action: upload };
 }
 
@@ -113,6 +126,7 @@ function summary(rows, paged) {
   const blobs = rows.filter(entry => !entry.folder);
   const folders = rows.length - blobs.length;
   const sizeBytes = blobs.reduce((sum, blob) => sum + blob.sizeBytes, 0);
-  return [folders > 0 && plural(folders, 'folder'), blobs.length > 0 && `${plural(blobs.length, 'blob')} of ${formatBytes(sizeBytes)}`]
+  return [folders > 0 && plural(folders, 'folder'),
+    blobs.length > 0 && `${plural(blobs.length, 'blob')} of ${formatBytes(sizeBytes)}`]
     .filter(Boolean).join(', ') + (paged ? ' on this page' : '');
 }

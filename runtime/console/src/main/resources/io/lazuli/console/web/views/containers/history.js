@@ -1,7 +1,11 @@
 /** The versions and snapshots of one blob. */
-import { badge, button, card, confirmDestroy, emptyState, formatBytes, formatTime, h, pager, plural, table, toast } from '../../ui/index.js';
+import {
+  badge, button, card, confirmDestroy, formatBytes, formatTime, h, pager, plural, table, toast,
+} from '../../ui/index.js';
 import { protectionOf } from '../storage/protection.js';
-import { deleteBlob, downloadLink, findBlob, isFormer, listHistory, promote, snapshotBlob, undeleteBlob } from './blob-service.js';
+import {
+  deleteBlob, downloadLink, findBlob, isFormer, listHistory, promote, snapshotBlob, undeleteBlob,
+} from './blob-service.js';
 import { rowButton } from './listing.js';
 import { blobHref, visible } from './places.js';
 import * as recovery from './recovery.js';
@@ -22,7 +26,7 @@ export async function historyOf(view, blob, current) {
     card({
       title: 'Versions and snapshots', flush: true, subtitle: paged && 'Later pages have the newer ones.',
       actions: current && button('Take a snapshot', { icon: 'plus', onclick: changing(() => snapshotBlob(blob)) }),
-    }, table({ label: 'Versions and snapshots', rows, columns: columns(changing), empty: emptyState({ icon: 'clock', title: 'No more states' }) })),
+    }, table({ label: 'Versions and snapshots', rows, columns: columns(changing), empty: 'Nothing more' })),
     pager(view, { next: page.next }));
 }
 
@@ -42,7 +46,9 @@ const columns = changing => [
 
 function actions(state, changing) {
   const named = (verb, change) =>
-    button(verb, { icon: 'undo', small: true, 'aria-label': `${verb} ${labelOf(state)}`, onclick: changing(() => change(state)) });
+    button(verb, {
+      icon: 'undo', small: true, 'aria-label': `${verb} ${labelOf(state)}`, onclick: changing(() => change(state)),
+    });
   if (state.softDeleted) return named('Undelete', undelete);
   return [
     isFormer(state) && named('Restore', restore),
@@ -61,7 +67,8 @@ async function restore(state) {
   const { account, container, name } = state;
   const [current, protection] = await Promise.all([findBlob({ account, container, name }), protectionOf(account)]);
   const action = async () => {
-    toast(await promote(state, Boolean(current)) ? `Restored the ${labelOf(state)}.` : 'The blob is being restored in the background.');
+    toast(await promote(state, Boolean(current))
+      ? `Restored the ${labelOf(state)}.` : 'The blob is being restored in the background.');
     return true;
   };
   return !current ? action() : confirmDestroy({

@@ -26,6 +26,7 @@ export const search = (text, signal) => searchAccounts(text, async (account, wan
   if (entries[0]?.container !== container) return [];
   const page = await listBlobs(entries[0], { prefix: rest.join('/'), folders: true, max: MAX_FOUND, signal });
   return page.entries.map(blob => ({
-    title: `${container}/${visible(blob.name)}`, detail: account, href: blob.folder ? folderHref(blob, blob.name) : blobHref(blob),
+    title: `${container}/${visible(blob.name)}`, detail: account,
+    href: blob.folder ? folderHref(blob, blob.name) : blobHref(blob),
   }));
 });

@@ -12,7 +12,8 @@ export async function askForLink({ account, container, name }) {
     fields: [
       h('p', 'Anybody who has the link can read ', h('strong', userText(visible(name))), ' until it expires.'),
       field({
-        label: 'Expires after', name: 'seconds', value: DEFAULT_SECONDS, options: LIFETIMES.map(([value, label]) => ({ value, label })),
+        label: 'Expires after', name: 'seconds', value: DEFAULT_SECONDS,
+        options: LIFETIMES.map(([value, label]) => ({ value, label })),
         hint: 'Only rolling key 1 of the account ends it earlier.',
       }),
     ],

@@ -52,4 +52,5 @@ export function filteredListing(view, { load, ...options }) {
 }
 
 /** A button of a row that shows only its icon. */
-export const rowButton = (label, icon, options) => button(label, { icon, iconOnly: true, kind: 'quiet', small: true, ...options });
+export const rowButton = (label, icon, options) =>
+  button(label, { icon, iconOnly: true, kind: 'quiet', small: true, ...options });

@@ -3,7 +3,8 @@ import { href } from '../../links.js';
 import { h, icon, userText } from '../../ui/index.js';
 import { accountCrumbs } from '../storage/frame.js';
 
-export const folderHref = ({ account, container }, prefix, query) => href(['storage', account, 'containers', container], { prefix, ...query });
+export const folderHref = ({ account, container }, prefix, query) =>
+  href(['storage', account, 'containers', container], { prefix, ...query });
 
 export const blobHref = ({ account, container, name, snapshot, formerVersion }, query) =>
   href(['storage', account, 'containers', container, 'blob'], { name, snapshot, version: formerVersion, ...query });

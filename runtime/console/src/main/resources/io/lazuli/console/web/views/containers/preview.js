@@ -38,7 +38,7 @@ function text(blob, bytes) {
   const cut = blob.sizeBytes > bytes.length;
   const encoding = encodingOf(bytes, blob.properties['Content-Type'], cut);
   if (!encoding) return unknownKind();
-  const content = h('pre', { class: 'code text-preview', tabindex: 0, role: 'region', 'aria-label': 'Content' }, decode(bytes, encoding, cut));
+  const content = h('pre', { class: 'code', tabindex: 0, role: 'region', 'aria-label': 'Content' }, decode(bytes, encoding, cut));
   const choices = new Map([[encoding, encoding], ...ENCODINGS]);
   return card({
     title: 'Preview', subtitle: cut && `The first ${formatBytes(bytes.length)} of ${formatBytes(blob.sizeBytes)}`,

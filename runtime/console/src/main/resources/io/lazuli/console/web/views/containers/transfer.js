@@ -30,14 +30,16 @@ export class Transfer {
     return [...this.#bytesUnderWay.values()].reduce((sum, bytes) => sum + bytes, this.#storedBytes);
   }
 
-  /** After a failure it may run again, and then sends only the blocks that are missing. The blob changes in one step, at the end. */
+  /** Run again after a failure, it sends only the missing blocks. The blob changes in one step, at the end. */
   async run(signal) {
     const { blob, file } = this;
     if (blob.name.length > MAX_NAME_CHARS) throw new Error(`The name of a blob may have at most ${MAX_NAME_CHARS} characters.`);
     if (!this.replace && file.size > MAX_UNCHECKED_BYTES && await retrying(() => findBlob(blob, signal), signal)) {
       throw new ApiError(409, 'BlobAlreadyExists', 'The blob exists already.');
     }
-    const headers = { 'x-ms-blob-content-type': file.type || 'application/octet-stream', ...!this.replace && { 'If-None-Match': '*' } };
+    const headers = {
+      'x-ms-blob-content-type': file.type || 'application/octet-stream', ...!this.replace && { 'If-None-Match': '*' },
+    };
     if (file.size <= MIN_BLOCK_BYTES) await this.#send({}, file, { ...headers, 'x-ms-blob-type': 'BlockBlob' }, signal);
     else await this.#sendBlocks(headers, signal);
   }
@@ -46,14 +48,17 @@ export class Transfer {
     const blockBytes = Math.max(MIN_BLOCK_BYTES, Math.ceil(this.file.size / MAX_BLOCKS));
     // Ids are random, so that the blocks of two uploads to one name never mix.
     this.#id ??= [...crypto.getRandomValues(new Uint8Array(15))].map(byte => byte.toString(16).padStart(2, '0')).join('');
-    const ids = Array.from({ length: Math.ceil(this.file.size / blockBytes) }, (_, i) => btoa(this.#id + String(i).padStart(6, '0')));
+    const ids = Array.from({ length: Math.ceil(this.file.size / blockBytes) }, (_, i) =>
+      btoa(this.#id + String(i).padStart(6, '0')));
     await inParallel([...ids.keys()].filter(index => !this.#storedBlocks.has(index)), PARALLEL_REQUESTS, async index => {
-      await this.#send({ comp: 'block', blockid: ids[index] }, this.file.slice(index * blockBytes, (index + 1) * blockBytes), {}, signal);
+      await this.#send({ comp: 'block', blockid: ids[index] }, this.file.slice(index * blockBytes, (index + 1) * blockBytes), {},
+        signal);
       this.#storedBlocks.add(index);
     });
     const list = `<?xml version="1.0" encoding="utf-8"?><BlockList>${ids.map(id => `<Latest>${id}</Latest>`).join('')}</BlockList>`;
     try {
-      await put(blobUrl(this.blob, { comp: 'blocklist' }), new Blob([list], { type: 'application/xml' }), headers, signal, () => {});
+      await put(blobUrl(this.blob, { comp: 'blocklist' }), new Blob([list], { type: 'application/xml' }), headers, signal, () =>
+        {});
     } catch (error) {
       // Another write to the name discards the blocks that were sent.
       if (!PASSING_STATUSES.has(error.status)) {

@@ -12,10 +12,14 @@ import { cancel, clear, enqueue, isBusy, resolveConflicts, retry, uploadEvents, 
 const MAX_ROWS = 30;
 const DRAW_MILLIS = 200;
 const STATE_TEXTS = { conflict: 'Exists already', waiting: 'Waiting', cancelled: 'Cancelled', skipped: 'Skipped' };
-const STATE_ICONS = { sending: 'upload', conflict: 'warn', failed: 'bad', waiting: 'clock', cancelled: 'minus', skipped: 'minus', stored: 'ok' };
+const STATE_ICONS = {
+  sending: 'upload', conflict: 'warn', failed: 'bad', waiting: 'clock', cancelled: 'minus', skipped: 'minus', stored: 'ok',
+};
 
 export function askToUpload(place, folder) {
-  const target = field({ label: 'Into the folder', value: folder, placeholder: 'The top of the container', hint: 'A new name makes a new folder.' });
+  const target = field({
+    label: 'Into the folder', value: folder, placeholder: 'The top of the container', hint: 'A new name makes a new folder.',
+  });
   // A field drops line breaks, which the name of a folder may have.
   const offered = target.control.value;
   const asking = dialog({
@@ -60,7 +64,8 @@ const fold = rowButton('Show files', 'down', {
 const panel = h('section', { class: 'upload-panel', 'aria-label': 'Uploads', hidden: true },
   h('div', { class: 'upload-head' }, h('div', headline, figures), cancelAll, fold, close), total, announcement, questions, list);
 document.body.append(panel);
-new ResizeObserver(() => document.documentElement.style.setProperty('--upload-panel-height', `${panel.offsetHeight}px`)).observe(panel);
+new ResizeObserver(() =>
+  document.documentElement.style.setProperty('--upload-panel-height', `${panel.offsetHeight}px`)).observe(panel);
 
 let timer;
 const drawSoon = () => { timer ??= setTimeout(draw, DRAW_MILLIS); };
@@ -83,7 +88,8 @@ function draw() {
   patch(headline, busy ? `Uploading ${plural(counted.length, 'file')}` : outcome(all.length));
   patch(figures, busy ? `${formatNumber(uploads.stored.size)} done · ${formatBytes(sentBytes)} of ${formatBytes(totalBytes)}`
     : formatBytes(totalBytes));
-  patch(announcement, busy ? 'The upload is running.' : `The upload has ended${uploads.conflict.size > 0 ? ' and needs a decision' : ''}.`);
+  patch(announcement, busy
+    ? 'The upload is running.' : `The upload has ended${uploads.conflict.size > 0 ? ' and needs a decision' : ''}.`);
   drawQuestions();
   drawList(all);
   if (busy) drawSoon();
@@ -102,7 +108,9 @@ const conflicts = notice({
     button('Replace', { small: true, onclick: () => askToReplace([...uploads.conflict]) }),
   ],
 }, conflictText);
-const failures = notice({ tone: 'bad', actions: button('Retry', { small: true, onclick: () => retry(uploads.failed) }) }, failureText);
+const failures = notice({
+  tone: 'bad', actions: button('Retry', { small: true, onclick: () => retry(uploads.failed) }),
+}, failureText);
 questions.append(conflicts, failures);
 
 function drawQuestions() {
@@ -144,14 +152,19 @@ function row(upload) {
   line.className = `is-${state}`;
   patch(symbol, icon(STATE_ICONS[state]));
   patch(detail, state === 'failed' ? sentence(upload.error.message)
-    : state === 'sending' ? `${formatBytes(sentBytes)} of ${formatBytes(file.size)}` : STATE_TEXTS[state] ?? formatBytes(file.size));
+    : state === 'sending'
+      ? `${formatBytes(sentBytes)} of ${formatBytes(file.size)}` : STATE_TEXTS[state] ?? formatBytes(file.size));
   patch(action, rowAction(upload));
   return line;
 }
 
 function rowAction(upload) {
   const { state, transfer: { blob } } = upload;
-  if (state === 'sending' || state === 'waiting') return rowButton(`Cancel ${blob.name}`, 'close', { onclick: () => cancel([upload]) });
-  if (state === 'failed' || state === 'cancelled') return rowButton(`Retry ${blob.name}`, 'refresh', { onclick: () => retry([upload]) });
+  if (state === 'sending' || state === 'waiting') {
+    return rowButton(`Cancel ${blob.name}`, 'close', { onclick: () => cancel([upload]) });
+  }
+  if (state === 'failed' || state === 'cancelled') {
+    return rowButton(`Retry ${blob.name}`, 'refresh', { onclick: () => retry([upload]) });
+  }
   return state === 'conflict' && rowButton(`Skip ${blob.name}`, 'minus', { onclick: () => resolveConflicts([upload], false) });
 }

@@ -24,12 +24,15 @@ export function enqueue({ account, container }, folder, files) {
   if (STATES.reduce((count, state) => count + uploads[state].size, files.length) > MAX_UPLOADS) {
     throw new Error(`At most ${MAX_UPLOADS.toLocaleString('en')} files can wait for their upload.`);
   }
-  for (const { file, path } of files) move({ transfer: new Transfer({ account, container, name: folder + path }, file) }, 'waiting');
+  for (const { file, path } of files) {
+    move({ transfer: new Transfer({ account, container, name: folder + path }, file) }, 'waiting');
+  }
   proceed();
 }
 
 export function retry(chosen) {
-  [...chosen].filter(upload => upload.state === 'failed' || upload.state === 'cancelled').forEach(upload => move(upload, 'waiting'));
+  [...chosen].filter(upload =>
+    upload.state === 'failed' || upload.state === 'cancelled').forEach(upload => move(upload, 'waiting'));
   proceed();
 }
 

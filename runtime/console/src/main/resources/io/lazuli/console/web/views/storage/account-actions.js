@@ -35,5 +35,6 @@ export const rollKey = (account, number) => confirmDestroy({
 
 function report(done, { unconfirmedNodes }) {
   if (unconfirmedNodes.length === 0) toast(done);
-  else toast(`${done} Not reached: ${unconfirmedNodes.join(', ')}. The old key may work there for a short while.`, { tone: 'warn' });
+  else toast(`${done} Not reached: ${unconfirmedNodes.join(', ')}. The old key may work there for a short while.`,
+    { tone: 'warn' });
 }

@@ -3,7 +3,8 @@ import { api, ApiError, path } from '../../api.js';
 import { href, navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import {
-  badge, button, card, copyButton, copyField, facts, formatBytes, formatNumber, formatPercent, h, loaded, notice, plural, stat, stats,
+  badge, button, card, copyButton, copyField, facts, formatBytes, formatNumber, formatPercent, h, loaded, notice, plural,
+  stat, stats,
 } from '../../ui/index.js';
 import { deleteAccount, rollKey } from './account-actions.js';
 import { stateBadge } from './accounts.js';
@@ -26,7 +27,8 @@ export async function showAccount(view) {
     }),
   }));
   if (info.state === 'deleting') {
-    view.root.append(notice({ tone: 'warn' }, 'This account is being deleted. Its name is free again when all its data are gone.'));
+    view.root.append(notice({ tone: 'warn' },
+      'This account is being deleted. Its name is free again when all its data are gone.'));
     return;
   }
   view.root.append(
@@ -47,7 +49,9 @@ async function figures(account, signal) {
       value: formatBytes(bytes), hint: share >= 1 ? 'full: new data are refused' : `${formatPercent(share)} used`,
       tone: share >= 1 ? 'bad' : share >= NEARLY_FULL ? 'warn' : undefined,
     } : { value: 'No limit' });
-    rate.update(transactionsPerSecond > 0 ? { value: formatNumber(transactionsPerSecond), hint: 'a second at most' } : { value: 'No limit' });
+    rate.update(transactionsPerSecond > 0 ? {
+      value: formatNumber(transactionsPerSecond), hint: 'a second at most',
+    } : { value: 'No limit' });
   }, { signal, everyMillis: REFRESH_MILLIS });
   return stats(stored, quota, rate);
 }
@@ -70,13 +74,15 @@ function keysCard(view, { name, state }) {
     return key;
   };
   const roll = number => button('Roll', {
-    icon: 'refresh', 'aria-label': `Roll key ${number}`, onclick: async () => await rollKey(name, number) && !signal.aborted && view.reload(),
+    icon: 'refresh', 'aria-label': `Roll key ${number}`,
+    onclick: async () => await rollKey(name, number) && !signal.aborted && view.reload(),
   });
   return card({
     title: 'Keys',
     subtitle: state === 'configured' ? 'This account and its keys are set in the configuration of the nodes.'
       : 'To change a key without an interruption, let programs use the other one first.',
-  }, values([1, 2].map(number => [`Key ${number}`, [secret(`key ${number}`, () => read(number)), state === 'active' && roll(number)]])));
+  }, values([1, 2].map(number =>
+    [`Key ${number}`, [secret(`key ${number}`, () => read(number)), state === 'active' && roll(number)]])));
 }
 
 /** A value that enters the page only when it is asked for. It is read anew each time, since a key may have been rolled. */

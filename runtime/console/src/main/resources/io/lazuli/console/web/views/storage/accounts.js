@@ -42,7 +42,9 @@ export async function showAccounts(view) {
     }),
   });
   const pages = h('div');
-  view.root.append(pageHeader({ title: 'Storage', subtitle: 'Accounts with their containers, tables and queues', actions: create('primary') }));
+  view.root.append(pageHeader({
+    title: 'Storage', subtitle: 'Accounts with their containers, tables and queues', actions: create('primary'),
+  }));
 
   await poll(async () => {
     const page = await api.get('/accounts', { query: { marker: view.query.marker, maxResults: PAGE_ACCOUNTS }, signal });
@@ -62,11 +64,14 @@ export async function showAccounts(view) {
 const nameCell = ({ name, state }) => h('div', { class: 'row' },
   state === 'deleting' ? name : h('a', { href: href(['storage', name]) }, name), stateBadge(state));
 
-export const stateBadge = state => state === 'deleting' ? badge('Being deleted', 'warn') : state === 'configured' && badge('Configured');
+export const stateBadge = state =>
+  state === 'deleting' ? badge('Being deleted', 'warn') : state === 'configured' && badge('Configured');
 
 const storedCell = quota => h('span', formatBytes(quota?.storedBytes),
   quota?.bytes > 0 && h('span', { class: 'muted' }, ` of ${formatBytes(quota.bytes)}`));
 
 const sectionLinks = ({ name, state }) => state !== 'deleting' && h('div', { class: 'row' },
   ['Containers', 'Tables', 'Queues'].map(section =>
-    button(section, { small: true, href: href(['storage', name, section.toLowerCase()]), 'aria-label': `${section} of ${name}` })));
+    button(section, {
+      small: true, href: href(['storage', name, section.toLowerCase()]), 'aria-label': `${section} of ${name}`,
+    })));

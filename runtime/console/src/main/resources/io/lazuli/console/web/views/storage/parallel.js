@@ -1,4 +1,4 @@
-/** Runs `action` for each item, at most `limit` at once. After a failure it starts no more, waits for the others and throws it. */
+/** Runs `action` for each item, at most `limit` at once. A failure starts no more, and is thrown when the others end. */
 export async function inParallel(items, limit, action) {
   const remaining = items[Symbol.iterator]();
   const failures = [];
