@@ -25,6 +25,8 @@ export function dialog({ title, body, actions, wide, onsubmit }) {
     open.abort();
     placeToasts();
     element.remove();
+    // What opened the dialog may be gone, as is the row of something deleted.
+    if (document.activeElement === document.body) document.querySelector('main h1')?.focus({ preventScroll: true });
     done();
   }));
   for (const name of ['hashchange', 'lazuli:signed-out']) addEventListener(name, () => element.close(), { signal: open.signal });
@@ -34,9 +36,9 @@ export function dialog({ title, body, actions, wide, onsubmit }) {
 }
 
 /**
- * A dialog with `fields` (any elements) and a button named `submit`. `onsubmit(values, dialogElement)` does the work; while it runs
- * the button is busy, and if it throws, the dialog stays and shows why. Gives what it returned (true for nothing), or undefined
- * if the dialog was closed.
+ * A dialog with `fields` (any elements) and a button named `submit`. `onsubmit(values, dialogElement)` does the work; while it
+ * runs the button is busy, and if it throws, the dialog stays and shows why. Gives what it returned (true for nothing), or
+ * undefined if the dialog was closed.
  */
 export async function formDialog({ title, fields, submit = 'Save', danger, wide, onsubmit = values => values }) {
   let result;

@@ -32,6 +32,12 @@ class ConsoleIT {
     class Shell extends ShellTests {}
 
     @Nested
+    class Deployments extends DeploymentTests {}
+
+    @Nested
+    class Billing extends BillingTests {}
+
+    @Nested
     class Blobs extends BlobTests {}
 
     /** Last, because it kills a node. */
