@@ -106,7 +106,8 @@ class Run {
     }
     if (failures.length > 0) {
       const [{ blob, error }] = failures;
-      throw new Error(`${plural(failures.length, 'blob')} could not be changed. “${visible(blob.name)}”: ${sentence(error.message)}`);
+      const cause = `“${visible(blob.name)}”: ${sentence(error.message)}`;
+      throw new Error(`${plural(failures.length, 'blob')} could not be changed. ${cause}`);
     }
     toast(this.#summary());
   }

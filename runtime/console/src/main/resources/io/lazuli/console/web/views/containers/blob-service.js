@@ -33,8 +33,8 @@ export const listContainers = (account, { prefix, marker, max, deleted, signal }
   const xml = await storageXml(account, 'blob', '', { query, signal });
   const entries = [...xml.querySelectorAll('Containers > Container')].map(element => {
     const { Name, Version, Deleted } = children(element);
-    return { account, container: Name, version: Version, deleted: Deleted === 'true', properties: children(child(element,
-      'Properties')) };
+    const properties = children(child(element, 'Properties'));
+    return { account, container: Name, version: Version, deleted: Deleted === 'true', properties };
   });
   return { entries, next: xmlText(xml, ':root > NextMarker') };
 });

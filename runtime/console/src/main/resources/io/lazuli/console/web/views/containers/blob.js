@@ -27,10 +27,9 @@ export async function showBlob(view) {
     subtitle: [formatBytes(blob.sizeBytes), blob.properties['Content-Type']].filter(Boolean).join(' · '),
   }));
   if (isFormer(blob)) {
-    view.root.append(notice({
-      actions: button('Back to the history', { small: true, href: blobHref(currentOf(blob), { tab: 'history' }) }),
-    },
-      `This is the blob as it was at ${formatTime(snapshot ?? version)}.`), overview(blob, view.signal));
+    const back = button('Back to the history', { small: true, href: blobHref(currentOf(blob), { tab: 'history' }) });
+    view.root.append(notice({ actions: back }, `This is the blob as it was at ${formatTime(snapshot ?? version)}.`),
+      overview(blob, view.signal));
     return;
   }
   view.root.append(
@@ -83,8 +82,8 @@ function properties({ name, sizeBytes, currentVersion, properties: known }) {
     ['Created', formatTime(known['Creation-Time'])],
     ['Kind', known.BlobType.replace('Blob', ' blob') + (known.Sealed ? ', sealed' : '')],
     ['Tier', [known.AccessTier, known.ArchiveStatus].filter(Boolean).join(', ')],
-    ...['Content-Type', 'Content-Encoding', 'Content-Language', 'Content-Disposition', 'Cache-Control'].map(key =>
-      [key, known[key]]),
+    ...['Content-Type', 'Content-Encoding', 'Content-Language', 'Content-Disposition', 'Cache-Control']
+      .map(key => [key, known[key]]),
     ['Content-MD5', mono(known['Content-MD5'])],
     ['ETag', mono(known.Etag)],
     ['Version', mono(currentVersion)],

@@ -39,8 +39,7 @@ const columns = reload => [
       entry.deleted && badge(`Deleted, ${plural(Number(entry.properties.RemainingRetentionDays), 'day')} left`, 'warn'),
       entry.properties.LeaseStatus === 'locked' && badge('Leased', 'info')),
   },
-  { title: 'Access', cell: ({ properties }) =>
-    properties.PublicAccess ? badge(PUBLIC[properties.PublicAccess], 'warn') : 'Private' },
+  { title: 'Access', cell: ({ properties: { PublicAccess: access } }) => access ? badge(PUBLIC[access], 'warn') : 'Private' },
   { title: 'Modified', cell: ({ properties }) => timeAgo(properties.DeletedTime ?? properties['Last-Modified']) },
   {
     actions: true,

@@ -119,7 +119,8 @@ function emptiness({ filter, marker }, page, folder, upload) {
   if (filter) {
     return { icon: 'search', title: 'No blobs found', text: 'Names are matched from their start, and letter case counts.' };
   }
-  return { icon: 'upload', title: `This ${folder ? 'folder' : 'container'} is empty`, text: 'Drop files or folders here.', action: upload };
+  const title = `This ${folder ? 'folder' : 'container'} is empty`;
+  return { icon: 'upload', title, text: 'Drop files or folders here.', action: upload };
 }
 
 function summary(rows, paged) {

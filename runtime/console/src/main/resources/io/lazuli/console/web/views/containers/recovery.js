@@ -23,4 +23,4 @@ export const ofFormerState = ({ softDeleteDays }) =>
 
 export const ofContainer = ({ containerRetentionDays }) => containerRetentionDays > 0
   ? `For ${days(containerRetentionDays)} you can restore it under “Show deleted”, while no other container has its name.`
-    : undefined;
+  : undefined;

@@ -51,14 +51,13 @@ export class Transfer {
     const ids = Array.from({ length: Math.ceil(this.file.size / blockBytes) }, (_, i) =>
       btoa(this.#id + String(i).padStart(6, '0')));
     await inParallel([...ids.keys()].filter(index => !this.#storedBlocks.has(index)), PARALLEL_REQUESTS, async index => {
-      await this.#send({ comp: 'block', blockid: ids[index] }, this.file.slice(index * blockBytes, (index + 1) * blockBytes), {},
-        signal);
+      const block = this.file.slice(index * blockBytes, (index + 1) * blockBytes);
+      await this.#send({ comp: 'block', blockid: ids[index] }, block, {}, signal);
       this.#storedBlocks.add(index);
     });
-    const list = `<?xml version="1.0" encoding="utf-8"?><BlockList>${ids.map(id => `<Latest>${id}</Latest>`).join('')}</BlockList>`;
+    const list = new Blob(['<BlockList>', ...ids.map(id => `<Latest>${id}</Latest>`), '</BlockList>']);
     try {
-      await put(blobUrl(this.blob, { comp: 'blocklist' }), new Blob([list], { type: 'application/xml' }), headers, signal, () =>
-        {});
+      await put(blobUrl(this.blob, { comp: 'blocklist' }), list, headers, signal, () => {});
     } catch (error) {
       // Another write to the name discards the blocks that were sent.
       if (!PASSING_STATUSES.has(error.status)) {

@@ -31,8 +31,7 @@ export function enqueue({ account, container }, folder, files) {
 }
 
 export function retry(chosen) {
-  [...chosen].filter(upload =>
-    upload.state === 'failed' || upload.state === 'cancelled').forEach(upload => move(upload, 'waiting'));
+  [...chosen].filter(({ state }) => state === 'failed' || state === 'cancelled').forEach(upload => move(upload, 'waiting'));
   proceed();
 }
 

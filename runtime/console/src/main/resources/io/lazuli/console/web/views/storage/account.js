@@ -49,9 +49,8 @@ async function figures(account, signal) {
       value: formatBytes(bytes), hint: share >= 1 ? 'full: new data are refused' : `${formatPercent(share)} used`,
       tone: share >= 1 ? 'bad' : share >= NEARLY_FULL ? 'warn' : undefined,
     } : { value: 'No limit' });
-    rate.update(transactionsPerSecond > 0 ? {
-      value: formatNumber(transactionsPerSecond), hint: 'a second at most',
-    } : { value: 'No limit' });
+    rate.update(transactionsPerSecond > 0
+      ? { value: formatNumber(transactionsPerSecond), hint: 'a second at most' } : { value: 'No limit' });
   }, { signal, everyMillis: REFRESH_MILLIS });
   return stats(stored, quota, rate);
 }

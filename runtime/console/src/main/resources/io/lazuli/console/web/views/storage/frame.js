@@ -52,7 +52,6 @@ export async function searchAccounts(text, find) {
   const [first, ...rest] = text.split('/');
   if (rest.length > 0 && names.includes(first)) return find(first, rest.join('/'));
   const open = /^\/storage\/([^/]+)/.exec(here().path)?.[1];
-  const searched = [...names.filter(name => name === open), ...names.filter(name => name !== open)].slice(0,
-    MAX_SEARCHED_ACCOUNTS);
+  const searched = names.toSorted((a, b) => (b === open) - (a === open)).slice(0, MAX_SEARCHED_ACCOUNTS);
   return (await Promise.allSettled(searched.map(account => find(account, text)))).flatMap(result => result.value ?? []);
 }
