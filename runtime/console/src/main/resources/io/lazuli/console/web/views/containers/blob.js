@@ -5,8 +5,8 @@ import {
   badge, button, card, facts, formatBytes, formatNumber, formatTime, h, loaded, notice, pageHeader, tabs, userText,
 } from '../../ui/index.js';
 import { askToDelete } from './blob-actions.js';
-import { blobUrl, currentOf, findBlob, isFormer, listHistory } from './blob-service.js';
-import { history } from './history.js';
+import { currentOf, downloadLink, findBlob, isFormer, listHistory } from './blob-service.js';
+import { historyOf } from './history.js';
 import { askForLink } from './link-dialog.js';
 import { blobHref, folderCrumbs, folderHref, folderOf, visible } from './places.js';
 import { preview } from './preview.js';
@@ -27,8 +27,9 @@ export async function showBlob(view) {
     subtitle: [formatBytes(blob.sizeBytes), blob.properties['Content-Type']].filter(Boolean).join(' · '),
   }));
   if (isFormer(blob)) {
-    view.root.append(notice({ actions: button('Back to the history', { small: true, href: blobHref(currentOf(blob), { tab: 'history' }) }) },
-      `This is the blob as it was at ${formatTime(snapshot ?? version)}.`), overview(blob, view.signal));
+    const back = button('Back to the history', { small: true, href: blobHref(currentOf(blob), { tab: 'history' }) });
+    view.root.append(notice({ actions: back }, `This is the blob as it was at ${formatTime(snapshot ?? version)}.`),
+      overview(blob, view.signal));
     return;
   }
   view.root.append(
@@ -36,17 +37,18 @@ export async function showBlob(view) {
       { id: 'overview', label: 'Overview', href: blobHref(blob) },
       { id: 'history', label: 'Versions and snapshots', href: blobHref(blob, { tab: 'history' }) },
     ], tab === 'history' ? tab : 'overview', 'Blob'),
-    tab === 'history' ? loaded(() => history(view, wanted, blob)) : overview(blob, view.signal));
+    tab === 'history' ? loaded(() => historyOf(view, wanted, blob)) : overview(blob, view.signal));
 }
 
 /** A blob that is deleted may have left something that can be restored. */
 async function showRemains(view, wanted) {
   const remains = wanted.name && !isFormer(wanted) && await listHistory(wanted, { max: 1, signal: view.signal });
   if (!remains?.entries?.length) {
-    throw new ApiError(404, 'BlobNotFound', `There is no such ${wanted.snapshot ? 'snapshot' : wanted.formerVersion ? 'version' : 'blob'}.`);
+    throw new ApiError(404, 'BlobNotFound',
+      `There is no such ${wanted.snapshot ? 'snapshot' : wanted.formerVersion ? 'version' : 'blob'}.`);
   }
   view.root.append(notice({ tone: 'warn', title: 'This blob is deleted' }, 'You can restore it from what is listed below.'),
-    await history(view, wanted));
+    await historyOf(view, wanted));
 }
 
 const actions = (view, blob) => [
@@ -58,7 +60,7 @@ const actions = (view, blob) => [
     button('Share', { icon: 'link', onclick: () => askForLink(blob) }),
   ],
   blob.properties.AccessTier !== 'Archive'
-    && button('Download', { icon: 'download', kind: 'primary', href: blobUrl(blob, { 'lazuli-download': 1 }), download: '' }),
+    && button('Download', { icon: 'download', kind: 'primary', ...downloadLink(blob) }),
 ];
 
 const overview = (blob, signal) => h('div', { class: 'blob-overview' },
@@ -80,13 +82,15 @@ function properties({ name, sizeBytes, currentVersion, properties: known }) {
     ['Created', formatTime(known['Creation-Time'])],
     ['Kind', known.BlobType.replace('Blob', ' blob') + (known.Sealed ? ', sealed' : '')],
     ['Tier', [known.AccessTier, known.ArchiveStatus].filter(Boolean).join(', ')],
-    ...['Content-Type', 'Content-Encoding', 'Content-Language', 'Content-Disposition', 'Cache-Control'].map(key => [key, known[key]]),
+    ...['Content-Type', 'Content-Encoding', 'Content-Language', 'Content-Disposition', 'Cache-Control']
+      .map(key => [key, known[key]]),
     ['Content-MD5', mono(known['Content-MD5'])],
     ['ETag', mono(known.Etag)],
     ['Version', mono(currentVersion)],
     ['Lease', known.LeaseState !== 'available' && known.LeaseState],
     ['Copy', [known.CopyStatus, known.CopyStatusDescription].filter(Boolean).join(': ')],
-    ['Immutable until', known.ImmutabilityPolicyUntilDate && `${formatTime(known.ImmutabilityPolicyUntilDate)}, ${known.ImmutabilityPolicyMode}`],
+    ['Immutable until', known.ImmutabilityPolicyUntilDate
+      && `${formatTime(known.ImmutabilityPolicyUntilDate)}, ${known.ImmutabilityPolicyMode}`],
     ['Legal hold', known.LegalHold === 'true' && 'Yes'],
   ].filter(([, value]) => value);
 }
