@@ -31,6 +31,12 @@ class ConsoleIT {
     @Nested
     class Shell extends ShellTests {}
 
+    @Nested
+    class Tables extends TableTests {}
+
+    @Nested
+    class Queues extends QueueTests {}
+
     /** Last, because it kills a node. */
     @Nested
     @Order(Integer.MAX_VALUE)

@@ -37,7 +37,8 @@ export function showMessage(message, decode) {
       decoded && (decode || !decoded.binary) && block(decoded.binary ? 'Bytes of the Base64' : 'Decoded from Base64', decoded.text),
       facts([
         ['Id', h('span', { class: 'mono' }, message.id)], ['Size', formatBytes(bytesOf(message.text).length)],
-        ['Put', formatTime(message.insertedAtMillis)], ['Expires', expires(message) ? formatTime(message.expiresAtMillis) : 'never'],
+        ['Put', formatTime(message.insertedAtMillis)],
+        ['Expires', expires(message) ? formatTime(message.expiresAtMillis) : 'never'],
         ['Received', plural(message.dequeueCount, 'time')],
       ]),
     ],
@@ -48,7 +49,8 @@ export function showMessage(message, decode) {
 function duration(label, value, unit, forEver) {
   const amount = field({ label, type: 'number', value, min: 0, step: 1, required: true });
   const units = field({
-    label: h('span', { class: 'sr-only' }, `Unit: ${label}`), value: unit, options: [...Object.keys(UNIT_SECONDS), ...forEver ? ['for ever'] : []],
+    label: h('span', { class: 'sr-only' }, `Unit: ${label}`), value: unit,
+      options: [...Object.keys(UNIT_SECONDS), ...forEver ? ['for ever'] : []],
     onchange: () => { amount.control.disabled = !UNIT_SECONDS[units.control.value]; },
   });
   const seconds = () => (amount.control.disabled ? -1 : amount.control.valueAsNumber * UNIT_SECONDS[units.control.value]);
@@ -88,7 +90,8 @@ export async function requeueMessages(queue, length) {
   await formDialog({
     title: `Put back into ${queue.name}`, submit: 'Put back',
     fields: [
-      field({ label: 'How many, the oldest first', name: 'count', type: 'number', value: length, min: 1, max: length, required: true }),
+      field({ label: 'How many, the oldest first', name: 'count', type: 'number', value: length, min: 1, max: length,
+        required: true }),
       notice({}, 'Each gets a new id, all its attempts and 7 days to live. Its last error is dropped.'), bar,
     ],
     async onsubmit({ count }, { signal }) {
@@ -105,7 +108,8 @@ export async function requeueMessages(queue, length) {
         throw new Error(`${plural(moved, 'message')} went back, then it failed: ${error.message}`);
       }
       const short = moved < count && !signal.aborted;
-      toast(`Put back ${plural(moved, 'message')}.${short ? ' The others are hidden or gone.' : ''}`, { tone: short ? 'warn' : 'ok' });
+      toast(`Put back ${plural(moved, 'message')}.${short ? ' The others are hidden or gone.' : ''}`,
+        { tone: short ? 'warn' : 'ok' });
     },
   });
 }

@@ -18,6 +18,7 @@ export const search = (text, signal) => searchAccounts(text, async (account, pre
   if (!/^[a-z\d-]{0,63}$/i.test(prefix)) return [];
   const { queues } = await listQueues(account, { prefix: prefix.toLowerCase(), maxResults: MAX_FOUND, signal });
   return queues.map(({ name, approximateMessageCount }) => ({
-    title: name, detail: `${account} · ${plural(approximateMessageCount, 'message')}`, href: href(['storage', account, 'queues', name]),
+    title: name, detail: `${account} · ${plural(approximateMessageCount, 'message')}`,
+    href: href(['storage', account, 'queues', name]),
   }));
 });

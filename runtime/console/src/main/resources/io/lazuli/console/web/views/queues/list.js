@@ -1,9 +1,10 @@
 // The list of an account's queues, with their lengths.
 import { href, navigate } from '../../links.js';
 import { poll } from '../../live.js';
+import { detached } from '../../ui/detached.js';
 import {
-  badge, button, card, confirmDestroy, emptyState, field, filterField, formDialog, formatNumber, h, pager, patch, table, toast,
-  toastError, userText,
+  badge, button, card, confirmDestroy, emptyState, field, filterField, formDialog, formatNumber, h, notice, pager, patch, sentence,
+  table, toast, userText,
 } from '../../ui/index.js';
 import { accountFrame } from '../storage/frame.js';
 import { POISON_SUFFIX, Queue, isQueueName, listQueues } from './service.js';
@@ -16,11 +17,12 @@ const NAME_RULE = '3 to 63 characters: a-z, 0-9 and single hyphens, none at the 
 export async function showQueues(view) {
   const { account } = view.params;
   const link = (name, query) => href(['storage', account, 'queues', name], query);
-  const create = kind => button('Create queue', { icon: 'plus', kind, onclick: () => { createQueue(account); } });
+  const create = kind => button('Create queue', { icon: 'plus', kind, onclick: detached(() => createQueue(account)) });
   const empty = h('div');
   const pages = h('div');
+  const trouble = troubleBox();
   const list = table({
-    label: 'Queues', key: queue => queue.name, empty,
+    label: 'Queues', scroll: true, key: queue => queue.name, empty,
     columns: [
       {
         title: 'Name',
@@ -32,7 +34,7 @@ export async function showQueues(view) {
         actions: true,
         cell: ({ name }) => button(`Delete ${name}`, {
           icon: 'trash', iconOnly: true, kind: 'quiet', small: true,
-          onclick: () => { deleteQueue(new Queue(account, name)).then(done => done && view.reload()); },
+          onclick: detached(() => deleteQueue(new Queue(account, name)).then(done => done && view.reload())),
         }),
       },
     ],
@@ -46,11 +48,14 @@ export async function showQueues(view) {
     list.update(queues.map(queue => ({ ...queue, poisoned: lengths.get(queue.name + POISON_SUFFIX) })));
     patch(empty, prefix ? emptyState({ icon: 'search', title: 'No queue begins with that' })
       : marker || next ? emptyState({ icon: 'queue', title: 'No queues on this page' })
-        : emptyState({ icon: 'queue', title: 'No queues yet', text: 'A queue holds messages until a program takes them.', action: create() }));
+        : emptyState({
+          icon: 'queue', title: 'No queues yet', text: 'A queue holds messages until a program takes them.', action: create(),
+        }));
+    patch(trouble);
     patch(pages, pager(view, { next }));
   }
 
-  const refresh = await poll(load, { signal: view.signal, everyMillis: POLL_MILLIS, onError: error => error.status && toastError(error) });
+  const refresh = await poll(load, { signal: view.signal, everyMillis: POLL_MILLIS, onError: trouble.show });
   const filter = filterField({
     label: 'Name begins with', value: view.query.prefix,
     onchange(prefix) {
@@ -59,7 +64,14 @@ export async function showQueues(view) {
     },
   });
   view.root.append(...accountFrame(account, 'queues'),
-    h('div', { class: 'toolbar' }, filter, h('span', { class: 'spacer' }), create('primary')), card({}, list), pages);
+    h('div', { class: 'toolbar' }, filter, h('span', { class: 'spacer' }), create('primary')), trouble, card({}, list), pages);
+}
+
+/** Where a live view says that it could not be refreshed: `element.show(error)`. */
+export function troubleBox() {
+  const element = h('div', { class: 'queue-trouble', role: 'status' });
+  element.show = error => patch(element, notice({ tone: 'warn', title: 'This may be out of date' }, sentence(error.message)));
+  return element;
 }
 
 async function createQueue(account) {

@@ -1,13 +1,14 @@
 // The view of one queue: its first messages, and those that a queue role has given up. Looking changes nothing.
 import { href, hrefWith, navigate } from '../../links.js';
 import { poll } from '../../live.js';
+import { detached } from '../../ui/detached.js';
 import {
-  badge, button, card, confirmDestroy, emptyState, formatNumber, h, notice, pageHeader, patch, plural, segmented, sentence, table, tabs,
+  badge, button, card, confirmDestroy, emptyState, formatNumber, h, pageHeader, patch, plural, segmented, table, tabs,
   timeAgo, toast,
 } from '../../ui/index.js';
 import { accountCrumbs } from '../storage/frame.js';
 import { decodeBase64, expires, putMessage, requeueMessages, showMessage } from './dialogs.js';
-import { deleteQueue } from './list.js';
+import { deleteQueue, troubleBox } from './list.js';
 import { MAX_MESSAGES, Queue } from './service.js';
 
 const POLL_MILLIS = 3000;
@@ -28,16 +29,17 @@ export async function showMessages(view) {
   const onPoisonTab = view.query.tab === 'poison';
   const shown = onPoisonTab ? queue.poison : queue;
   const isPoison = onPoisonTab || await queue.origin?.length(signal) !== undefined;
+  const title = isPoison ? 'Poison messages' : 'Messages';
   const decode = () => view.query.encoding === 'base64';
   let messages = [];
   let length = 0;
 
   const sections = h('div');
-  const trouble = h('div', { class: 'queue-trouble', role: 'status' });
+  const trouble = troubleBox();
   const summary = h('span');
   const empty = h('div');
-  const list = table({ label: isPoison ? 'Poison messages' : 'Messages', key: message => message.id, empty, columns: columns(isPoison, decode) });
-  const then = work => () => { work().then(() => refresh()); };
+  const list = table({ label: title, key: message => message.id, empty, columns: columns(isPoison, decode) });
+  const then = work => detached(() => work().then(() => refresh()));
   const clear = button(onPoisonTab ? 'Clear poison' : 'Clear', { icon: 'trash', onclick: then(() => clearQueue(shown, length)) });
   const requeue = isPoison && button('Put back', { icon: 'undo', onclick: then(() => requeueMessages(shown.origin, length)) });
 
@@ -57,10 +59,7 @@ export async function showMessages(view) {
     return undefined;
   }
 
-  const refresh = await poll(load, {
-    signal, everyMillis: POLL_MILLIS,
-    onError: error => patch(trouble, notice({ tone: 'warn', title: 'This may be out of date' }, sentence(error.message))),
-  });
+  const refresh = await poll(load, { signal, everyMillis: POLL_MILLIS, onError: trouble.show });
   const encodings = segmented('Show messages as', [{ value: 'text', label: 'Text' }, { value: 'base64', label: 'Decode Base64' }],
     decode() ? 'base64' : 'text', encoding => {
       view.replaceQuery({ encoding: encoding === 'text' ? null : encoding });
@@ -72,12 +71,13 @@ export async function showMessages(view) {
       actions: [
         button('Put message', { icon: 'plus', kind: 'primary', onclick: then(() => putMessage(queue, decode())) }),
         button('Delete queue', {
-          icon: 'trash', iconOnly: true, onclick: () => { deleteQueue(queue).then(done => done && navigate(queues, { replace: true })); },
+          icon: 'trash', iconOnly: true,
+          onclick: detached(() => deleteQueue(queue).then(done => done && navigate(queues, { replace: true }))),
         }),
       ],
     }),
     sections, trouble,
-    card({ title: isPoison ? 'Poison messages' : 'Messages', subtitle: summary, actions: [encodings, requeue, clear] }, list));
+    card({ title, subtitle: summary, actions: [encodings, requeue, clear] }, list));
 }
 
 function extent(visible, length) {
@@ -96,7 +96,8 @@ function nothing(length, isPoison) {
       text: 'A message cannot be seen while it is delayed or being worked on, or after it has expired.',
     });
   }
-  return isPoison ? emptyState({ icon: 'ok', title: 'No poison messages', text: 'Messages come here when their last attempt fails.' })
+  return isPoison
+    ? emptyState({ icon: 'ok', title: 'No poison messages', text: 'Messages come here when their last attempt fails.' })
     : emptyState({ icon: 'queue', title: 'This queue is empty', text: 'Messages appear here as they come.' });
 }
 
@@ -115,7 +116,8 @@ function columns(isPoison, decode) {
     },
   };
   const put = { title: isPoison ? 'Given up' : 'Put', class: 'nowrap', cell: message => timeAgo(message.insertedAtMillis) };
-  return isPoison ? [text, { title: 'Last error', class: 'message-error', cell: ({ error }) => h('bdi', shortened(error ?? '–')) }, put]
+  const error = { title: 'Last error', class: 'message-error wide', cell: message => h('bdi', shortened(message.error ?? '–')) };
+  return isPoison ? [text, error, put]
     : [text, put,
       { title: 'Expires', class: 'nowrap', cell: message => (expires(message) ? timeAgo(message.expiresAtMillis) : 'never') },
       { title: 'Times received', align: 'right', cell: message => message.dequeueCount }];

@@ -57,7 +57,8 @@ export class Queue {
   /** `liveSeconds` is -1 for ever. */
   async put(text, { delaySeconds, liveSeconds }) {
     await storage(this.account, 'queue', `${this.name}/messages`, {
-      method: 'POST', query: { visibilitytimeout: delaySeconds, messagettl: liveSeconds }, headers: { 'Content-Type': 'application/xml' },
+      method: 'POST', query: { visibilitytimeout: delaySeconds, messagettl: liveSeconds },
+      headers: { 'Content-Type': 'application/xml' },
       body: `<QueueMessage><MessageText>${escapeXml(text)}</MessageText></QueueMessage>`,
     });
   }

@@ -1,5 +1,5 @@
 // Controls and cells that the views of a table share.
-import { h } from '../../ui/index.js';
+import { h, plural } from '../../ui/index.js';
 
 const MAX_CELL_CHARS = 120;
 /** Entities need not be alike, so a page could have thousands of columns. */
@@ -16,6 +16,7 @@ export const PLACEHOLDERS = {
 export const select = (label, options, value, attributes) => h('select', { 'aria-label': label, value, ...attributes },
   options.map(option => (Array.isArray(option) ? h('option', { value: option[0] }, option[1]) : h('option', option))));
 
+export const countText = count => plural(count, 'entity', 'entities');
 export const keysText = ({ partitionKey, rowKey }) => `${partitionKey || '(empty)'} / ${rowKey || '(empty)'}`;
 
 /** One line for a value. An absent one shows nothing, an empty one says so. */

@@ -10,13 +10,15 @@ const MAX_OFFERED_PROPERTIES = 20;
 export function addEntity(table, like) {
   const keys = ['PartitionKey', 'RowKey'].map(label => field({ label, autofocus: label === 'PartitionKey' }));
   const list = propertyList();
-  [...like?.properties ?? []].slice(0, MAX_OFFERED_PROPERTIES).forEach(([name, { type }]) => list.add(name, { type, text: '' }, true));
+  [...like?.properties ?? []].slice(0, MAX_OFFERED_PROPERTIES)
+    .forEach(([name, { type }]) => list.add(name, { type, text: '' }, true));
   return formDialog({
     title: 'Add entity', submit: 'Add', wide: true,
     fields: [h('div', { class: 'field-pair' }, keys), list,
       like?.properties.size > 0 && h('p', { class: 'muted small' }, 'Suggested properties that you leave blank are not stored.')],
     async onsubmit() {
-      const [partitionKey, rowKey] = keys.map(({ control }) => checked(control, () => refuse(keyProblem(control.value)) ?? control.value));
+      const [partitionKey, rowKey] = keys.map(({ control }) =>
+        checked(control, () => refuse(keyProblem(control.value)) ?? control.value));
       try {
         await table.change([{ method: 'POST', entity: sized({ partitionKey, rowKey, properties: list.read() }) }]);
       } catch (error) {
@@ -57,7 +59,7 @@ export function editEntity(table, entity) {
         button(theirs ? 'Overwrite it with mine' : 'Add it again', { small: true, onclick: overwrite }))));
   }
 
-  const key = (label, value) => field({ label, value, readonly: true, placeholder: 'empty' });
+  const key = (label, value) => field({ label, value, readonly: true, placeholder: 'empty', class: 'fixed-key' });
   return formDialog({
     title: 'Edit entity', wide: true,
     fields: [h('div', { class: 'field-pair' }, key('PartitionKey', entity.partitionKey), key('RowKey', entity.rowKey)),
@@ -142,7 +144,8 @@ function propertyLine(firstName, first, suggested, onremove) {
       onremove();
     },
   });
-  const line = h('div', { class: 'property', role: 'group', 'aria-label': firstName || 'New property' }, name, type, holder, remove);
+  const line = h('div', { class: 'property', role: 'group', 'aria-label': firstName || 'New property' },
+    name, type, holder, remove);
   name.addEventListener('input', () => line.setAttribute('aria-label', name.value || 'New property'));
   // A text area turns every line break into LF.
   const text = () => (input.value === untouched ? first.text

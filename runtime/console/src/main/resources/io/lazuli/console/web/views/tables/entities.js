@@ -1,11 +1,12 @@
 // The view of one table: a page of its entities, and what can be done with them.
 import { href, navigate } from '../../links.js';
+import { detached } from '../../ui/detached.js';
 import {
   button, card, confirmDestroy, emptyState, errorState, formatTime, h, loadingState, pageHeader, pager, plural, setChildren,
   table as grid, toast,
 } from '../../ui/index.js';
 import { accountCrumbs } from '../storage/frame.js';
-import { columnTitle, keyCell, keysText, propertyColumnsOf, select } from './controls.js';
+import { columnTitle, countText, keyCell, keysText, propertyColumnsOf, select } from './controls.js';
 import { addEntity, editEntity } from './editor.js';
 import { filterForm } from './filter.js';
 import { deleteTable } from './list.js';
@@ -24,11 +25,11 @@ export async function showEntities(view) {
   const page = { entities: [], next: marker };
   const reloadIf = changed => changed && !view.signal.aborted && view.reload();
   const actions = {
-    add: () => { addEntity(table, page.entities[0]).then(reloadIf); },
-    edit: entity => { editEntity(table, entity).then(reloadIf); },
-    import: () => { import('./import.js').then(module => module.importDialog(table)).then(reloadIf); },
-    export: () => { import('./export.js').then(module => module.exportDialog(table, filter)); },
-    delete: entities => { deleteEntities(table, entities).then(reloadIf); },
+    add: detached(() => addEntity(table, page.entities[0]).then(reloadIf)),
+    edit: detached(entity => editEntity(table, entity).then(reloadIf)),
+    import: detached(() => import('./import.js').then(module => module.importDialog(table)).then(reloadIf)),
+    export: detached(() => import('./export.js').then(module => module.exportDialog(table, filter))),
+    delete: detached(entities => deleteEntities(table, entities).then(reloadIf)),
   };
   const tables = href(['storage', account, 'tables']);
   const form = filterForm(view);
@@ -38,10 +39,11 @@ export async function showEntities(view) {
     crumbs: accountCrumbs(account, 'tables'),
     actions: [
       button('Add entity', { icon: 'plus', kind: 'primary', onclick: actions.add }),
-      button('Import', { icon: 'upload', onclick: actions.import }),
-      button('Export', { icon: 'download', onclick: actions.export }),
+      button('Import', { icon: 'upload', class: 'table-transfer', onclick: actions.import }),
+      button('Export', { icon: 'download', class: 'table-transfer', onclick: actions.export }),
       button('Delete table', {
-        icon: 'trash', iconOnly: true, onclick: () => { deleteTable(table).then(done => done && navigate(tables, { replace: true })); },
+        icon: 'trash', iconOnly: true,
+        onclick: detached(() => deleteTable(table).then(done => done && navigate(tables, { replace: true }))),
       }),
     ],
   }), card({}, form), results);
@@ -55,7 +57,7 @@ export async function showEntities(view) {
       page.next = answer.next;
       if (!page.next || page.entities.length >= size) break;
       if (answers === 1) setChildren(results, searching(stop));
-      results.querySelector('p').textContent = `Searching the table. ${plural(page.entities.length, 'entity', 'entities')} so far…`;
+      results.querySelector('p').textContent = `Searching the table. ${countText(page.entities.length)} so far…`;
     }
   } catch (error) {
     if (view.signal.aborted) return;
@@ -88,7 +90,7 @@ function pageOf(view, { entities, next }, size, actions) {
     label: 'Entities', scroll: true, rows: entities, key: keyOf, rowLabel: keysText, empty: nothing(view, next, actions),
     onselect(chosen) {
       remove.hidden = chosen.length === 0;
-      remove.lastChild.textContent = `Delete ${plural(chosen.length, 'entity', 'entities')}`;
+      remove.lastChild.textContent = `Delete ${countText(chosen.length)}`;
     },
     columns: [
       { title: columnTitle('PartitionKey', 'Key'), cell: entity => keyCell(entity.partitionKey) },
@@ -113,7 +115,7 @@ function pageOf(view, { entities, next }, size, actions) {
     omitted > 0 ? `${plural(omitted, 'further property', 'further properties')} can be seen in the entities themselves.` : '',
   ].join(' ').trim();
   const head = entities.length > 0 && {
-    title: plural(entities.length, 'entity', 'entities') + (next || view.query.marker ? ' on this page' : ''),
+    title: countText(entities.length) + (next || view.query.marker ? ' on this page' : ''),
     actions: [remove, sizes, button('Refresh', { icon: 'refresh', iconOnly: true, kind: 'quiet', onclick: view.reload })],
   };
   return [card({ ...head, flush: true }, rows), pager(view, { next, summary })];
@@ -145,7 +147,7 @@ async function deleteEntities(table, entities) {
   const left = [...entities];
   const changed = [];
   await confirmDestroy({
-    title: `Delete ${plural(entities.length, 'entity', 'entities')}?`, names: entities.map(keysText),
+    title: `Delete ${countText(entities.length)}?`, names: entities.map(keysText),
     async action({ signal }) {
       for (; left.length > 0 && !signal.aborted; left.shift()) {
         await table.change([{ method: 'DELETE', entity: left[0], etag: left[0].etag }]).catch(error => {
@@ -156,9 +158,9 @@ async function deleteEntities(table, entities) {
     },
   });
   const deleted = entities.length - left.length - changed.length;
-  if (deleted > 0) toast(`Deleted ${plural(deleted, 'entity', 'entities')}.`);
+  if (deleted > 0) toast(`Deleted ${countText(deleted)}.`);
   if (changed.length > 0) {
-    toast(`Kept ${plural(changed.length, 'entity', 'entities')} that somebody changed meanwhile, such as ${keysText(changed[0])}.`,
+    toast(`Kept ${countText(changed.length)} that somebody changed meanwhile, such as ${keysText(changed[0])}.`,
       { tone: 'bad' });
   }
   return left.length < entities.length;

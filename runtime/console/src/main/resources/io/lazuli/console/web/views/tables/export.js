@@ -1,5 +1,6 @@
 // The dialog that saves a table, or what a filter finds, as CSV.
 import { field, formDialog, h, plural, setChildren, toast } from '../../ui/index.js';
+import { countText } from './controls.js';
 import { exportEntities } from './transfer.js';
 
 /** The browser needs the address of a file only until its download has begun. */
@@ -21,10 +22,10 @@ export function exportDialog(table, filter) {
       try {
         const exported = await exportEntities(table, {
           filter: filtered ? filter : undefined, signal,
-          onProgress: count => setChildren(status, `Read ${plural(count, 'entity', 'entities')}…`),
+          onProgress: count => setChildren(status, `Read ${countText(count)}…`),
           onFile: (blob, isLast) => download(blob, `${table.name}${++files === 1 && isLast ? '' : `-${files}`}.csv`),
         });
-        toast(`Exported ${plural(exported, 'entity', 'entities')}${files > 1 ? ` in ${files} files` : ''}.`);
+        toast(`Exported ${countText(exported)}${files > 1 ? ` in ${files} files` : ''}.`);
       } catch (error) {
         setChildren(status);
         if (files > 0) toast(`The export is incomplete: it ended after ${plural(files, 'file')}.`, { tone: 'bad' });

@@ -39,7 +39,8 @@ export function filterForm(view) {
         add.focus();
       },
     });
-    const line = h('div', { class: 'condition', role: 'group', 'aria-label': 'Condition' }, property, comparison, kind, input, remove);
+    const line = h('div', { class: 'condition', role: 'group', 'aria-label': 'Condition' },
+      property, comparison, kind, input, remove);
     line.focusName = () => property.focus();
     line.read = () => ({ name: property.value.trim(), operator: comparison.value, type: kind.value, text: input.value });
     // The line that is offered at first is no condition until it is used.
@@ -92,15 +93,16 @@ export function filterForm(view) {
     event.preventDefault();
     checked(() => {
       const wanted = current();
-      if (encodeURIComponent(wanted).length > MAX_FILTER_CHARS) throw new ValueError('This filter is too long. Use fewer conditions.');
+      if (encodeURIComponent(wanted).length > MAX_FILTER_CHARS) throw new ValueError('This filter is too long.');
       if (wanted === filter && !view.query.marker) view.reload();
       else view.setQuery({ filter: wanted, marker: null, odata: asText && wanted ? 1 : null });
     });
   }
 
+  const clear = () => view.setQuery({ filter: null, marker: null, odata: null });
   const element = h('form', { class: 'entity-filter', 'aria-label': 'Filter', onsubmit: apply }, lines, text, names, problem,
     h('div', { class: 'row' }, modes, add, h('span', { class: 'spacer' }),
-      filter && button('Clear filter', { kind: 'quiet', onclick: () => view.setQuery({ filter: null, marker: null, odata: null }) }) || null,
+      filter !== '' && button('Clear filter', { kind: 'quiet', onclick: clear }),
       button('Apply', { type: 'submit', icon: 'filter' })));
   element.suggest = entities => {
     entities.forEach(entity => entity.properties.forEach(({ type }, name) => types.has(name) || types.set(name, type)));
@@ -112,7 +114,8 @@ export function filterForm(view) {
     const { position, cause, hint } = found;
     const [wrong] = /^\S+|^/.exec(filter.slice(position));
     setChildren(problem, notice({ tone: 'bad', title: `The filter is not understood at character ${position + 1}` },
-      h('p', { class: 'mono filter-echo' }, filter.slice(0, position), h('mark', wrong || ' '), filter.slice(position + wrong.length)),
+      h('p', { class: 'mono filter-echo' }, filter.slice(0, position), h('mark', wrong || ' '),
+        filter.slice(position + wrong.length)),
       h('p', sentence(cause), ' ', hint)));
     return true;
   };

@@ -1,12 +1,10 @@
 // What an import would do, and the choices that the file leaves open.
 import { field, formatNumber, h, notice, plural, table as grid, userText } from '../../ui/index.js';
-import { columnTitle, keyCell, keysText, propertyColumnsOf } from './controls.js';
+import { columnTitle, countText, keyCell, keysText, propertyColumnsOf } from './controls.js';
 import { propertyColumns } from './csv/layout.js';
 import { TYPES } from './values.js';
 
 const MAX_RENAMINGS_SHOWN = 5;
-
-const entities = count => plural(count, 'entity', 'entities');
 
 /** For a file whose header does not name both keys. `element.read()` gives their indexes. */
 export function keyChoice({ header, partitionKey, rowKey }) {
@@ -43,19 +41,23 @@ export function preview(layout, found, existing, { onlayout, onready }) {
     found.problemCount > 0 && notice({ tone: 'bad', title: `${plural(found.problemCount, 'row')} cannot be imported` },
       h('ul', { class: 'import-problems', tabindex: 0, 'aria-label': 'Problems' },
         found.problems.map(({ line, message }) => h('li', `Line ${line}: `, userText(message))),
-        found.problemCount > found.problems.length && h('li', `And ${formatNumber(found.problemCount - found.problems.length)} more.`)),
+        found.problemCount > found.problems.length
+          && h('li', `And ${formatNumber(found.problemCount - found.problems.length)} more.`)),
       found.entities > 0 && skip),
     found.entities === 0 && found.problemCount === 0 && notice({ tone: 'warn' }, 'The file has no rows below its header.'),
     found.entities > 0 && [
       overwriting(found.keys.size, existing),
-      unchecked > 0 && notice({ tone: 'warn' }, `That is true of the first ${entities(found.keys.size)}. The other `
+      unchecked > 0 && notice({ tone: 'warn' }, `That is true of the first ${countText(found.keys.size)}. The other `
         + `${formatNumber(unchecked)} were not compared with the table or each other, and overwrite what has their keys.`),
+      found.emptyKeyLine > 0 && notice({},
+        `Line ${found.emptyKeyLine} has an empty RowKey. That is allowed, but take the row out if it holds totals or units.`),
       (existing.count > 0 || unchecked > 0) && method,
       sample(found),
     ],
     typeChoice(layout, columns, onlayout),
     found.guardedRows > 0 && field({
-      label: `Take off the apostrophe before =, +, - and @ (${plural(found.guardedRows, 'row')})`, type: 'checkbox', name: 'guarded',
+      label: `Take off the apostrophe before =, +, - and @ (${plural(found.guardedRows, 'row')})`,
+      type: 'checkbox', name: 'guarded',
       hint: 'An export puts it there, so that spreadsheets do not run the cell as a formula.', checked: layout.guarded,
       onchange: event => onlayout({ guarded: event.target.checked }),
     }),
@@ -65,8 +67,8 @@ export function preview(layout, found, existing, { onlayout, onready }) {
 }
 
 function overwriting(compared, { count, examples }) {
-  if (count === 0) return notice({ tone: 'ok', title: `${entities(compared)} to add` }, 'The table has none of these keys.');
-  return notice({ tone: 'warn', title: `${entities(count)} to overwrite, ${formatNumber(compared - count)} to add` },
+  if (count === 0) return notice({ tone: 'ok', title: `${countText(compared)} to add` }, 'The table has none of these keys.');
+  return notice({ tone: 'warn', title: `${countText(count)} to overwrite, ${formatNumber(compared - count)} to add` },
     h('p', examples.map((entity, index) => [index > 0 && ', ', userText(keysText(entity))]),
       count > examples.length && ` and ${formatNumber(count - examples.length)} more`, '.'),
     h('p', 'Their old values cannot be brought back. Export the table first to keep them.'));

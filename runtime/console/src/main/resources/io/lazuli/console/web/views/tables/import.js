@@ -2,13 +2,12 @@
 import {
   button, dialog, dropZone, formatBytes, formatNumber, h, notice, plural, progress, rememberFocus, sentence, setChildren, toast,
 } from '../../ui/index.js';
+import { countText } from './controls.js';
 import { detectLayout } from './csv/layout.js';
 import { guessTypes, survey } from './csv/read.js';
 import { DELIMITERS } from './csv/records.js';
 import { keyChoice, preview } from './import-preview.js';
 import { findExisting, importEntities } from './transfer.js';
-
-const entities = count => plural(count, 'entity', 'entities');
 
 /** Gives whether the table may have changed. */
 export async function importDialog(table) {
@@ -63,7 +62,7 @@ export async function importDialog(table) {
     if (guess) layout.types = await guessTypes(file, layout, step(0));
     const found = await survey(file, layout, step(1));
     const existing = await findExisting(table, found.keys, { signal, onProgress: done => bar.update((2 + done) / 3) });
-    const start = button(`Import ${entities(found.entities)}`, {
+    const start = button(`Import ${countText(found.entities)}`, {
       kind: 'primary', onclick: () => { writing = write(file, layout, found, choices.method()); },
     });
     const choices = preview(layout, found, existing, {
@@ -83,15 +82,15 @@ export async function importDialog(table) {
     const onWritten = count => {
       written += count;
       bar.update(written / found.entities);
-      setChildren(status, `Wrote ${formatNumber(written)} of ${entities(found.entities)}…`);
+      setChildren(status, `Wrote ${formatNumber(written)} of ${countText(found.entities)}…`);
     };
     try {
       await importEntities(table, file, layout, { keys: found.keys, method, signal: stop.signal, onWritten });
       element.close();
-      toast(`Imported ${entities(written)}${found.problemCount ? ` and left out ${plural(found.problemCount, 'row')}` : ''}.`);
+      toast(`Imported ${countText(written)}${found.problemCount ? ` and left out ${plural(found.problemCount, 'row')}` : ''}.`);
     } catch (error) {
       const title = `The import ${error.name === 'AbortError' ? 'was stopped' : 'failed'} after ${formatNumber(written)} `
-        + `of ${entities(found.entities)}`;
+        + `of ${countText(found.entities)}`;
       if (signal.aborted) toast(`${title}.`, { tone: 'warn' });
       show(h('div', { role: 'alert' }, notice({ tone: error.name === 'AbortError' ? 'warn' : 'bad', title },
         error.name !== 'AbortError' && h('p', sentence(error.message)),

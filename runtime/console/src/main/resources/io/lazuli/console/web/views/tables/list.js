@@ -1,5 +1,6 @@
 // The list of an account's tables.
 import { href, navigate } from '../../links.js';
+import { detached } from '../../ui/detached.js';
 import {
   button, card, confirmDestroy, emptyState, field, filterField, formDialog, h, loaded, pager, table as grid, toast, userText,
 } from '../../ui/index.js';
@@ -11,14 +12,15 @@ const NAME_RULE = '3 to 63 letters and digits, beginning with a letter.';
 
 export function showTables(view) {
   const { account } = view.params;
-  const create = kind => button('Create table', { icon: 'plus', kind, onclick: () => { createTable(account); } });
+  const create = kind => button('Create table', { icon: 'plus', kind, onclick: detached(() => createTable(account)) });
   const list = loaded(async () => {
     const { prefix, marker } = view.query;
     const { names, next } = await listTables(account, { prefix: prefix?.trim(), marker, top: PAGE_TABLES, signal: view.signal });
     const empty = prefix ? emptyState({ icon: 'search', title: 'No table begins with that' })
       : marker || next ? emptyState({ icon: 'table', title: 'No tables on this page' })
         : emptyState({
-          icon: 'table', title: 'No tables yet', text: 'A table keeps entities: rows with two keys and any properties.', action: create(),
+          icon: 'table', title: 'No tables yet', text: 'A table keeps entities: rows with two keys and any properties.',
+          action: create(),
         });
     const columns = [
       { title: 'Name', cell: name => h('a', { href: href(['storage', account, 'tables', name]) }, userText(name)) },
@@ -26,11 +28,11 @@ export function showTables(view) {
         actions: true,
         cell: name => button(`Delete ${name}`, {
           icon: 'trash', iconOnly: true, kind: 'quiet', small: true,
-          onclick: () => { deleteTable(new Table(account, name)).then(done => done && view.reload()); },
+          onclick: detached(() => deleteTable(new Table(account, name)).then(done => done && view.reload())),
         }),
       },
     ];
-    return [card({}, grid({ label: 'Tables', columns, rows: names, empty })), pager(view, { next })];
+    return [card({}, grid({ label: 'Tables', scroll: true, columns, rows: names, empty })), pager(view, { next })];
   });
   const filter = filterField({
     label: 'Name begins with', value: view.query.prefix,

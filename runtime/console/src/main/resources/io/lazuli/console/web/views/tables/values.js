@@ -16,7 +16,7 @@ const MAX_QUOTED_CHARS = 40;
 const FIXED_BYTES = { Int32: 4, Int64: 8, Double: 8, Boolean: 1, DateTime: 8, Guid: 16 };
 const NAME_START = /^[\p{L}\p{Nl}_]/u;
 const NOT_IN_NAME = /(?:[^\p{L}\p{Nl}\p{Mn}\p{Mc}\p{Nd}\p{Pc}\p{Cf}]|[\u{10000}-\u{10ffff}])+/gu;
-const DATE_TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(?::(\d\d)(?:\.(\d+))?)? ?(Z|[+-]\d\d:\d\d)?)?$/i;
+const DATE_TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(?::(\d\d)(?:\.(\d+))?)? ?(Z|[+-]\d\d:?\d\d)?)?$/i;
 
 /** Text that is no value of its type. The message is a sentence for the user. */
 export class ValueError extends Error {}
@@ -61,7 +61,7 @@ const PARSERS = {
   DateTime(text) {
     const [, day, minute = '00:00', second = '00', fraction = '', zone = 'Z'] = DATE_TIME.exec(text) ?? [];
     const local = `${day}T${minute}:${second}`;
-    const time = new Date(local + zone.toUpperCase());
+    const time = new Date(local + zone.toUpperCase().replace(/(\d\d)(\d\d)$/, '$1:$2'));
     // Date takes 30 February for a day in March.
     if (Number.isNaN(time.getTime()) || !new Date(local + 'Z').toISOString().startsWith(local)) {
       throw new ValueError(`${quoted(text)} is no DateTime. Write the year first, as in 2024-12-31T23:59:00Z.`);

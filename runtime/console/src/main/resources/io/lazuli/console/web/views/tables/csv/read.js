@@ -9,13 +9,13 @@ const MAX_LISTED_PROBLEMS = 20;
 const MAX_KEYS_BYTES = 64 << 20;
 const KEY_OVERHEAD_BYTES = 80;
 
-/** The spellings from which a type is guessed, the narrowest first. What would lose a digit, such as 007, stays a String. */
+/** The spellings from which a type is guessed, the narrowest first. A code such as 007 stays a String. */
 const GUESSES = new Map([
   ['Int32', /^(0|-?[1-9]\d*)$/],
   ['Int64', /^(0|-?[1-9]\d*)$/],
-  ['Double', /^-?(0|[1-9]\d{0,14})(\.\d{1,17}([eE][+-]?\d+)?)?$/],
+  ['Double', /^-?(0|[1-9]\d{0,14})([.,]\d{1,17}([eE][+-]?\d+)?)?$/],
   ['Boolean', /^(true|false)$/i],
-  ['DateTime', /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d{1,7})?)?(Z|[+-]\d\d:\d\d)$/],
+  ['DateTime', /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d{1,7})?)?(Z|[+-]\d\d:?\d\d)$/],
   ['Guid', /^[\da-f-]{36}$/i],
 ]);
 
@@ -43,8 +43,8 @@ function fits(type, text) {
  */
 export async function guessTypes(file, layout, options) {
   const columns = propertyColumns(layout).map(column => ({ ...column, named: new Set(), guesses: [...GUESSES.keys()] }));
-  // Where semicolons part the cells, 1.234 may well be a thousand and more.
-  const ambiguous = text => layout.delimiter === ';' && /^-?[1-9]\d{0,2}\.\d{3}$/.test(text);
+  // Where semicolons part the cells, 1.234 may be more than a thousand. Elsewhere 1,5 may be a list.
+  const ambiguous = text => (layout.delimiter === ';' ? /^-?[1-9]\d{0,2}\.\d{3}$/ : /,/).test(text);
   for await (const rows of readRows(file, layout, options)) {
     for (const { cells } of rows) {
       if (cells.length < layout.header.length) continue;
@@ -112,11 +112,12 @@ function toValue(text, label, columnType) {
 }
 
 /**
- * What an import would do: {entities, sample, problems, problemCount, guardedRows, keys}. `keys` has the line of each key,
- * for as many of the first entities as MAX_KEYS_BYTES allows. A row with the key of an earlier one among those is a problem.
+ * What an import would do: {entities, sample, problems, problemCount, guardedRows, emptyKeyLine, keys}. `keys` has the line
+ * of each key, for as many of the first entities as MAX_KEYS_BYTES allows.
+ * A row with the key of an earlier one among those is a problem.
  */
 export async function survey(file, layout, options) {
-  const found = { entities: 0, sample: [], problems: [], problemCount: 0, guardedRows: 0, keys: new Map() };
+  const found = { entities: 0, sample: [], problems: [], problemCount: 0, guardedRows: 0, emptyKeyLine: 0, keys: new Map() };
   let keysBytes = 0;
   for await (const rows of readEntities(file, layout, options)) {
     for (const { line, entity, problem, guarded } of rows) {
@@ -128,6 +129,7 @@ export async function survey(file, layout, options) {
       }
       if (found.entities++ < MAX_SAMPLE_ENTITIES) found.sample.push(entity);
       if (guarded) found.guardedRows++;
+      if (entity.rowKey === '') found.emptyKeyLine ||= line;
       keysBytes += KEY_OVERHEAD_BYTES + 2 * key.length;
       // A copy, because a part of a string keeps its whole slice of the file in memory.
       if (keysBytes <= MAX_KEYS_BYTES) found.keys.set(structuredClone(key), line);
