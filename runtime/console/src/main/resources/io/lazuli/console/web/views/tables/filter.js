@@ -4,7 +4,7 @@ import { OPERATORS, explain, toConditions, toFilter } from './conditions.js';
 import { PLACEHOLDERS, PLAIN, select } from './controls.js';
 import { TYPES, ValueError } from './values.js';
 
-/** Encoded. The filter travels in the first line of a request, of which the node reads 4,096 bytes. */
+/** Encoded. The filter travels in the address of a request, together with a continuation token. */
 const MAX_FILTER_CHARS = 3000;
 const EXAMPLE = "PartitionKey eq 'shop' and (Price gt 9.5 or Sold ge datetime'2024-12-31T00:00:00Z')";
 

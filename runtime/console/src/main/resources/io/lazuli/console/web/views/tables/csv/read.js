@@ -47,7 +47,7 @@ export async function guessTypes(file, layout, options) {
   const ambiguous = text => (layout.delimiter === ';' ? /^-?[1-9]\d{0,2}\.\d{3}$/ : /,/).test(text);
   for await (const rows of readRows(file, layout, options)) {
     for (const { cells } of rows) {
-      if (cells.length < layout.header.length) continue;
+      if (shapeProblem(cells, layout.header)) continue;
       for (const column of columns) {
         const text = cells[column.index];
         if (cells[column.typeIndex]?.trim()) {
@@ -79,12 +79,17 @@ export async function* readEntities(file, layout, options) {
   }
 }
 
-function toEntity(cells, { header, partitionKey, rowKey, types }, columns) {
+/** Why these cells are no row of data, or ''. */
+function shapeProblem(cells, header) {
   if (cells.length < header.length || !isBlank(cells.slice(header.length))) {
     const hint = cells.length > header.length ? ' Put quotes around a cell that holds the delimiter.' : '';
-    throw new ValueError(`The header has ${header.length} cells, this row has ${cells.length}.${hint}`);
+    return `The header has ${header.length} cells, this row has ${cells.length}.${hint}`;
   }
-  if (header.every((heading, index) => heading === cells[index])) throw new ValueError('This row repeats the header.');
+  return header.every((heading, index) => heading === cells[index]) ? 'This row repeats the header.' : '';
+}
+
+function toEntity(cells, { header, partitionKey, rowKey, types }, columns) {
+  if (shapeProblem(cells, header)) throw new ValueError(shapeProblem(cells, header));
   const entity = { partitionKey: cells[partitionKey] ?? '', rowKey: cells[rowKey], properties: new Map() };
   for (const [name, key] of [['PartitionKey', entity.partitionKey], ['RowKey', entity.rowKey]]) {
     if (keyProblem(key)) throw new ValueError(`${name} ${quoted(key)}: ${keyProblem(key)}`);
