@@ -43,6 +43,12 @@ class ConsoleIT {
     @Nested
     class Watching extends WatchingTests {}
 
+    @Nested
+    class Tables extends TableTests {}
+
+    @Nested
+    class Queues extends QueueTests {}
+
     /** Last, because it kills a node. */
     @Nested
     @Order(Integer.MAX_VALUE)
