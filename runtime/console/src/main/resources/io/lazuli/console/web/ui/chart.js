@@ -64,7 +64,7 @@ export function chart({
   function options(Plot) {
     const axis = { stroke: resolveColor('--muted'), font: AXIS_FONT, ticks: { show: false } };
     return {
-      width: canvas.clientWidth, height, legend: { show: false }, padding: [10, 12, 0, 0],
+      width: canvas.clientWidth, height, legend: { show: false }, padding: [10, 18, 0, 0],
       cursor: { y: false, drag: { x: false, y: false }, points: bars ? { show: false } : {} },
       ...utc && { tzDate: seconds => Plot.tzDate(new Date(seconds * 1000), 'Etc/UTC') },
       scales: { x: bars ? { range: paddedRange } : {}, y: { range: (_, low, high) => [0, max ?? (high * 1.1 || 1)] } },

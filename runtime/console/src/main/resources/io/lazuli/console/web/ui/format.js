@@ -48,8 +48,10 @@ export const formatRelative = orMissing((when, nowMillis = Date.now()) => {
   const seconds = (nowMillis - new Date(when)) / 1000;
   const size = Math.abs(seconds);
   if (size < 60) return seconds < -5 ? 'in under a minute' : 'just now';
-  const text = size < 3600 ? `${Math.floor(size / 60)} min` : size < 86_400 ? `${Math.floor(size / 3600)} h`
-    : plural(Math.floor(size / 86_400), 'day');
+  // What was just given seven days has seven days left, not six.
+  const whole = seconds > 0 ? Math.floor : Math.round;
+  const text = size < 3600 ? `${whole(size / 60)} min` : size < 86_400 ? `${whole(size / 3600)} h`
+    : plural(whole(size / 86_400), 'day');
   return seconds > 0 ? `${text} ago` : `in ${text}`;
 });
 

@@ -12,10 +12,12 @@ export const emptyState = ({ icon = 'folder', title, text, action }) => h('div',
 export const loadingState = (text = 'Loading…') => h('div', { class: 'state loading', role: 'status' },
   h('div', { class: 'spinner' }), h('p', { class: 'muted' }, text));
 
-export const errorState = (error, retry) => h('div', { class: 'state failed', role: 'alert' },
-  h('div', { class: 'state-icon' }, drawIcon('warn')), h('p', { class: 'state-title' }, sentence(error.message)),
-  error.status > 0 && h('p', { class: 'muted small' }, `${error.status} ${error.code}`),
-  retry && button('Try again', { icon: 'refresh', onclick: retry, class: 'retry' }));
+export const errorState = (error, retry) =>
+  h('div', { class: ['state failed', error.status === 404 && 'missing'], role: 'alert' },
+    h('div', { class: 'state-icon' }, drawIcon(error.status === 404 ? 'search' : 'warn')),
+    h('p', { class: 'state-title' }, sentence(error.message)),
+    error.status > 0 && h('p', { class: 'muted small' }, `${error.status} ${error.code}`),
+    retry && button('Try again', { icon: 'refresh', onclick: retry, class: 'retry' }));
 
 /** An element that shows the loading state, then what `load()` gives, or its error. `element.reload()` loads it again. */
 export function loaded(load) {
