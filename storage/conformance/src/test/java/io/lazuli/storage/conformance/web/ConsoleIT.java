@@ -32,7 +32,22 @@ class ConsoleIT {
     class Shell extends ShellTests {}
 
     @Nested
+    class Deployments extends DeploymentTests {}
+
+    @Nested
+    class Billing extends BillingTests {}
+
+    @Nested
+    class Blobs extends BlobTests {}
+
+    @Nested
     class Watching extends WatchingTests {}
+
+    @Nested
+    class Tables extends TableTests {}
+
+    @Nested
+    class Queues extends QueueTests {}
 
     /** Last, because it kills a node. */
     @Nested

@@ -14,6 +14,7 @@ export const WITH_DELETED = 'deleted,deletedwithversions';
 const stateQuery = blob => ({ snapshot: blob.snapshot, versionid: blob.formerVersion });
 export const blobUrl = (blob, query) =>
   storageUrl(blob.account, 'blob', `${blob.container}/${blob.name}`, { ...stateQuery(blob), ...query });
+export const downloadLink = blob => ({ href: blobUrl(blob, { 'lazuli-download': 1 }), download: '' });
 export const currentOf = ({ account, container, name }) => ({ account, container, name });
 export const isFormer = blob => Boolean(blob.snapshot || blob.formerVersion);
 
@@ -32,7 +33,8 @@ export const listContainers = (account, { prefix, marker, max, deleted, signal }
   const xml = await storageXml(account, 'blob', '', { query, signal });
   const entries = [...xml.querySelectorAll('Containers > Container')].map(element => {
     const { Name, Version, Deleted } = children(element);
-    return { account, container: Name, version: Version, deleted: Deleted === 'true', properties: children(child(element, 'Properties')) };
+    const properties = children(child(element, 'Properties'));
+    return { account, container: Name, version: Version, deleted: Deleted === 'true', properties };
   });
   return { entries, next: xmlText(xml, ':root > NextMarker') };
 });
@@ -40,30 +42,32 @@ export const listContainers = (account, { prefix, marker, max, deleted, signal }
 const containerRequest = ({ account, container }, method, query, headers) =>
   storage(account, 'blob', container, { method, query: { restype: 'container', ...query }, headers });
 
-export const createContainer = (place, access) => containerRequest(place, 'PUT', {}, access ? { 'x-ms-blob-public-access': access } : {});
+export const createContainer = (place, access) =>
+  containerRequest(place, 'PUT', {}, access ? { 'x-ms-blob-public-access': access } : {});
 export const deleteContainer = place => containerRequest(place, 'DELETE');
 export const restoreContainer = entry => containerRequest(entry, 'PUT', { comp: 'undelete' },
   { 'x-ms-deleted-container-name': entry.container, 'x-ms-deleted-container-version': entry.version });
 
 /** Gives `{ entries, next }`. With `folders`, what lies below a further slash is one entry with `folder: true`. */
 export const listBlobs = (place, { prefix, folders, include, marker, max, signal }) => firstWithEntries(marker, async from => {
-  const query = { restype: 'container', comp: 'list', prefix, delimiter: folders ? '/' : null, include, marker: from, maxresults: max };
+  const query = {
+    restype: 'container', comp: 'list', prefix, delimiter: folders ? '/' : null, include, marker: from, maxresults: max,
+  };
   const root = (await storageXml(place.account, 'blob', place.container, { query, signal })).documentElement;
-  const endpoint = root.getAttribute('ServiceEndpoint');
   return {
-    entries: [...child(root, 'Blobs').children].map(element => entry(place, endpoint, element)),
+    entries: [...child(root, 'Blobs').children].map(element => entry(place, element)),
     next: child(root, 'NextMarker').textContent,
   };
 });
 
-function entry({ account, container }, endpoint, element) {
+function entry({ account, container }, element) {
   const written = child(element, 'Name');
   const name = written.getAttribute('Encoded') === 'true' ? decodeURIComponent(written.textContent) : written.textContent;
   if (element.tagName === 'BlobPrefix') return { account, container, name, folder: true };
   const { Snapshot, VersionId, IsCurrentVersion, Deleted, HasVersionsOnly } = children(element);
   const properties = children(child(element, 'Properties'));
   return {
-    account, container, name, endpoint, properties,
+    account, container, name, properties,
     sizeBytes: Number(properties['Content-Length']),
     snapshot: Snapshot,
     formerVersion: Snapshot || IsCurrentVersion === 'true' ? undefined : VersionId,
@@ -122,10 +126,8 @@ export const snapshotBlob = blob => request(blobUrl(blob, { comp: 'snapshot' }),
  * Gives whether the copy is complete; a large one goes on in the background.
  */
 export async function promote(former, replace) {
-  const encode = encodeURIComponent;
-  const state = former.snapshot ? `snapshot=${encode(former.snapshot)}` : `versionid=${encode(former.formerVersion)}`;
-  const headers = { 'x-ms-copy-source': `${former.endpoint}${former.container}/${encode(former.name)}?${state}` };
-  if (former.tags.length > 0) headers['x-ms-tags'] = former.tags.map(tag => tag.map(encode).join('=')).join('&');
+  const headers = { 'x-ms-copy-source': blobUrl(former) };
+  if (former.tags.length > 0) headers['x-ms-tags'] = former.tags.map(tag => tag.map(encodeURIComponent).join('=')).join('&');
   if (!replace) headers['If-None-Match'] = '*';
   const response = await request(blobUrl(currentOf(former)), { method: 'PUT', headers });
   return response.headers.get('x-ms-copy-status') === 'success';

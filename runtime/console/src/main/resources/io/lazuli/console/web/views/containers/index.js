@@ -8,7 +8,7 @@ import { blobHref, folderHref, visible } from './places.js';
 
 const MAX_FOUND = 5;
 
-await loadStyles(new URL('containers.css', import.meta.url));
+await Promise.all(['../storage/storage.css', 'containers.css'].map(sheet => loadStyles(new URL(sheet, import.meta.url))));
 
 export const routes = {
   '/storage/:account/containers': showContainers,
@@ -26,6 +26,7 @@ export const search = (text, signal) => searchAccounts(text, async (account, wan
   if (entries[0]?.container !== container) return [];
   const page = await listBlobs(entries[0], { prefix: rest.join('/'), folders: true, max: MAX_FOUND, signal });
   return page.entries.map(blob => ({
-    title: `${container}/${visible(blob.name)}`, detail: account, href: blob.folder ? folderHref(blob, blob.name) : blobHref(blob),
+    title: `${container}/${visible(blob.name)}`, detail: account,
+    href: blob.folder ? folderHref(blob, blob.name) : blobHref(blob),
   }));
 });
