@@ -1,6 +1,6 @@
 /**
  * Shows the view that the address names. A route's function gets `view` and appends to `view.root`, a column with even gaps,
- * beginning with a `pageHeader`. Until it appends something a loading state is shown; if it throws, an error state with "Try again".
+ * beginning with a `pageHeader`. Until it appends something a loading state is shown; if it throws, the error.
  *
  *   view.root                  the element to fill
  *   view.params                the decoded parameters of the route
@@ -75,8 +75,10 @@ export async function reload() {
   }
 
   await build(path, {
-    root, query, signal, reload,
-    setQuery: changes => navigate(hrefWith(changes)),
+    root, query, signal,
+    // An action may end after its view was left.
+    reload: async () => here().path === path && reload(),
+    setQuery: changes => here().path === path && navigate(hrefWith(changes)),
     replaceQuery(changes) {
       if (signal.aborted) return;
       history.replaceState(history.state, '', hrefWith(changes));
@@ -89,7 +91,7 @@ export async function reload() {
   outlet.removeAttribute('aria-busy');
   document.title = [root.querySelector('h1')?.textContent, 'Lazuli'].filter(Boolean).join(' · ');
   if (scrollPositions.has(entry)) scrollTo(0, scrollPositions.get(entry));
-  const focusIsTaken = root.contains(document.activeElement) || document.activeElement.closest('dialog, [role=search]');
+  const focusIsTaken = root.contains(document.activeElement) || document.activeElement.closest('dialog, [aria-expanded=true]');
   if (previous && !focusIsTaken && !(samePath && restoreFocus(root))) root.querySelector('h1')?.focus({ preventScroll: true });
 }
 
@@ -131,7 +133,8 @@ function match(pattern, path) {
   const expression = pattern.replace(/:(\w+)/g, '(?<$1>[^/]+)').replace(/\*(\w+)/, '(?<$1>.+)');
   const found = new RegExp(`^${expression}$`).exec(path);
   try {
-    return found && Object.fromEntries(Object.entries(found.groups ?? {}).map(([name, text]) => [name, decodeURIComponent(text)]));
+    return found && Object.fromEntries(Object.entries(found.groups ?? {}).map(([name, text]) =>
+      [name, decodeURIComponent(text)]));
   } catch {
     return null;
   }

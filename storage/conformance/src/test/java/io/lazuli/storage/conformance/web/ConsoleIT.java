@@ -37,6 +37,15 @@ class ConsoleIT {
     @Nested
     class Queues extends QueueTests {}
 
+    @Nested
+    class Deployments extends DeploymentTests {}
+
+    @Nested
+    class Billing extends BillingTests {}
+
+    @Nested
+    class Blobs extends BlobTests {}
+
     /** Last, because it kills a node. */
     @Nested
     @Order(Integer.MAX_VALUE)
