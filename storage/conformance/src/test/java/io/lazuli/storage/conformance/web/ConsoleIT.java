@@ -32,6 +32,14 @@ class ConsoleIT {
     class Shell extends ShellTests {}
 
     @Nested
+
+    @Nested
+    class Tables extends TableTests {}
+
+    @Nested
+    class Queues extends QueueTests {}
+
+    @Nested
     class Deployments extends DeploymentTests {}
 
     @Nested
@@ -48,6 +56,8 @@ class ConsoleIT {
 
     @Nested
     class Queues extends QueueTests {}
+
+    @Nested
 
     /** Last, because it kills a node. */
     @Nested
