@@ -6,6 +6,8 @@ const AXIS_FONT = '11px system-ui, sans-serif';
 /** By the least distance of two ticks in seconds. The rest of a row tells uPlot to add no second line. */
 const TIME_LABELS = [[86_400, '{MMM} {D}'], [60, '{HH}:{mm}'], [0.001, '{HH}:{mm}:{ss}']]
   .map(row => [...row, ...Array(6).fill(null), 1]);
+/** 1, 2 and 5 times the powers of ten. Steps of 2.5 would be rounded in the labels. */
+const VALUE_STEPS = Array.from({ length: 32 }, (_, i) => [1, 2, 5].map(digit => Number(`${digit}e${i - 12}`))).flat();
 let library;
 
 const loadLibrary = () => library ??= Promise.all([import('/console/lib/uplot/uPlot.esm.js'),
@@ -69,7 +71,7 @@ export function chart({
       ...utc && { tzDate: seconds => Plot.tzDate(new Date(seconds * 1000), 'Etc/UTC') },
       scales: { x: bars ? { range: paddedRange } : {}, y: { range: (_, low, high) => [0, max ?? (high * 1.1 || 1)] } },
       axes: [{ ...axis, grid: { show: false }, size: 26, space: 80, values: TIME_LABELS }, {
-        ...axis, grid: { stroke: resolveColor('--border'), width: 1 }, space: 36,
+        ...axis, grid: { stroke: resolveColor('--border'), width: 1 }, space: 30, incrs: VALUE_STEPS,
         values: (_, ticks) => ticks.map(tick => format(tick)),
         size: (_, texts) => 14 + 6.5 * Math.max(2, ...(texts ?? []).map(text => String(text).length)),
       }],

@@ -21,7 +21,7 @@ abstract class LostNodeTests extends ConsoleTests {
         assertThat(banner).containsText("node-1 does not answer");
         if (!alone) {
             assertThat(link("Open on node-2")).hasAttribute("href", living + "/#/manual/jobs?from=here");
-            try (Page second = page.waitForPopup(() -> link("Open on node-2").evaluate("link => { open(link.href); }"))) {
+            try (Page second = page.context().waitForPage(() -> link("Open on node-2").evaluate("a => { open(a.href); }"))) {
                 assertThat(second.locator("h1")).hasText("Jobs");
             }
         }
