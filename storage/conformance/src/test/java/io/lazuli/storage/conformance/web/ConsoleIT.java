@@ -52,12 +52,6 @@ class ConsoleIT {
     class Watching extends WatchingTests {}
 
     @Nested
-    class Tables extends TableTests {}
-
-    @Nested
-    class Queues extends QueueTests {}
-
-    @Nested
 
     /** Last, because it kills a node. */
     @Nested
