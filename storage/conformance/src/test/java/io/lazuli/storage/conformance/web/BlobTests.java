@@ -57,7 +57,7 @@ abstract class BlobTests extends ConsoleTests {
 
         button("Roll key 1").click();
         dialogButton("Roll key").click();
-        assertThat(toasts()).containsText("Key 1 was replaced");
+        assertThat(dialog()).hasCount(0);
         assertNotEquals(key, api("GET", "/accounts/blobkeys/keys", null).get("key1").asText());
         assertThat(page.locator("main")).not().containsText(key);
 
@@ -76,7 +76,8 @@ abstract class BlobTests extends ConsoleTests {
                 "<img src=x onerror=alert(1)> \"#?%2F+&\\ 💎 שלום", "<img src=x onerror=alert(1)> \"#?%2F+&\\ 💎 שלום",
                 "bell\u0007%41", "bell␇%41",
                 "..", "..");
-        upload(shownByName.keySet().stream().map(name -> text(name, "I am " + shownByName.get(name))).toArray(FilePayload[]::new));
+        upload(shownByName.keySet().stream().map(name -> text(name, "I am " + shownByName.get(name)))
+                .toArray(FilePayload[]::new));
         assertThat(uploads()).containsText("Uploaded 3 files");
         assertEquals(shownByName.keySet().stream().sorted().toList(), names(container));
         button("Close uploads").click();
@@ -116,7 +117,8 @@ abstract class BlobTests extends ConsoleTests {
         assertThat(dialog()).containsText("2 blobs");
         dialog().getByLabel("to confirm").fill("delete");
         dialogButton("Delete").click();
-        assertThat(toasts()).containsText("Deleted 2 blobs");
+        assertThat(link("trip")).hasCount(0);
+        assertThat(dialog()).hasCount(0);
         assertEquals(List.of("trips"), names(container));
 
         page.keyboard().press("/");
@@ -172,7 +174,7 @@ abstract class BlobTests extends ConsoleTests {
     }
 
     @Test
-    void htmlIsShownAsTextAndALinkWithAnEndReadsIt() {
+    void htmlIsShownAsTextAndALinkReadsItUntilItExpires() {
         String html = "<script>window.ran = true</script><img src=x onerror='window.ran = true'>";
         openNewContainer("with-html");
         upload(new FilePayload("page.html", "text/html", html.getBytes(UTF_8)));
@@ -191,15 +193,21 @@ abstract class BlobTests extends ConsoleTests {
         Instant end = Instant.parse(URLDecoder.decode(url.replaceFirst(".*[?&]se=([^&]*).*", "$1"), UTF_8)).minusSeconds(86_400);
         assertTrue(end.isAfter(before.minusSeconds(1)) && !end.isAfter(after), url);
         assertEquals(403, page.request().get(url.replaceFirst("se=\\d{4}", "se=2999")).status());
+
+        Map<String, Object> shortest = Map.of("container", "with-html", "blob", "page.html", "seconds", 1);
+        String expiring = api("POST", "/accounts/devstoreaccount1/links", shortest).get("url").asText();
+        page.waitForCondition(() -> page.request().get(expiring).status() == 403);
     }
 
     @Test
     void whatTheAccountKeepsIsPromisedAndBroughtBack() {
         api("PUT", "/accounts/blobkeeper", null);
         api("PUT", "/accounts/blobkeeper/blob-settings?versioning=true&containerRetentionDays=3", null);
-        BlobContainerClient container = service(
-                api("GET", "/accounts/blobkeeper/connection-string", null).get("connectionString").asText()).createBlobContainer("kept");
-        container.getBlobClient("a.txt").upload(BinaryData.fromString("first"));
+        String connection = api("GET", "/accounts/blobkeeper/connection-string", null).get("connectionString").asText();
+        BlobContainerClient container = service(connection).createBlobContainer("kept");
+        // A node follows changed settings a little later.
+        page.waitForCondition(() -> container.getBlobClient("a.txt").getBlockBlobClient()
+                .upload(BinaryData.fromString("first"), true).getVersionId() != null);
         open("/storage/blobkeeper/containers/kept");
         button("Delete a.txt").click();
         assertThat(dialog()).containsText("stays as a version");

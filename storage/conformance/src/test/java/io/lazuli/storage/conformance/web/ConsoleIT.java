@@ -32,6 +32,14 @@ class ConsoleIT {
     class Shell extends ShellTests {}
 
     @Nested
+
+    @Nested
+    class Tables extends TableTests {}
+
+    @Nested
+    class Queues extends QueueTests {}
+
+    @Nested
     class Deployments extends DeploymentTests {}
 
     @Nested
@@ -42,6 +50,8 @@ class ConsoleIT {
 
     @Nested
     class Watching extends WatchingTests {}
+
+    @Nested
 
     /** Last, because it kills a node. */
     @Nested

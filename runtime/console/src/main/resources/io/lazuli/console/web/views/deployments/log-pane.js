@@ -5,6 +5,9 @@ const MAX_CHARS = 1 << 20;
 const NEAR_END_PIXELS = 40;
 const SOURCE_COLORS = 8;
 
+/** In the browser's time zone, with the date unless it is today. */
+const shortTime = stamp => formatTime(stamp).replace(formatTime(Date.now()).slice(0, 11), '') + stamp.slice(19, 23);
+
 /**
  * The newest records of a log. It stays at its end unless the reader has scrolled up. `element.add(records)` appends,
  * `element.filter(text)` hides the records without that text, `element.explain(text)` sets what an empty pane says.
@@ -13,7 +16,9 @@ export function logPane({ label, withSources }) {
   const lines = h('div');
   const note = h('p', { class: 'log-note muted' });
   // A busy log must not be read out line by line.
-  const element = h('div', { class: 'log-pane mono', role: 'log', 'aria-live': 'off', 'aria-label': label, tabindex: 0 }, lines, note);
+  const element = h('div', {
+    class: 'log-pane mono', role: 'log', 'aria-live': 'off', 'aria-label': label, tabindex: 0,
+  }, lines, note);
   const kept = [];
   const colors = new Map();
   let chars = 0;
@@ -24,9 +29,10 @@ export function logPane({ label, withSources }) {
   function line({ stamp, level, text, source }) {
     if (!colors.has(source)) colors.set(source, `var(--series-${colors.size % SOURCE_COLORS + 1})`);
     return h('div', { class: ['log-line', `level-${level.toLowerCase()}`] },
-      stamp && h('time', { datetime: stamp, title: formatTime(stamp) }, formatTime(stamp).slice(11) + stamp.slice(19, 23)),
+      stamp && h('time', { datetime: stamp, title: formatTime(stamp) }, shortTime(stamp)),
       withSources && h('span', { class: 'log-source', style: { 'border-color': colors.get(source) } }, source),
-      h('span', { class: 'log-text' }, !['', 'OUT', 'GAP'].includes(level) && h('span', { class: 'log-level' }, `${level} `), h('bdi', text)));
+      h('span', { class: 'log-text' }, !['', 'OUT', 'GAP'].includes(level) && h('span', { class: 'log-level' }, `${level} `),
+        h('bdi', text)));
   }
 
   function settle() {
