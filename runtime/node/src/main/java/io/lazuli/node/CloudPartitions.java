@@ -84,9 +84,9 @@ final class CloudPartitions implements PartitionView {
     private CompletableFuture<RangeStatus> withStoredSize(RangeStatus range) {
         PartitionId partition = PartitionId.parse(range.partition());
         return rows.get(partition, RangeRows.sizeKey(partition.name()), ReadPoint.latest()).toCompletableFuture()
-                .thenApply(row -> row.map(RangeSize::decode).map(size -> new RangeStatus(
+                .thenApply(RangeSize::of).thenApply(size -> new RangeStatus(
                         range.account(), range.table(), range.partition(), range.low(), range.high(), range.group(), range.node(),
-                        range.state(), size.entities(), size.bytes(), range.writesPerSecond(), range.readsPerSecond())).orElse(range))
+                        range.state(), size.entities(), size.bytes(), range.writesPerSecond(), range.readsPerSecond()))
                 .exceptionally(unavailable -> range).completeOnTimeout(range, SIZE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
