@@ -53,7 +53,12 @@ const questions = h('div', { class: 'upload-questions' });
 const list = h('ul', { class: 'upload-list', tabindex: 0, 'aria-label': 'Files' });
 const rows = new WeakMap();
 const cancelAll = button('Cancel all', { small: true, onclick: () => cancel([...uploads.waiting, ...uploads.sending]) });
-const close = rowButton('Close uploads', 'close', { onclick: clear });
+const close = rowButton('Close uploads', 'close', {
+  onclick() {
+    clear();
+    draw();
+  },
+});
 const fold = rowButton('Show files', 'down', {
   'aria-expanded': true,
   onclick() {
