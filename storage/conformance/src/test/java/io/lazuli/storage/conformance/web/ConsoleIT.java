@@ -32,8 +32,6 @@ class ConsoleIT {
     class Shell extends ShellTests {}
 
     @Nested
-
-    @Nested
     class Tables extends TableTests {}
 
     @Nested
@@ -50,8 +48,6 @@ class ConsoleIT {
 
     @Nested
     class Watching extends WatchingTests {}
-
-    @Nested
 
     /** Last, because it kills a node. */
     @Nested
