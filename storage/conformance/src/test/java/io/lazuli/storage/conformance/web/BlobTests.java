@@ -81,6 +81,7 @@ abstract class BlobTests extends ConsoleTests {
         assertThat(uploads()).containsText("Uploaded 3 files");
         assertEquals(shownByName.keySet().stream().sorted().toList(), names(container));
         button("Close uploads").click();
+        assertThat(uploads()).isHidden();
 
         for (String shown : shownByName.values()) {
             link(shown).click();
@@ -107,6 +108,7 @@ abstract class BlobTests extends ConsoleTests {
         assertThat(uploads()).containsText("Uploaded 2 files");
         assertEquals(List.of("trip/day 1/notes.txt", "trip/empty", "trips"), names(container));
         button("Close uploads").click();
+        assertThat(uploads()).isHidden();
 
         link("trip").click();
         link("day 1").click();
