@@ -28,7 +28,8 @@ final class EventRoutes {
                 Parameters.choice(request, "severity", Severity.class).orElse(Severity.INFO),
                 Parameters.text(request, "subject", ""), Parameters.text(request, "text", "").strip());
         long fromId = Parameters.number(request, "marker", Long.MAX_VALUE, 1, Long.MAX_VALUE);
-        return log.read(filter, fromId, (int) Parameters.number(request, "maxResults", DEFAULT_PAGE, 1, MAX_PAGE)).thenApply(page -> {
+        return log.read(filter, fromId, (int) Parameters.number(request, "maxResults", DEFAULT_PAGE, 1, MAX_PAGE))
+                .thenApply(page -> {
             JsonObject json = new JsonObject().put("events", AdminJson.array(page.entries(), EventRoutes::json));
             page.nextId().ifPresent(id -> json.put("nextMarker", Long.toString(id)));
             return Answer.ok(json);

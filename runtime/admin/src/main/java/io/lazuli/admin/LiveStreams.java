@@ -127,7 +127,8 @@ final class LiveStreams {
             }
             sampling = true;
             Future.succeededFuture()
-                    .compose(now -> Future.fromCompletionStage(source.get(), loop).timeout(SAMPLE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
+                    .compose(now -> Future.fromCompletionStage(source.get(), loop)
+                            .timeout(SAMPLE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
                     .onComplete(done -> sampling = false)
                     .onSuccess(json -> publish("event: " + name + "\ndata: " + json.encode() + "\n\n"))
                     .onFailure(failure -> {

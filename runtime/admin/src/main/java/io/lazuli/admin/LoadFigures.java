@@ -22,14 +22,16 @@ final class LoadFigures {
 
         Rates plus(Rates other) {
             return new Rates(
-                    requestsPerSecond + other.requestsPerSecond, errorsPerSecond + other.errorsPerSecond, tally.plus(other.tally));
+                    requestsPerSecond + other.requestsPerSecond, errorsPerSecond + other.errorsPerSecond,
+                    tally.plus(other.tally));
         }
 
         JsonObject json() {
             JsonObject json = new JsonObject()
                     .put("requestsPerSecond", rounded(requestsPerSecond)).put("errorsPerSecond", rounded(errorsPerSecond));
             return tally.requests() == 0 ? json : json
-                    .put("p50Millis", rounded(tally.percentileMillis(0.5))).put("p99Millis", rounded(tally.percentileMillis(0.99)));
+                    .put("p50Millis", rounded(tally.percentileMillis(0.5)))
+                    .put("p99Millis", rounded(tally.percentileMillis(0.99)));
         }
     }
 

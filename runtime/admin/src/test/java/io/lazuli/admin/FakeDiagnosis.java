@@ -24,7 +24,8 @@ final class FakeDiagnosis implements DiagnosisOperations {
         JsonObject tally = new JsonObject().put("errors", 0).put("buckets", Collections.nCopies(RequestTally.BUCKETS, 0));
         return switch (node) {
             case "node-1" -> CompletableFuture.completedStage(new JsonObject()
-                    .put("run", "a").put("nanos", 1).put("cpuNanos", 1).put("cores", 2).put("heapBytes", 10).put("maxHeapBytes", 20)
+                    .put("run", "a").put("nanos", 1).put("cpuNanos", 1).put("cores", 2).put("heapBytes", 10)
+                    .put("maxHeapBytes", 20)
                     .put("diskFreeBytes", 30).put("diskTotalBytes", 40).put("storage", tally).put("web", tally).encode());
             case "old" -> CompletableFuture.failedStage(new AdminException(404, "NodeNotFound", "too old"));
             default -> new CompletableFuture<>();

@@ -31,7 +31,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** The ranges of all accounts' tables, containers and queues, asked of the accounts' directories one after the other. Keeps nothing. */
+/**
+ * The ranges of all accounts' tables, containers and queues, asked of the accounts' directories one after the other. Keeps
+ * nothing.
+ */
 final class CloudPartitions implements PartitionView {
 
     /** Accounts that one page looks at, most of which may have no table. */
@@ -60,13 +63,16 @@ final class CloudPartitions implements PartitionView {
     public CompletionStage<PartitionPage> ranges(Kind kind, String marker, int maxTables) {
         int slash = marker.indexOf('/');
         if (!marker.isEmpty() && slash < 0) {
-            return CompletableFuture.failedStage(new AdminException(400, "InvalidRequest", "'marker' is none that this API has given"));
+            return CompletableFuture.failedStage(
+                    new AdminException(400, "InvalidRequest", "'marker' is none that this API has given"));
         }
         String account = slash < 0 ? "" : marker.substring(0, slash);
         return accounts.list(account, MAX_ACCOUNTS).thenCompose(page -> {
-            String table = !page.accounts().isEmpty() && page.accounts().getFirst().name().equals(account) ? marker.substring(slash + 1) : "";
+            String table = !page.accounts().isEmpty() && page.accounts().getFirst().name().equals(account)
+                    ? marker.substring(slash + 1) : "";
             return new Walk(kind, page, maxTables).from(0, table);
-        }).thenCompose(this::withStoredSizes).exceptionallyCompose(failure -> CompletableFuture.failedStage(StorageFailures.forAdmin(failure)));
+        }).thenCompose(this::withStoredSizes)
+                .exceptionallyCompose(failure -> CompletableFuture.failedStage(StorageFailures.forAdmin(failure)));
     }
 
     /** A directory knows no size of a range that has not been in use lately. Its row does, and reading that wakes nobody. */
@@ -134,9 +140,11 @@ final class CloudPartitions implements PartitionView {
         return switch (kind) {
             case TABLES -> services.tables().listTables(account, from, null, maxNames);
             case CONTAINERS -> services.blobs().listContainers(account, "", from.isEmpty() ? null : from, maxNames, false)
-                    .thenApply(page -> new TableListing(page.containers().stream().map(ContainerState::name).toList(), page.next()));
+                    .thenApply(page ->
+                            new TableListing(page.containers().stream().map(ContainerState::name).toList(), page.next()));
             case QUEUES -> services.queues().listQueues(account, "", from, maxNames, false).thenApply(page -> new TableListing(
-                    page.queues().stream().map(QueueEntry::name).toList(), page.nextMarker().isEmpty() ? null : page.nextMarker()));
+                    page.queues().stream().map(QueueEntry::name).toList(), page.nextMarker().isEmpty()
+                            ? null : page.nextMarker()));
         };
     }
 
@@ -145,7 +153,8 @@ final class CloudPartitions implements PartitionView {
         PartitionId directory = new PartitionId(0, PartitionKind.ACCOUNT, account);
         return rows.get(directory, AccountRows.queueKey(queue), ReadPoint.latest()).thenCompose(row -> row
                 .map(AccountRows::entryOf).filter(DirectoryEntry::exists)
-                .map(entry -> QueueBacklog.read(rows, entry.partition(), clock.epochMillis()).thenApply(backlog -> List.of(new RangeInfo(
+                .map(entry -> QueueBacklog.read(rows, entry.partition(), clock.epochMillis())
+                        .thenApply(backlog -> List.of(new RangeInfo(
                         entry.partition().toString(), new byte[0], null, entry.state().name().toLowerCase(Locale.ROOT),
                         backlog.messages(), 0, 0, 0))))
                 .orElseGet(() -> CompletableFuture.completedStage(List.of())));

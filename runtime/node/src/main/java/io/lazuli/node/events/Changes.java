@@ -121,7 +121,8 @@ final class Changes {
             }
             new TreeMap<>(is.counts()).forEach((role, count) -> {
                 int earlier = was.counts().getOrDefault(role, count);
-                if (earlier != count) {
+                // A stopped deployment shows no counts.
+                if (earlier != count && !was.stopped() && !is.stopped()) {
                     add(INFO, Kind.DEPLOYMENT, "scaled", name,
                             "Role " + name + "/" + role + " was scaled from " + earlier + " to " + count);
                 }
@@ -152,9 +153,11 @@ final class Changes {
             case CANCELLED -> add(WARNING, Kind.DEPLOYMENT, "update-cancelled", name, update + " was cancelled");
             case SUCCEEDED -> {
                 switch (version.cause()) {
-                    case DEPLOY, SET -> add(INFO, Kind.DEPLOYMENT, "updated", name, it + " was updated to version " + version.number());
+                    case DEPLOY, SET ->
+                            add(INFO, Kind.DEPLOYMENT, "updated", name, it + " was updated to version " + version.number());
                     case ROLLBACK ->
-                            add(INFO, Kind.DEPLOYMENT, "rolled-back", name, it + " was rolled back, as version " + version.number());
+                            add(INFO, Kind.DEPLOYMENT, "rolled-back", name,
+                                    it + " was rolled back, as version " + version.number());
                     case STAGE -> add(INFO, Kind.DEPLOYMENT, "staged", name, it + " has staged version " + version.number());
                     case SWAP -> add(INFO, Kind.DEPLOYMENT, "swapped", name, it + " was swapped, as version " + version.number());
                 }

@@ -22,7 +22,8 @@ final class Departures {
 
     Behavior<ClusterEvent.MemberEvent> listener() {
         return Behaviors.setup(context -> {
-            Cluster.get(context.getSystem()).subscriptions().tell(Subscribe.create(context.getSelf(), ClusterEvent.MemberEvent.class));
+            Cluster.get(context.getSystem()).subscriptions()
+                    .tell(Subscribe.create(context.getSelf(), ClusterEvent.MemberEvent.class));
             return Behaviors.receiveMessage(event -> {
                 String node = MemberFacts.ofClusterRoles(event.member().getRoles()).node().value();
                 boolean leaves = event instanceof ClusterEvent.MemberLeft || event instanceof ClusterEvent.MemberExited;

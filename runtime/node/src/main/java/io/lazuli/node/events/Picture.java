@@ -14,7 +14,8 @@ import java.util.Map;
  * @param accounts when each was created, in epoch milliseconds
  */
 record Picture(
-        Map<String, Node> nodes, Map<String, Warning> warnings, Map<String, Deployment> deployments, Map<String, Failure> failures,
+        Map<String, Node> nodes, Map<String, Warning> warnings, Map<String, Deployment> deployments,
+                Map<String, Failure> failures,
         Map<String, Long> accounts) {
 
     static final Picture EMPTY = new Picture(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());

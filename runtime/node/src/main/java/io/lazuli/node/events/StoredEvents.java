@@ -91,7 +91,8 @@ public final class StoredEvents implements EventLog {
             try {
                 return scan(filter, fromId, maxResults);
             } catch (StoreUnavailableException e) {
-                throw new AdminException(503, "Unavailable", "the events cannot be read while group 0 of the store has no leader");
+                throw new AdminException(503, "Unavailable",
+                        "the events cannot be read while group 0 of the store has no leader");
             }
         }, Thread::startVirtualThread);
     }

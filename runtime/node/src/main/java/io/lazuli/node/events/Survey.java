@@ -40,7 +40,8 @@ record Survey(
 
         Map<String, Warning> warnings() {
             Map<String, Warning> all = new HashMap<>();
-            nodes.forEach(node -> node.warnings().forEach(text -> all.put(keyOf(node.id(), text), new Warning(node.id(), cut(text)))));
+            nodes.forEach(node -> node.warnings()
+                    .forEach(text -> all.put(keyOf(node.id(), text), new Warning(node.id(), cut(text)))));
             problems.forEach(text -> all.put(keyOf("", text), new Warning("", cut(text))));
             return all;
         }
@@ -66,7 +67,8 @@ record Survey(
         return new Picture(
                 nodes,
                 members.filter(seen -> !seen.starting())
-                        .map(seen -> warnings(before.warnings(), seen.warnings(), lastWarningKeys, nodes)).orElse(before.warnings()),
+                        .map(seen -> warnings(before.warnings(), seen.warnings(), lastWarningKeys, nodes))
+                                .orElse(before.warnings()),
                 deployments.map(seen -> deployments(before.deployments(), seen)).orElse(before.deployments()),
                 instances.map(seen -> failures(before.failures(), seen, nowMillis)).orElse(before.failures()),
                 accounts.orElse(before.accounts()));

@@ -29,7 +29,8 @@ final class NodeLoad {
         Disk known = disk;
         long cpuNanos = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
         return new LoadCounters(
-                run, System.nanoTime(), cpuNanos, jvm.availableProcessors(), jvm.totalMemory() - jvm.freeMemory(), jvm.maxMemory(),
+                run, System.nanoTime(), cpuNanos, jvm.availableProcessors(), jvm.totalMemory() - jvm.freeMemory(),
+                        jvm.maxMemory(),
                 known.freeBytes(), known.totalBytes(), storage.tally(), web.tally());
     }
 }

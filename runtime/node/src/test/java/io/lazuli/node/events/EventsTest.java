@@ -95,7 +95,7 @@ class EventsTest {
         assertEquals("updating shop",
                 shop(1, 3, false, new Past(List.of(FIRST, new Version(2, Cause.SET, Outcome.RUNNING, "")), List.of())));
         assertEquals("updated shop, rolled-back shop", shop(1, 3, false, back));
-        assertEquals("stopped shop", shop(1, 3, true, back));
+        assertEquals("stopped shop", shop(1, 0, true, back));
         assertEquals("removed shop, created shop", shop(2, 1, false, Past.NONE));
         assertEquals("removed shop",
                 look(new Survey(Optional.empty(), Optional.of(List.of()), Map.of(), Optional.empty(), Optional.empty())));
@@ -157,13 +157,16 @@ class EventsTest {
     }
 
     private String accounts(Map<String, Long> accounts) {
-        return look(new Survey(Optional.empty(), Optional.empty(), Map.of(), Optional.empty(), Optional.of(Map.copyOf(accounts))));
+        return look(new Survey(Optional.empty(), Optional.empty(), Map.of(), Optional.empty(),
+                Optional.of(Map.copyOf(accounts))));
     }
 
     private String shop(long createdAtMillis, int count, boolean stopped, Past past) {
         DeploymentInfo shop = new DeploymentInfo(
-                "shop", "digest", createdAtMillis, false, List.of(new RoleInfo("web", RoleKind.WEB, count, 0)), stopped, List.of());
-        return look(new Survey(Optional.empty(), Optional.of(List.of(shop)), Map.of("shop", past), Optional.empty(), Optional.empty()));
+                "shop", "digest", createdAtMillis, false, List.of(new RoleInfo("web", RoleKind.WEB, count, 0)), stopped,
+                        List.of());
+        return look(new Survey(Optional.empty(), Optional.of(List.of(shop)), Map.of("shop", past), Optional.empty(),
+                Optional.empty()));
     }
 
     private String instance(InstancePhase phase, int restarts, long ageMillis) {

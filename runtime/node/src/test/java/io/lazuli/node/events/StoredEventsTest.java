@@ -35,7 +35,8 @@ class StoredEventsTest {
     private static final Picture PICTURE = new Picture(
             Map.of("a", new Picture.Node(Picture.Presence.LOST, 1)), Map.of("a|1", new Picture.Warning("a", "full")),
             Map.of("shop", new Picture.Deployment(2, true, Map.of("web", 3), new Picture.Past(
-                    List.of(new Picture.Version(1, Cause.SET, Outcome.FAILED, "ü")), List.of(new Picture.FailedRun("r", 1, 2, ""))))),
+                    List.of(new Picture.Version(1, Cause.SET, Outcome.FAILED, "ü")),
+                            List.of(new Picture.FailedRun("r", 1, 2, ""))))),
             Map.of("shop/web/0", new Picture.Failure("shop", "crash")), Map.of("photos", 4L));
 
     @TempDir
@@ -74,6 +75,7 @@ class StoredEventsTest {
 
     private static List<Event> events(int from, int to) {
         return IntStream.rangeClosed(from, to)
-                .mapToObj(i -> new Event(i, i % 200 == 0 ? Severity.ERROR : Severity.INFO, Kind.NODE, "lost", "a", "Event " + i)).toList();
+                .mapToObj(i -> new Event(i, i % 200 == 0 ? Severity.ERROR : Severity.INFO, Kind.NODE, "lost", "a", "Event " + i))
+                        .toList();
     }
 }

@@ -17,7 +17,8 @@ const MIN_SEARCH_LENGTH = 3;
 const KINDS = {
   node: 'Nodes', warning: 'Warnings', deployment: 'Deployments', instance: 'Instances', job: 'Jobs', account: 'Accounts',
 };
-const SEVERITIES = [{ value: '', label: 'All' }, { value: 'warning', label: 'Warnings and errors' }, { value: 'error', label: 'Errors' }];
+const SEVERITIES = [{ value: '', label: 'All' }, { value: 'warning', label: 'Warnings and errors' },
+  { value: 'error', label: 'Errors' }];
 
 const COLUMNS = [
   { title: 'Event', class: 'wrap', cell: event => h('div', { class: 'event' }, eventIcon(event), eventMessage(event)) },
@@ -31,7 +32,8 @@ export const routes = { '/events': list };
 export async function search(text, signal) {
   if (text.length < MIN_SEARCH_LENGTH) return [];
   const { events } = await api.get('/events', { query: { text, maxResults: SEARCH_RESULTS }, signal });
-  return events.map(event => ({ title: event.message, detail: formatTime(event.atMillis), href: href(['events'], { marker: event.id }) }));
+  return events.map(event =>
+    ({ title: event.message, detail: formatTime(event.atMillis), href: href(['events'], { marker: event.id }) }));
 }
 
 function subject(event) {
@@ -49,7 +51,8 @@ async function list(view) {
   async function read() {
     const attempt = ++newest;
     const { kind, severity, subject: about, text, marker } = query;
-    const page = await api.get('/events', { query: { kind, severity, subject: about, text, marker, maxResults: PAGE_SIZE }, signal })
+    const page = await api.get('/events',
+      { query: { kind, severity, subject: about, text, marker, maxResults: PAGE_SIZE }, signal })
       .catch(error => ({ error }));
     // The banner tells of a node that does not answer; what was read stays.
     if (attempt !== newest || signal.aborted || (page.error?.status === 0 && pages.hasChildNodes())) return;
@@ -76,12 +79,15 @@ function toolbar(view, read) {
         read();
       },
     }),
-    h('select', { 'aria-label': 'Kind', value: kind, onchange: event => view.setQuery({ kind: event.target.value, marker: null }) },
+    h('select', { 'aria-label': 'Kind', value: kind,
+      onchange: event => view.setQuery({ kind: event.target.value, marker: null }) },
       h('option', { value: '' }, 'All kinds'), Object.entries(KINDS).map(([value, label]) => h('option', { value }, label))),
     segmented('Severity', SEVERITIES, severity, value => view.setQuery({ severity: value, marker: null })),
-    about && button(`About ${about}`, { icon: 'close', title: 'Remove this filter', href: hrefWith({ subject: null, marker: null }) }));
+    about && button(`About ${about}`,
+      { icon: 'close', title: 'Remove this filter', href: hrefWith({ subject: null, marker: null }) }));
 }
 
 const nothingFound = filtered => filtered
   ? emptyState({ icon: 'search', title: 'No event matches', action: button('Show all events', { href: href(['events']) }) })
-  : emptyState({ icon: 'events', title: 'Nothing has happened yet', text: 'Changes of nodes, deployments and accounts appear here.' });
+  : emptyState({ icon: 'events', title: 'Nothing has happened yet',
+    text: 'Changes of nodes, deployments and accounts appear here.' });

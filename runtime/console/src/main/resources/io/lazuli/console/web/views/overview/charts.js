@@ -1,4 +1,6 @@
-/** Requests, errors and latency of the whole cloud. The node keeps no history, so the tab collects it from its first overview on. */
+/**
+ * Requests, errors and latency of the whole cloud. The node keeps no history, so the tab collects it from its first overview on.
+ */
 import { subscribe } from '../../live.js';
 import { chart, formatCompact, formatDuration, formatNumber, h, patch } from '../../ui/index.js';
 
@@ -33,7 +35,8 @@ export const loadCharts = signal => h('div', { class: 'load-charts' }, PANELS.ma
 
 function panel({ title, unit, figure, format, total, alarming, kind }, signal) {
   const value = h('div', { class: 'load-value' });
-  const plot = chart({ label: `${title}, ${unit}`, series: [{ label: 'Storage' }, { label: 'Web' }], format, kind, height: 120, signal });
+  const plot = chart({ label: `${title}, ${unit}`, series: [{ label: 'Storage' }, { label: 'Web' }], format, kind, height: 120,
+    signal });
   const update = () => {
     const endMillis = samples.at(-1)?.atMillis ?? Date.now();
     const startMillis = Math.min(samples[0]?.atMillis ?? endMillis, endMillis - MIN_WINDOW_MILLIS) - 1;
@@ -41,7 +44,8 @@ function panel({ title, unit, figure, format, total, alarming, kind }, signal) {
     const [storage, web] = ['storage', 'web'].map(source => points.map(point => point[source]?.[figure] ?? null));
     plot.update([points.map(point => point.atMillis), storage, web]);
     const now = total(storage.at(-1) ?? undefined, web.at(-1) ?? undefined);
-    patch(value, h('span', { class: ['stat-value', alarming && now > 0 && 'tone-bad'] }, format(now)), h('span', { class: 'stat-hint' }, unit));
+    patch(value, h('span', { class: ['stat-value', alarming && now > 0 && 'tone-bad'] }, format(now)),
+      h('span', { class: 'stat-hint' }, unit));
   };
   update();
   subscribe('load', update, signal);

@@ -29,7 +29,8 @@ function stateOf({ removing, stopped, roles }, failing) {
 }
 
 export const eventList = events => events.length === 0 ? emptyState({ icon: 'events', title: 'Nothing has happened yet' })
-  : h('ul', { class: 'glance' }, events.map(event => h('li', eventIcon(event), h('div', { class: 'glance-message' }, eventMessage(event)),
+  : h('ul', { class: 'glance' },
+    events.map(event => h('li', eventIcon(event), h('div', { class: 'glance-message' }, eventMessage(event)),
     h('span', { class: 'muted small' }, timeAgo(event.atMillis)))));
 
 const STEPS = [
@@ -40,4 +41,5 @@ const STEPS = [
 
 export const firstSteps = () => h('section', { class: 'card first-steps', 'aria-label': 'First steps' },
   STEPS.map(([picture, title, text, action, path], i) => h('div', h('span', { class: 'state-icon' }, icon(picture)),
-    h('div', h('h2', title), h('p', { class: 'muted' }, text), button(action, { href: href(path), small: true, kind: i === 0 && 'primary' })))));
+    h('div', h('h2', title), h('p', { class: 'muted' }, text),
+      button(action, { href: href(path), small: true, kind: i === 0 && 'primary' })))));

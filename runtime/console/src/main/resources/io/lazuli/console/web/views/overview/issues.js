@@ -10,14 +10,16 @@ export const isFailing = instance => FAILING.includes(instance.state);
 const manual = (label, page) => ({ label, href: href(['manual', page]) });
 
 /**
- * Each issue has a `tone`, a `title`, the `advice` what to do, perhaps a `link`, and the `headline` for the cloud if it is the first.
+ * Each issue has a `tone`, a `title`, the `advice` what to do, perhaps a `link`, and the `headline` for the cloud if it is
+ * the first.
  * `reasons` say why the cloud does not serve.
  */
 export function issuesOf({ status, deployments, instances, reasons }) {
   const leaderless = status.groups.filter(group => !group.leader);
   const gone = status.nodes.filter(isGone);
   const hasProblem = node => status.problems.some(text => text.startsWith(`${node.id} is gone`));
-  const goneHeadline = `${gone.length === 1 ? `${gone[0].id} is` : `${gone.length} nodes are`} down, and the rest of the cloud carries on.`;
+  const goneHeadline =
+    `${gone.length === 1 ? `${gone[0].id} is` : `${gone.length} nodes are`} down, and the rest of the cloud carries on.`;
   const blocked = status.problems.filter(text => text.includes('has no leader'));
   const problems = withoutRepeats(status.problems.filter(text => !blocked.includes(text))).map(text => ({
     ...split(text), tone: 'warn', headline: gone.length > 0 ? goneHeadline : 'Some data have fewer copies than they should.',
@@ -25,7 +27,8 @@ export function issuesOf({ status, deployments, instances, reasons }) {
   }));
   return [
     ...blocked.map(text => ({
-      ...split(text), tone: 'bad', headline: 'Some data can be neither read nor written.', link: manual('Data safety', 'data-safety'),
+      ...split(text), tone: 'bad', headline: 'Some data can be neither read nor written.',
+        link: manual('Data safety', 'data-safety'),
     })),
     ...leaderless.length > 0 ? [] : reasons.map(text => ({
       tone: 'bad', headline: 'The cloud is not ready.', title: text, link: manual('The doctor', 'doctor'),
@@ -35,9 +38,11 @@ export function issuesOf({ status, deployments, instances, reasons }) {
     ...problems,
     ...gone.filter(node => !hasProblem(node)).map(node => ({
       tone: 'warn', headline: goneHeadline, title: `${node.id} ${node.state === 'down' ? 'is down' : 'does not answer'}`,
-      advice: 'Start it again, unless it was shut down on purpose', link: { label: 'Its events', href: href(['events'], { subject: node.id }) },
+      advice: 'Start it again, unless it was shut down on purpose',
+        link: { label: 'Its events', href: href(['events'], { subject: node.id }) },
     })),
-    ...roleIssues(instances, one => one.state === 'Pending' && one.lastError, 'warn', 'waiting for a node', 'Add a node, or scale down'),
+    ...roleIssues(instances, one => one.state === 'Pending'
+      && one.lastError, 'warn', 'waiting for a node', 'Add a node, or scale down'),
     ...deployments.filter(deployment => deployment.missingSettings?.length > 0).map(({ name, missingSettings }) => ({
       tone: 'warn', headline: `${name} cannot start yet.`, title: `Deployment ${name} lacks settings`,
       advice: `Set ${missingSettings.join(', ')}`, link: { label: 'Open deployment', href: href(['deployments', name]) },
@@ -61,7 +66,8 @@ function roleIssues(instances, matches, tone, how, advice) {
   return [...byRole].map(([role, found]) => {
     const title = `${plural(found.length, 'instance')} of ${role} ${found.length === 1 ? 'is' : 'are'} ${how}`;
     return {
-      tone, title, advice, headline: `Deployment ${found[0].deployment} has instances that are ${how}.`, error: found[0].lastError,
+      tone, title, advice, headline: `Deployment ${found[0].deployment} has instances that are ${how}.`,
+        error: found[0].lastError,
       link: { label: 'Open deployment', href: href(['deployments', found[0].deployment]) },
     };
   });

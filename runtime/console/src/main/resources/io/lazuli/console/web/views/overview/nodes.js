@@ -18,14 +18,17 @@ export function nodeTable() {
     columns: [
       { title: 'Node', cell: name },
       { title: 'State', cell: state },
-      { title: 'CPU', class: 'gauge', cell: ({ id, load }) => gauge(`CPU of ${id}`, load?.cpu, `of ${plural(load?.cores, 'core')}`) },
+      { title: 'CPU', class: 'gauge',
+        cell: ({ id, load }) => gauge(`CPU of ${id}`, load?.cpu, `of ${plural(load?.cores, 'core')}`) },
       { title: 'Heap', class: 'gauge', cell: ({ id, load }) => gauge(`Heap of ${id}`, load?.heapBytes / load?.maxHeapBytes,
         `of ${formatBytes(load?.maxHeapBytes)}`) },
-      { title: 'Disk', class: 'gauge', cell: ({ id, load }) => gauge(`Disk of ${id}`, 1 - load?.diskFreeBytes / load?.diskTotalBytes,
+      { title: 'Disk', class: 'gauge',
+        cell: ({ id, load }) => gauge(`Disk of ${id}`, 1 - load?.diskFreeBytes / load?.diskTotalBytes,
         `${formatBytes(load?.diskFreeBytes)} free`) },
       { title: 'Requests/s', align: 'right', cell: ({ load, roles }) => load?.storage && roles.includes('edge')
         ? formatRate(load.storage.requestsPerSecond + load.web.requestsPerSecond) : nothing() },
-      { title: 'Instances', align: 'right', cell: node => node.roles.includes('compute') && !isGone(node) ? node.instances : nothing() },
+      { title: 'Instances', align: 'right', cell: node => node.roles.includes('compute') && !isGone(node)
+        ? node.instances : nothing() },
       { title: 'Leads', align: 'right', cell: ({ leads }) => leads.length === 0 ? nothing()
         : h('a', { href: href(['partitions']), title: `Raft groups ${leads.join(', ')}` }, plural(leads.length, 'group')) },
     ],

@@ -3,7 +3,8 @@ import { api } from '../../api.js';
 import { href } from '../../links.js';
 import { latest, poll, subscribe } from '../../live.js';
 import {
-  badge, button, card, emptyState, filterField, formatNumber, h, loadingState, loadStyles, notice, pageHeader, pager, patch, plural,
+  badge, button, card, emptyState, filterField, formatNumber, h, loadingState, loadStyles, notice, pageHeader, pager, patch,
+    plural,
   segmented, sentence, table, userText,
 } from '../../ui/index.js';
 import { picture } from './picture.js';
@@ -19,7 +20,8 @@ const swatch = kind => h('i', { class: 'swatch', style: { background: KINDS[kind
 const COLUMNS = [
   { title: 'Name', cell: range => [h('a', { class: 'wrap', href: range.href }, range.name),
     h('div', { class: 'muted small' }, swatch(range.kind), `${KINDS[range.kind].name} in ${range.account}`)] },
-  { title: 'Keys', cell: range => [userText(keysOf(range) || 'all'), range.state !== 'live' && [' ', badge(range.state, 'info')]] },
+  { title: 'Keys',
+    cell: range => [userText(keysOf(range) || 'all'), range.state !== 'live' && [' ', badge(range.state, 'info')]] },
   { title: 'Node', cell: range => range.node ?? badge('No leader', 'bad') },
   { title: 'Group', align: 'right', cell: range => range.group },
   ...['entries', 'bytes', 'requests'].map(name =>
@@ -55,8 +57,10 @@ async function partitions(view) {
     const { ranges, more, failures } = await readRanges(signal);
     status ??= await api.get('/status', { signal });
     all = ranges;
-    patch(notes, failures.map(({ kind, error }) => notice({ tone: 'warn', title: `The ${kind} are missing.` }, sentence(error.message))),
-      more.length > 0 && notice({}, `There are more ${more.join(' and ')} than are shown: at most the first ${MAX_NAMES} of a kind.`));
+    patch(notes, failures.map(({ kind, error }) =>
+      notice({ tone: 'warn', title: `The ${kind} are missing.` }, sentence(error.message))),
+      more.length > 0
+        && notice({}, `There are more ${more.join(' and ')} than are shown: at most the first ${MAX_NAMES} of a kind.`));
     notes.hidden = !notes.hasChildNodes();
     show();
   }
@@ -64,10 +68,12 @@ async function partitions(view) {
   view.root.append(
     pageHeader({ title: 'Partitions', subtitle: 'Each partition is served by the node that leads its Raft group.' }),
     toolbar(view, measure, asTable, show), notes, nothing, content,
-    h('p', { class: 'muted small' }, 'Sizes are those of rows, without the content of blobs above 32 KiB. Queues have only a count.'));
+    h('p', { class: 'muted small' },
+      'Sizes are those of rows, without the content of blobs above 32 KiB. Queues have only a count.'));
   await poll(read, {
     signal, everyMillis: POLL_MILLIS,
-    onError: error => { patch(notes, notice({ tone: 'warn', title: 'These figures are old.' }, sentence(error.message))).hidden = false; },
+    onError: error =>
+      { patch(notes, notice({ tone: 'warn', title: 'These figures are old.' }, sentence(error.message))).hidden = false; },
   });
   subscribe('status', newest => {
     status = newest;
@@ -83,12 +89,14 @@ const toolbar = (view, measure, asTable, show) => h('div', { class: 'toolbar' },
       show();
     },
   }),
-  segmented(asTable ? 'Sort by' : 'Size tiles by', Object.entries(MEASURES).map(([value, { label }]) => ({ value, label })), measure,
+  segmented(asTable
+    ? 'Sort by' : 'Size tiles by', Object.entries(MEASURES).map(([value, { label }]) => ({ value, label })), measure,
     by => view.setQuery({ by, page: null })),
   segmented('Show as', [{ value: null, label: 'Picture' }, { value: 'table', label: 'Table' }], asTable ? 'table' : null,
     as => view.setQuery({ as, page: null })),
   h('span', { class: 'spacer' }),
-  !asTable && h('div', { class: 'partition-legend muted small' }, Object.keys(KINDS).map(kind => h('span', swatch(kind), `${KINDS[kind].name}s`))));
+  !asTable && h('div', { class: 'partition-legend muted small' },
+    Object.keys(KINDS).map(kind => h('span', swatch(kind), `${KINDS[kind].name}s`))));
 
 function rangeTable(view) {
   const rows = table({ label: 'Partitions', columns: COLUMNS, key: range => range.partition });
@@ -97,10 +105,13 @@ function rangeTable(view) {
   element.show = (status, ranges, measure) => {
     const lastPage = Math.max(0, Math.ceil(ranges.length / PAGE_SIZE) - 1);
     const page = Math.min(lastPage, Math.max(0, Math.floor(view.query.page) - 1 || 0));
-    const shown = ranges.toSorted((a, b) => (b[measure] ?? 0) - (a[measure] ?? 0)).slice(page * PAGE_SIZE, (page + 1) * PAGE_SIZE);
+    const shown = ranges.toSorted((a, b) => (b[measure] ?? 0) - (a[measure] ?? 0))
+      .slice(page * PAGE_SIZE, (page + 1) * PAGE_SIZE);
     rows.update(shown);
-    const span = lastPage > 0 ? `${formatNumber(page * PAGE_SIZE + 1)} to ${formatNumber(page * PAGE_SIZE + shown.length)} of ` : '';
-    patch(pages, pager(view, { param: 'page', next: page < lastPage && page + 2, summary: span + plural(ranges.length, 'partition') }));
+    const span = lastPage > 0
+      ? `${formatNumber(page * PAGE_SIZE + 1)} to ${formatNumber(page * PAGE_SIZE + shown.length)} of ` : '';
+    patch(pages, pager(view,
+      { param: 'page', next: page < lastPage && page + 2, summary: span + plural(ranges.length, 'partition') }));
   };
   return element;
 }

@@ -62,19 +62,23 @@ function groupMap({ group, ranges, value }, { busiest, measure, widthPx }) {
   const heightPx = Math.round(Math.max(MIN_HEIGHT_PX, MAX_HEIGHT_PX * (busiest > 0 ? value / busiest : 0.4)));
   const shown = ranges.length > MAX_TILES ? ranges.slice(0, MAX_TILES - 1) : ranges;
   const others = ranges.slice(shown.length);
-  const tiles = [...shown.map(range => ({ range, value: range[measure] })), ...others.length > 0 ? [{ value: valueOf(others, measure) }] : []]
+  const tiles = [...shown.map(range => ({ range, value: range[measure] })), ...others.length > 0
+    ? [{ value: valueOf(others, measure) }] : []]
     .map(tile => ({ ...tile, weight: Math.max(tile.value ?? 0, value * MIN_SHARE) || 1 })).sort((a, b) => b.weight - a.weight);
   const pieces = treemap(tiles.map(tile => tile.weight), widthPx, heightPx);
   const percent = (part, whole) => `${(100 * part / whole).toFixed(2)}%`;
   return h('div',
-    h('div', { class: 'group-head' }, h('h3', `Group ${group}`), h('span', { class: 'muted small' }, plural(ranges.length, 'partition'))),
-    ranges.length > 0 && h('div', { class: 'treemap', style: { height: `${heightPx}px` } }, tiles.map(({ range, value: own }, i) => {
+    h('div', { class: 'group-head' }, h('h3', `Group ${group}`),
+      h('span', { class: 'muted small' }, plural(ranges.length, 'partition'))),
+    ranges.length > 0
+      && h('div', { class: 'treemap', style: { height: `${heightPx}px` } }, tiles.map(({ range, value: own }, i) => {
       const { x, y, width, height } = pieces[i];
       const style = {
         left: percent(x, widthPx), top: percent(y, heightPx), width: percent(width, widthPx), height: percent(height, heightPx),
         '--tile': range ? KINDS[range.kind].color : 'var(--series-8)',
       };
-      const lines = [h('strong', range?.name ?? `${others.length} more`), own === undefined ? entriesOf(range) : MEASURES[measure].format(own),
+      const lines = [h('strong', range?.name ?? `${others.length} more`), own === undefined
+        ? entriesOf(range) : MEASURES[measure].format(own),
         range && keysOf(range)].filter(Boolean).slice(0, width < LABEL_WIDTH_PX ? 0 : Math.floor(height / LINE_HEIGHT_PX));
       const label = range ? describe(range) : `${others.length} smaller partitions; the table lists them`;
       return h(range ? 'a' : 'div', { class: 'tile', style, href: range?.href, title: label },
@@ -83,4 +87,5 @@ function groupMap({ group, ranges, value }, { busiest, measure, widthPx }) {
 }
 
 const describe = range => [`${KINDS[range.kind].name} ${range.account}/${range.name}`, keysOf(range), entriesOf(range),
-  range.kind !== 'queues' && `${MEASURES.bytes.format(range.bytes)}, ${MEASURES.requests.format(range.requests)}`].filter(Boolean).join(', ');
+  range.kind !== 'queues' && `${MEASURES.bytes.format(range.bytes)}, ${MEASURES.requests.format(range.requests)}`].filter(Boolean)
+    .join(', ');

@@ -8,7 +8,8 @@ export function treemap(weights, width, height) {
   const pieces = [];
   const free = { x: 0, y: 0, width, height };
   while (areas.length > 0) {
-    const [along, across, alongSize, acrossSize] = free.width >= free.height ? ['y', 'x', 'height', 'width'] : ['x', 'y', 'width', 'height'];
+    const [along, across, alongSize, acrossSize] = free.width >= free.height
+      ? ['y', 'x', 'height', 'width'] : ['x', 'y', 'width', 'height'];
     const side = free[alongSize];
     const strip = [areas.shift()];
     while (areas.length > 0 && worstRatio([...strip, areas[0]], side) <= worstRatio(strip, side)) strip.push(areas.shift());
