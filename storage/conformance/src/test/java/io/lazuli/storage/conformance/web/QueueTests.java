@@ -70,6 +70,6 @@ abstract class QueueTests extends ConsoleTests {
         dialogButton("Put back").click();
         assertThat(toasts()).containsText("Put back 33 messages.");
         assertThat(page.getByText("No poison messages")).isVisible();
-        assertThat(link("Messages 33")).isVisible();
+        assertThat(page.locator(".tabs .count")).hasText(new String[] {"33", "0"});
     }
 }

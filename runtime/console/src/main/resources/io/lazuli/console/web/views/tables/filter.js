@@ -5,7 +5,7 @@ import { PLACEHOLDERS, PLAIN, select } from './controls.js';
 import { TYPES, ValueError } from './values.js';
 
 /** Encoded. The filter travels in the address of a request, together with a continuation token. */
-const MAX_FILTER_CHARS = 3000;
+const MAX_FILTER_CHARS = 24_000;
 const EXAMPLE = "PartitionKey eq 'shop' and (Price gt 9.5 or Sold ge datetime'2024-12-31T00:00:00Z')";
 
 /** `element.suggest(entities)` offers their properties. `element.refuse(error)` says whether the error was the filter's. */
