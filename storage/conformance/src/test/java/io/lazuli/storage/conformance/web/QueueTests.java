@@ -38,7 +38,8 @@ abstract class QueueTests extends ConsoleTests {
         assertThat(page.getByText("1 of about 2. The others are delayed")).isVisible();
         JsonNode message = api("GET", API + "letters/peek", null).path("messages").path(0);
         assertEquals(0, message.path("dequeueCount").asInt(-1));
-        assertEquals(Duration.ofDays(7).toMillis(), message.path("expiresAtMillis").asLong() - message.path("insertedAtMillis").asLong());
+        assertEquals(Duration.ofDays(7).toMillis(),
+                message.path("expiresAtMillis").asLong() - message.path("insertedAtMillis").asLong());
 
         button("Clear").click();
         dialogButton("Clear").click();
@@ -56,9 +57,10 @@ abstract class QueueTests extends ConsoleTests {
         api("PUT", API + "parcels", null);
         api("PUT", API + "parcels-poison", null);
         for (int i = 0; i < 33; i++) {
+            String body = "<QueueMessage><MessageText>parcel " + i
+                    + "</MessageText><LazuliError>no address</LazuliError></QueueMessage>";
             APIResponse put = page.request().post(origin + "/api/v1/storage/devstoreaccount1/queue/parcels-poison/messages",
-                    RequestOptions.create().setHeader("Authorization", "Bearer " + TOKEN).setData("<QueueMessage><MessageText>parcel "
-                            + i + "</MessageText><LazuliError>no address</LazuliError></QueueMessage>"));
+                    RequestOptions.create().setHeader("Authorization", "Bearer " + TOKEN).setData(body));
             assertTrue(put.ok(), put::text);
         }
         open(QUEUES + "?prefix=parcels");

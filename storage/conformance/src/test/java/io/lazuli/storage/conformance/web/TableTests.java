@@ -198,7 +198,8 @@ abstract class TableTests extends ConsoleTests {
 
     /** The entities with their types, without what the service sets. */
     private JsonNode stored(String table) throws IOException {
-        JsonNode entities = new ObjectMapper().readTree(page.request().get(origin + PROXY + table, asProgram()).text()).path("value");
+        String answer = page.request().get(origin + PROXY + table, asProgram()).text();
+        JsonNode entities = new ObjectMapper().readTree(answer).path("value");
         entities.forEach(entity -> ((ObjectNode) entity).remove(List.of("Timestamp", "odata.etag")));
         return entities;
     }
