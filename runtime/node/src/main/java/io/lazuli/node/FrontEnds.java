@@ -8,7 +8,6 @@ import io.lazuli.admin.ManagedCloud;
 import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
-import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.StorageService;
 import io.lazuli.storage.partition.Partitions;
@@ -68,8 +67,8 @@ final class FrontEnds {
         AdminApi admin = NodeStart.await(
                 AdminApi.start(vertx, AdminSettings.of(config), host, ports.admin(), cloud, metrics, console),
                 BIND_TIMEOUT_MILLIS, "the management API at port " + ports.admin());
-        if (ConsolePort.of(ports.admin()) != ports.admin()) {
-            openToBrowsers(admin, ConsolePort.of(ports.admin()));
+        if (ports.console() != 0) {
+            openToBrowsers(admin, ports.console());
         }
         return new FrontEnds(blob, queue, table, admin);
     }

@@ -5,6 +5,7 @@ import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.config.ConsolePort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -37,9 +38,16 @@ record NodeSettings(
     private static final Pattern CLOUD_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final int MAX_PORT = 65_535;
     private static final int MAX_ADDRESSES = 100;
+    private static final List<String> PORT_NAMES =
+            List.of("blob", "queue", "table", "admin", "gateway", "cluster", "raft", "chunk", "shared-gateway", "metrics");
 
-    /** @param sharedGateway 0 if there is none */
-    record Ports(int blob, int queue, int table, int admin, int gateway, int cluster, int raft, int chunk, int sharedGateway) {}
+    /**
+     * @param sharedGateway 0 if there is none
+     * @param console the second port of the management API, 0 if there is none
+     */
+    record Ports(
+            int blob, int queue, int table, int admin, int gateway, int cluster, int raft, int chunk, int sharedGateway,
+            int console) {}
 
     static NodeSettings of(Config config) {
         SettingsReader reader = new SettingsReader(config);
@@ -114,7 +122,7 @@ record NodeSettings(
         Ports ports = new Ports(
                 port(reader, "blob"), port(reader, "queue"), port(reader, "table"), port(reader, "admin"),
                 port(reader, "gateway"), port(reader, "cluster"), port(reader, "raft"), port(reader, "chunk"),
-                reader.intIn("lazuli.ports.shared-gateway", 0, MAX_PORT));
+                reader.intIn("lazuli.ports.shared-gateway", 0, MAX_PORT), consolePort(reader));
         List<Integer> all = List.of(
                 ports.blob(), ports.queue(), ports.table(), ports.admin(), ports.gateway(), ports.cluster(), ports.raft(),
                 ports.chunk());
@@ -122,6 +130,13 @@ record NodeSettings(
             throw new SettingsException("lazuli.ports", "must be eight different ports");
         }
         return ports;
+    }
+
+    /** Gives way to every configured port: Vert.x would share that between two servers, and the gateway could not bind it. */
+    private static int consolePort(SettingsReader reader) {
+        int port = ConsolePort.of(port(reader, "admin"));
+        boolean configured = PORT_NAMES.stream().anyMatch(name -> reader.intIn("lazuli.ports." + name, 0, MAX_PORT) == port);
+        return configured || !reader.bool("lazuli.admin.second-port") ? 0 : port;
     }
 
     private static int port(SettingsReader reader, String name) {

@@ -26,7 +26,6 @@ import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.TimeMemory;
-import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.node.backup.NodeBackups;
 import io.lazuli.node.billing.LogExpiry;
 import io.lazuli.node.billing.NodeBilling;
@@ -456,9 +455,8 @@ final class NodeStart {
             endpoints.put("queue", "http://" + new HostPort(settings.host(), settings.ports().queue()));
             endpoints.put("table", "http://" + new HostPort(settings.host(), settings.ports().table()));
             endpoints.put("admin", "http://" + new HostPort(settings.host(), settings.ports().admin()));
-            int consolePort = ConsolePort.of(settings.ports().admin());
-            if (consolePort != settings.ports().admin()) {
-                endpoints.put("console", "http://" + new HostPort(settings.host(), consolePort));
+            if (settings.ports().console() != 0) {
+                endpoints.put("console", "http://" + new HostPort(settings.host(), settings.ports().console()));
             }
             endpoints.put("gateway", "http://" + new HostPort(settings.host(), settings.ports().gateway()));
         }
