@@ -53,7 +53,8 @@ abstract class WatchingTests extends ConsoleTests {
         assertThat(heading()).hasText("Events");
         api("PUT", "/accounts/watched", null);
         page.getByLabel("Filter events").fill("ACCOUNT watched");
-        assertThat(page.locator("tbody tr")).hasText(Pattern.compile("Account watched was created"));
+        // With one pattern the assertion would fail at once while the rows from before the filter are shown.
+        assertThat(page.locator("tbody tr")).hasText(new Pattern[] {Pattern.compile("Account watched was created")});
         assertThat(page).hasURL(Pattern.compile("text=ACCOUNT%20watched"));
 
         button("Errors").click();
