@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.admin.AccountOperations.AccountInfo;
 import io.lazuli.admin.AccountOperations.AccountPage;
 import io.lazuli.admin.AdminException;
+import io.lazuli.admin.PartitionView;
 import io.lazuli.admin.PartitionView.PartitionPage;
 import io.lazuli.admin.PartitionView.RangeStatus;
 import io.lazuli.fabric.account.Account;
@@ -20,6 +21,7 @@ import io.lazuli.fabric.account.AccountService;
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.KeysUnknownException;
+import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.store.LeaderBoard;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -81,11 +83,12 @@ class CloudAccountsTest {
         storage.vanishing.add("vanished");
         LeaderBoard leaders = (LeaderBoard) Proxy.newProxyInstance(
                 LeaderBoard.class.getClassLoader(), new Class<?>[] {LeaderBoard.class}, (proxy, method, args) -> Optional.empty());
-        TablePartitions partitions = new TablePartitions(storage.tableService(), accounts, leaders);
+        Partitions.Services services = new Partitions.Services(null, storage.tableService(), null, null, null, null, null, null);
+        CloudPartitions partitions = new CloudPartitions(services, null, accounts, leaders, Clock.system());
         List<String> seen = new ArrayList<>();
         Optional<String> marker = Optional.of("");
         while (marker.isPresent()) {
-            PartitionPage page = get(partitions.ranges(marker.get(), 1));
+            PartitionPage page = get(partitions.ranges(PartitionView.Kind.TABLES, marker.get(), 1));
             for (RangeStatus range : page.ranges()) {
                 seen.add(range.account() + " " + range.table() + " [" + range.low() + "," + range.high() + ")");
             }
