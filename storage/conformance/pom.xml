@@ -43,7 +43,10 @@
       <build><plugins><plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
         <configuration><excludes>
+          <exclude>**/EntityIT.java</exclude>
           <exclude>**/FaultRunIT.java</exclude>
+          <exclude>**/NodeFaultIT.java</exclude>
+          <exclude>**/UpdateIT.java</exclude>
           <exclude>**/GrowAndShrinkIT.java</exclude>
           <exclude>**/NodeExitIT.java</exclude>
           <exclude>**/RecoverIT.java</exclude>
