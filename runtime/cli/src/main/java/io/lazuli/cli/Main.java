@@ -136,7 +136,11 @@ public final class Main implements Runnable, GlobalOptions {
         return run(console, System.getenv(), arguments);
     }
 
-    static int run(Console console, Map<String, String> environment, String... arguments) {
+    /**
+     * The same with variables other than those of this process. Nodes that the command starts get them too. Relative paths begin
+     * at the working directory of this process.
+     */
+    public static int run(Console console, Map<String, String> environment, String... arguments) {
         Failure failure = new Failure(console, arguments);
         CommandLine line = new CommandLine(new Main(console, environment));
         Failure.addJsonOption(line);
@@ -209,6 +213,11 @@ public final class Main implements Runnable, GlobalOptions {
     @Override
     public ContextFile contextFile() {
         return ContextFile.of(environment);
+    }
+
+    @Override
+    public Map<String, String> environment() {
+        return environment;
     }
 
     @Override

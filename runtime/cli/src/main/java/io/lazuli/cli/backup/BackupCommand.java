@@ -51,7 +51,7 @@ public final class BackupCommand extends RepositoryCommand {
         if (keep != null) {
             requireSome(keep);
         }
-        BackupRequest request = new BackupRequest(accounts, passphrase.read(), rate.bytesPerSecond());
+        BackupRequest request = new BackupRequest(accounts, passphrase.read(options().environment()), rate.bytesPerSecond());
         BackupResult result = inRepository(place, repository -> repository.backup(admin().transfers(), request, this::show));
         Map<String, Object> json = new LinkedHashMap<>(Map.of("backup", result));
         String text = "Backup " + result.generation().id() + " holds " + BackupTexts.interval(result.generation()) + ".\n"

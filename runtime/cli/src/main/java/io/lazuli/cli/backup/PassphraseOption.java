@@ -1,6 +1,7 @@
 package io.lazuli.cli.backup;
 
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -11,7 +12,7 @@ final class PassphraseOption {
             description = "Its first line encrypts the keys and secrets in the backup (default: $LAZULI_BACKUP_PASSPHRASE).")
     private Path file;
 
-    Optional<String> read() {
-        return SecretText.of(file, "LAZULI_BACKUP_PASSPHRASE");
+    Optional<String> read(Map<String, String> environment) {
+        return SecretText.of(file, environment.get("LAZULI_BACKUP_PASSPHRASE"));
     }
 }

@@ -9,6 +9,7 @@ import io.lazuli.cli.local.Interruption;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
@@ -29,7 +30,8 @@ abstract class RepositoryCommand extends CloudCommand {
     final <T> T inRepository(String place, Function<Repository, T> work) {
         AtomicReference<String> cause = new AtomicReference<>("interrupted");
         return Interruption.guard(() -> {
-            try (Destination destination = Destination.of(place, SecretText.of(keyFile, "LAZULI_BACKUP_KEY"))) {
+            Optional<String> key = SecretText.of(keyFile, options().environment().get("LAZULI_BACKUP_KEY"));
+            try (Destination destination = Destination.of(place, key)) {
                 return work.apply(new Repository(destination));
             } catch (BackupException e) {
                 // After Ctrl-C the exception is not shown, but it tells what a restore has replaced.

@@ -76,7 +76,8 @@ public final class RestoreCommand extends RepositoryCommand {
         deployments.forEach(name -> items.add(new ItemName(ItemKind.DEPLOYMENT, name)));
         RestoreRequest request = new RestoreRequest(Optional.ofNullable(generation), Optional.ofNullable(cloud),
                 Optional.ofNullable(at).map(text -> TimeText.latestOf(text, ZoneId.systemDefault())), accounts,
-                Optional.ofNullable(as), items, except, replace, passphrase.read(), withoutSecrets, rate.bytesPerSecond());
+                Optional.ofNullable(as), items, except, replace, passphrase.read(options().environment()), withoutSecrets,
+                rate.bytesPerSecond());
         RestoreResult result = inRepository(place, repository -> repository.restore(admin().transfers(), request, this::show));
         print(result, Console.plain(text(result)));
         return 0;

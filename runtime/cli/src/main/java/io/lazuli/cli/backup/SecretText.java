@@ -16,10 +16,10 @@ final class SecretText {
 
     private SecretText() {}
 
-    /** @param file its first line counts; null to use the variable */
-    static Optional<String> of(Path file, String variable) {
+    /** @param file its first line counts; null to use the variable, whose value is null if it is not set */
+    static Optional<String> of(Path file, String valueOfVariable) {
         if (file == null) {
-            return Optional.ofNullable(System.getenv(variable)).filter(text -> !text.isEmpty());
+            return Optional.ofNullable(valueOfVariable).filter(text -> !text.isEmpty());
         }
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {

@@ -5,6 +5,7 @@ import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.terminal.Console;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What the command line says for every command. */
@@ -30,6 +31,9 @@ public interface GlobalOptions {
     Optional<ContextChoice> context();
 
     ContextFile contextFile();
+
+    /** The variables that the command is run with. */
+    Map<String, String> environment();
 
     Console console();
 

@@ -13,7 +13,6 @@ import io.lazuli.cli.local.StartArchive;
 import io.lazuli.cli.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -49,7 +48,7 @@ public final class UpCommand extends CloudCommand {
     public Integer call() {
         CloudDirectory cloud = directoryOnly();
         StartArchive.recordIfMissing(console()::note);
-        CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(Map.of()), console()::progress);
+        CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(options().environment()), console()::progress);
         Supplier<CloudStarter.Result> start = () -> found
                 ? starter.found(optional(nodes), optional(portOffset), timeoutSeconds * 1000L)
                 : starter.start(optional(nodes), optional(portOffset), timeoutSeconds * 1000L);

@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -60,7 +59,7 @@ public final class DemoCommand extends CloudCommand {
                     : "counts the words of " + file.getFileName() + " (" + lines + " lines with text)";
             story.print(story.bold("Lazuli") + " " + task + " on a cloud of three nodes, and kills one of them on the way.\n");
             StartArchive.recordIfMissing(story::note);
-            CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(Map.of()), story::progress);
+            CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(options().environment()), story::progress);
             int offset = PortPlan.freeOffset("127.0.0.1", NODES, 0)
                     .orElseThrow(() -> new CliException("there are not enough free ports for three nodes"));
             // The hook could not stop the cloud while the start holds its lock.

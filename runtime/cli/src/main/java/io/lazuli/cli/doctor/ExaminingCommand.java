@@ -34,7 +34,7 @@ abstract class ExaminingCommand extends CloudCommand {
             throw new CliException("there is no cloud in " + directory().root()
                     + "; name one with --data, a node with --config, or a management API with --endpoint");
         }
-        List<NodeSite> sites = NodeSites.read(files, System.getenv());
+        List<NodeSite> sites = NodeSites.read(files, options().environment());
         Map<String, Optional<String>> tokens = new LinkedHashMap<>();
         endpoints.forEach(endpoint -> tokens.put(endpoint, options().token()));
         // At the port of a node that does not run, another cloud may answer.

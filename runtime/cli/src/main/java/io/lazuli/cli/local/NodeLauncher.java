@@ -32,6 +32,8 @@ public final class NodeLauncher {
             throw new CliException("only the launcher script can start nodes; run this command with runtime/bin/lazuli");
         }
         Map<String, String> all = new java.util.HashMap<>(environment);
+        // What is inherited keeps its bytes, which a string may not have kept.
+        all.entrySet().removeAll(System.getenv().entrySet());
         all.put("LAZULI_JAVA_HOME", System.getProperty("java.home"));
         return new NodeLauncher(List.of("/bin/sh", script, "node"), all);
     }
