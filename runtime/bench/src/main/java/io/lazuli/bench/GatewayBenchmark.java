@@ -2,6 +2,7 @@ package io.lazuli.bench;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.gateway.GatewaySettings;
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -212,8 +213,8 @@ public final class GatewayBenchmark implements Callable<Integer> {
     private void cleanUp() {
         processes.forEach(Process::destroy);
         processes.forEach(process -> process.onExit().join());
-        try (Stream<Path> files = Files.walk(directory)) {
-            files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+        try {
+            DurableFiles.deleteTree(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

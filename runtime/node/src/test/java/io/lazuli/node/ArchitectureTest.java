@@ -51,12 +51,13 @@ class ArchitectureTest {
 
     @Test
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
-        check(importsOnlyOurs("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..", "io.lazuli.backup.."));
+        check(importsOnlyOurs("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
+                "io.lazuli.kernel.pacing..", "io.lazuli.backup.."));
     }
 
     @Test
     void backupKnowsNoPartOfACloud() {
-        check(importsOnlyOurs("io.lazuli.backup..", "io.lazuli.kernel.files.."));
+        check(importsOnlyOurs("io.lazuli.backup..", "io.lazuli.kernel.files..", "io.lazuli.kernel.pacing.."));
     }
 
     @Test

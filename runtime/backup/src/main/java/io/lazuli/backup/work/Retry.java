@@ -2,6 +2,7 @@ package io.lazuli.backup.work;
 
 import io.lazuli.backup.api.BackupException;
 import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.kernel.pacing.Backoff;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -12,26 +13,23 @@ public record Retry(Ticker ticker, Duration patience) {
 
     /** Outlasts an election, and the restart of a node. */
     public static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final long FIRST_PAUSE_MILLIS = 100;
-    private static final long MAX_PAUSE_MILLIS = 5_000;
+    private static final Backoff BACKOFF = Backoff.exponential(100, 5_000);
 
     public <T> T get(Supplier<T> call) {
         long firstFailureNanos = 0;
-        long pauseMillis = 0;
-        while (true) {
+        for (int attempt = 1; ; attempt++) {
             Interrupts.check();
             try {
                 return call.get();
             } catch (BackupException e) {
-                if (pauseMillis == 0) {
+                if (attempt == 1) {
                     firstFailureNanos = ticker.nanos();
                 }
                 if (e.reason() != Reason.BUSY || ticker.hasPassed(patience, firstFailureNanos)) {
                     throw e;
                 }
             }
-            pauseMillis = Math.clamp(2 * pauseMillis, FIRST_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
-            ticker.sleep(Duration.ofMillis(pauseMillis));
+            ticker.sleep(BACKOFF.delay(attempt));
         }
     }
 

@@ -10,6 +10,7 @@ import io.lazuli.host.LogTail;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RunResult;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.pacing.Backoff;
 import java.util.Optional;
 
 /**
@@ -24,8 +25,7 @@ public record JobRun(
         LogTail log, long changedAtMillis) {
 
     static final long MIN_BACKOFF_MILLIS = 10_000;
-    /** Of the back-off, which then is 320 s. */
-    private static final int MAX_DOUBLINGS = 5;
+    private static final Backoff BACKOFF = Backoff.exponential(MIN_BACKOFF_MILLIS, 320_000);
 
     /** See {@link JobProtocol.Order}. */
     public record Start(long id, NodeId node, String runnerId, long atMillis) {}
@@ -56,8 +56,7 @@ public record JobRun(
 
     /** Whether it waits for nothing but a node. */
     boolean isStartable(long nowMillis) {
-        long backoffMillis = attempt == 1 ? 0 : MIN_BACKOFF_MILLIS << Math.min(attempt - 2, MAX_DOUBLINGS);
-        return is(RunResult.State.PENDING) && isUnchangedFor(backoffMillis, nowMillis);
+        return is(RunResult.State.PENDING) && isUnchangedFor(BACKOFF.delayMillis(attempt - 1), nowMillis);
     }
 
     /** Also true if the clock was set back by so much, so that no wait lasts until it has caught up. */

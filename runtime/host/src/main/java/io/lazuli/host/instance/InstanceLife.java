@@ -2,6 +2,7 @@ package io.lazuli.host.instance;
 
 import io.lazuli.host.HostSettings.RestartSettings;
 import io.lazuli.host.InstanceState;
+import io.lazuli.kernel.pacing.Backoff;
 import java.util.List;
 
 /**
@@ -221,11 +222,8 @@ public final class InstanceLife {
     }
 
     private long backoffMillis(int quickEndsInARow) {
-        long millis = settings.minBackoffMillis();
-        for (int i = 1; i < quickEndsInARow && millis < settings.maxBackoffMillis(); i++) {
-            millis *= 2;
-        }
-        return Math.min(millis, settings.maxBackoffMillis());
+        Backoff backoff = Backoff.exponential(settings.minBackoffMillis(), settings.maxBackoffMillis());
+        return backoff.delayMillis(Math.max(1, quickEndsInARow));
     }
 
     private void enter(InstanceState next, long nowMillis) {

@@ -4,6 +4,7 @@ import io.lazuli.host.Countdown;
 import io.lazuli.host.HostSettings.HealthSettings;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.kernel.pacing.Backoff;
 import java.util.List;
 
 /**
@@ -39,6 +40,7 @@ final class RunHealth {
     private boolean started;
     private boolean hostSilent;
     private long waitMillis;
+    private int polls;
     private int failures;
     private long failingMillis;
 
@@ -114,7 +116,7 @@ final class RunHealth {
 
     private Verdict nextCheck() {
         long intervalMillis = settings.intervalMillis();
-        waitMillis = started ? intervalMillis : Math.min(intervalMillis, Math.max(FIRST_POLL_MILLIS, 2 * waitMillis));
+        waitMillis = started ? intervalMillis : Backoff.exponential(FIRST_POLL_MILLIS, intervalMillis).delayMillis(++polls);
         return new Verdict.Check(waitMillis);
     }
 }

@@ -5,7 +5,7 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.LogTail;
 import io.lazuli.host.NodeAgentProtocol.LogPage;
 import io.lazuli.host.log.InstanceLogs;
-import io.lazuli.host.packages.RolePackage;
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,7 +64,7 @@ record RunLogs(Path root, long maxBytes) {
         running.forEach(run -> endMillis.remove(directory(run.key(), run.generation())));
         endMillis.entrySet().stream().sorted(Map.Entry.<Path, Long>comparingByValue().reversed()).skip(KEPT_RUNS).forEach(old -> {
             try {
-                RolePackage.deleteTree(old.getKey());
+                DurableFiles.deleteTree(old.getKey());
             } catch (IOException | UncheckedIOException e) {
                 LOG.warn("Cannot remove the log {}: {}", old.getKey(), e.toString());
             }

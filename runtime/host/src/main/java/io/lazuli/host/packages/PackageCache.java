@@ -1,6 +1,7 @@
 package io.lazuli.host.packages;
 
 import io.lazuli.host.PackageFetcher;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +48,7 @@ public final class PackageCache {
             Files.createDirectories(directory);
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.filter(path -> path.toString().endsWith(TEMPORARY_SUFFIX)).toList()) {
-                    RolePackage.deleteTree(file);
+                    DurableFiles.deleteTree(file);
                 }
             }
         } catch (IOException e) {
@@ -89,7 +90,7 @@ public final class PackageCache {
         }
         for (String digest : here) {
             for (Path removed : takeAwayIfUnused(digest, used)) {
-                RolePackage.deleteTree(removed);
+                DurableFiles.deleteTree(removed);
             }
         }
     }
@@ -179,7 +180,7 @@ public final class PackageCache {
                     archive.unpackLibraries(temporary);
                     Files.move(temporary, libraries, StandardCopyOption.ATOMIC_MOVE);
                 } finally {
-                    RolePackage.deleteTree(temporary);
+                    DurableFiles.deleteTree(temporary);
                 }
             }
             try (Stream<Path> files = Files.list(libraries)) {

@@ -5,6 +5,7 @@ import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException.Code;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.role.ActorRole;
 import io.lazuli.role.EntityRole;
 import io.lazuli.role.QueueRole;
@@ -14,11 +15,9 @@ import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
@@ -69,7 +68,7 @@ public final class RolePackage {
             checkClasses(manifest, offeredClasses(archive.text(SERVICES_PATH)), new RoleJars(jar, libraries));
             return manifest;
         } finally {
-            deleteTree(scratch);
+            DurableFiles.deleteTree(scratch);
         }
     }
 
@@ -177,18 +176,6 @@ public final class RolePackage {
             zip.size();
         } catch (ZipException e) {
             throw new InvalidPackageException(Code.NOT_A_JAR, "lib/" + library.getFileName() + " is not a jar file: " + e.getMessage());
-        }
-    }
-
-    /** Follows no link; does nothing if the directory does not exist. */
-    public static void deleteTree(Path directory) throws IOException {
-        if (Files.notExists(directory)) {
-            return;
-        }
-        try (Stream<Path> paths = Files.walk(directory)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
         }
     }
 }

@@ -3,11 +3,13 @@ package io.lazuli.kernel.files;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +47,12 @@ public final class DurableFiles {
         sync(absolute.getParent());
     }
 
+    /** As {@link #createDirectories}, and syncs the name of a directory that exists too: a crash may have come between. */
+    public static void ensureDirectory(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        sync(directory.toAbsolutePath().getParent());
+    }
+
     /** As {@link #createDirectories}, but only its owner may use the last one. One that exists stays as it is. */
     public static void createPrivateDirectory(Path directory) throws IOException {
         Path absolute = directory.toAbsolutePath();
@@ -63,14 +71,21 @@ public final class DurableFiles {
         }
     }
 
-    /** Deletes a file, or a directory with all in it, if it exists. This is neither atomic nor synced. */
+    /** The entries of a directory, in no certain order. */
+    public static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+
+    /** Deletes a file, or a directory with all in it, if it exists. It follows no link, and is neither atomic nor synced. */
     public static void deleteTree(Path root) throws IOException {
-        if (!Files.exists(root)) {
+        if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+                Files.deleteIfExists(file);
             }
         }
     }

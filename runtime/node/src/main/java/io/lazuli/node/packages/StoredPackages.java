@@ -9,6 +9,7 @@ import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.packages.PackageSource.Stored;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.store.RowStore;
@@ -59,7 +60,7 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         this.scratch = hostDirectory.resolve("transfers");
         this.formatLevel = formatLevel;
         try {
-            RolePackage.deleteTree(scratch);
+            DurableFiles.deleteTree(scratch);
             Files.createDirectories(scratch);
             Files.createDirectories(cache);
         } catch (IOException e) {

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -69,7 +68,7 @@ final class Workspace implements AutoCloseable {
             if (lock.tryLock() == null) {
                 throw new RecoveryException("another command is working in " + target);
             }
-            delete(cloud.resolve(CloudDirectory.UNFINISHED_RECOVERY));
+            DurableFiles.deleteTree(cloud.resolve(CloudDirectory.UNFINISHED_RECOVERY));
             return new Workspace(cloud.resolve(CloudDirectory.UNFINISHED_RECOVERY), Optional.of(lock));
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -102,7 +101,7 @@ final class Workspace implements AutoCloseable {
     public void close() throws IOException {
         try {
             boolean failed = lock.isPresent() && Files.exists(node());
-            delete(root);
+            DurableFiles.deleteTree(root);
             if (failed) {
                 // Without it 'lazuli up' would begin an empty cloud here.
                 Files.createDirectory(root);
@@ -110,17 +109,6 @@ final class Workspace implements AutoCloseable {
         } finally {
             if (lock.isPresent()) {
                 lock.get().close();
-            }
-        }
-    }
-
-    /** Follows no links. */
-    private static void delete(Path tree) throws IOException {
-        if (Files.exists(tree)) {
-            try (Stream<Path> files = Files.walk(tree)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
             }
         }
     }

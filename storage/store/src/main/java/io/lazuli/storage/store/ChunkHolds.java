@@ -2,6 +2,7 @@ package io.lazuli.storage.store;
 
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import java.nio.ByteBuffer;
@@ -29,7 +30,7 @@ public final class ChunkHolds {
 
     /** Of a change that is fenced by others. */
     private static final int MAX_TRIES = 12;
-    private static final long PAUSE_PER_TRY_MILLIS = 250;
+    private static final Backoff BACKOFF = Backoff.linear(250, 3_000);
 
     /**
      * Key: number(8). Value: version(1)=1 renewal(8), big-endian.
@@ -124,7 +125,7 @@ public final class ChunkHolds {
                         new StoreUnavailableException("too many checkpoints change at once", false));
             }
             // A random pause, or two writers would fence each other for ever.
-            long pauseMillis = ThreadLocalRandom.current().nextLong(tries * PAUSE_PER_TRY_MILLIS);
+            long pauseMillis = BACKOFF.jitteredMillis(tries, ThreadLocalRandom.current());
             Executor later = CompletableFuture.delayedExecutor(pauseMillis, TimeUnit.MILLISECONDS, Runnable::run);
             return CompletableFuture.supplyAsync(() -> tries + 1, later).thenCompose(next -> change(decision, next));
         });

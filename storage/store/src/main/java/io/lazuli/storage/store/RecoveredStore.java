@@ -1,5 +1,6 @@
 package io.lazuli.storage.store;
 
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
@@ -111,7 +112,7 @@ public final class RecoveredStore implements AutoCloseable {
 
     /** No hard links: they would tie the new store to the blocks of a disk that is not trusted. */
     private void copy(Path database, Path target) throws IOException {
-        DurableFiles.createDirectory(target);
+        DurableFiles.ensureDirectory(target);
         for (Path file : DurableFiles.list(database)) {
             Path copy = target.resolve(file.getFileName().toString());
             if (trial && file.toString().endsWith(".sst")) {

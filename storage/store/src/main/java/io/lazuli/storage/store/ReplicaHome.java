@@ -1,6 +1,7 @@
 package io.lazuli.storage.store;
 
 import io.lazuli.kernel.files.DamagedFileException;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.files.StoredFiles;
 import io.lazuli.storage.store.raft.FetchedSnapshot;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
@@ -55,7 +56,7 @@ record ReplicaHome(Path directory) {
     }
 
     void create(List<RaftPeer> initialPeers, int incarnation) throws IOException {
-        DurableFiles.createDirectory(directory);
+        DurableFiles.ensureDirectory(directory);
         if (incarnation != 0) {
             DurableFiles.replace(directory.resolve(INCARNATION), Integer.toString(incarnation));
         }

@@ -1,6 +1,7 @@
 package io.lazuli.storage.store;
 
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import java.util.List;
@@ -29,8 +30,7 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
     private static final int MAX_SESSIONS = 100_000;
     private static final long SESSION_IDLE_MILLIS = 60_000;
     private static final long SWEEP_INTERVAL_MILLIS = 500;
-    private static final long FIRST_BACKOFF_MILLIS = 20;
-    private static final long MAX_BACKOFF_MILLIS = 200;
+    private static final Backoff BACKOFF = Backoff.exponential(20, 200);
     /** What a batch costs beside its keys and values. */
     private static final long BATCH_OVERHEAD_BYTES = 256;
 
@@ -161,12 +161,13 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
     /** Tries until it succeeds, fails for good, or the time for a request is over. */
     <T> CompletionStage<T> repeat(int group, Supplier<CompletionStage<T>> call) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        tryOnce(group, call, result, System.nanoTime() + requestTimeoutMillis * 1_000_000, FIRST_BACKOFF_MILLIS);
+        tryOnce(group, call, result, System.nanoTime() + requestTimeoutMillis * 1_000_000, 1);
         return result;
     }
 
     private <T> void tryOnce(
-            int group, Supplier<CompletionStage<T>> call, CompletableFuture<T> result, long deadlineNanos, long backoffMillis) {
+            int group, Supplier<CompletionStage<T>> call, CompletableFuture<T> result, long deadlineNanos, int attempt) {
+        long backoffMillis = BACKOFF.delayMillis(attempt);
         call.get().whenComplete((value, failure) -> {
             if (failure == null) {
                 result.complete(value);
@@ -178,8 +179,7 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
             } else if (closed || System.nanoTime() + backoffMillis * 1_000_000 - deadlineNanos > 0) {
                 result.completeExceptionally(new StoreUnavailableException("group " + group + " did not answer in time: " + cause.getMessage(), false));
             } else {
-                long next = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
-                later(backoffMillis, () -> tryOnce(group, call, result, deadlineNanos, next), result);
+                later(backoffMillis, () -> tryOnce(group, call, result, deadlineNanos, attempt + 1), result);
             }
         });
     }

@@ -1,6 +1,7 @@
 package io.lazuli.storage.store;
 
 import io.lazuli.kernel.files.DamagedFileException;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.files.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ final class RowDatabase implements AutoCloseable {
      * @throws DamagedFileException if damage keeps it from opening
      */
     static RowDatabase open(Path directory, RocksResources resources, boolean mustExist) throws IOException {
-        DurableFiles.createDirectory(directory);
+        DurableFiles.ensureDirectory(directory);
         Path pointer = directory.resolve(CURRENT);
         boolean exists = mustExist || Files.exists(pointer);
         String name = exists ? StoredFiles.readText(pointer).strip() : GENERATION + 1;
@@ -481,7 +482,7 @@ final class RowDatabase implements AutoCloseable {
         } finally {
             use.unlock();
         }
-        DurableFiles.copyDatabase(checkpointed, target);
+        RowFiles.copy(checkpointed, target);
         DurableFiles.deleteTree(checkpointed);
     }
 
@@ -515,8 +516,8 @@ final class RowDatabase implements AutoCloseable {
         int next = generation + 1;
         Path fresh = directory.resolve(GENERATION + next);
         DurableFiles.deleteTree(fresh);
-        DurableFiles.createDirectory(fresh);
-        DurableFiles.copyDatabase(source, fresh);
+        DurableFiles.ensureDirectory(fresh);
+        RowFiles.copy(source, fresh);
         RocksDB replacement = openRocks(fresh, resources.options());
         Path old = directory.resolve(GENERATION + generation);
         exchange.lock();

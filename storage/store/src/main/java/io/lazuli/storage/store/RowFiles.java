@@ -1,8 +1,10 @@
 package io.lazuli.storage.store;
 
 import io.lazuli.kernel.files.DamagedFileException;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.files.StoredFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -13,7 +15,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 
-/** Verifies the files of a database of rows without changing them. Each method throws {@link DamagedFileException} for damage. */
+/** Verifies and copies the files of a database of rows without changing them. Damage is a {@link DamagedFileException}. */
 final class RowFiles {
 
     private static final int MAX_OPEN_FILES = 64;
@@ -61,6 +63,33 @@ final class RowFiles {
         long found = appliedIndex(database);
         if (found != expectedIndex) {
             throw new DamagedFileException(database, "it has the rows of entry " + found + ", not of entry " + expectedIndex);
+        }
+    }
+
+    /**
+     * Copies a database's files, durably, into an existing directory: table files, which never change, as hard links where
+     * the file system can, the others byte by byte because their owner appends to them.
+     */
+    static void copy(Path source, Path target) throws IOException {
+        for (Path file : DurableFiles.list(source)) {
+            if (!Files.isRegularFile(file)) {
+                continue;
+            }
+            Path copy = target.resolve(file.getFileName().toString());
+            if (!file.toString().endsWith(".sst") || !link(file, copy)) {
+                Files.copy(file, copy);
+            }
+            DurableFiles.sync(copy);
+        }
+        DurableFiles.sync(target);
+    }
+
+    private static boolean link(Path existing, Path link) {
+        try {
+            Files.createLink(link, existing);
+            return true;
+        } catch (IOException | UnsupportedOperationException e) {
+            return false;
         }
     }
 }

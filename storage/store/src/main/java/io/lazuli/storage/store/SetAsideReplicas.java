@@ -2,6 +2,7 @@ package io.lazuli.storage.store;
 
 import static io.lazuli.kernel.files.DurableFiles.sync;
 
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.StoreDamage.Finding;
 import io.lazuli.storage.store.files.StoredFiles;
 import java.io.IOException;

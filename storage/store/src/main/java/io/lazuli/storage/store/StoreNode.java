@@ -4,6 +4,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DamagedFileException;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.SetAsideReplicas.Cause;
 import io.lazuli.storage.store.raft.RaftGroup;
 import io.lazuli.storage.store.raft.RaftGroup.PeerLag;
@@ -141,7 +142,7 @@ public final class StoreNode implements AutoCloseable {
     public static StoreNode start(
             StoreSettings settings, NodeId node, String raftAddress, Path directory, boolean founds, ReplicaOpener opener,
             StoreRoom room, boolean alone) throws IOException {
-        DurableFiles.createDirectory(directory);
+        DurableFiles.ensureDirectory(directory);
         StoreNode started = new StoreNode(settings, node, new RaftPeer(raftAddress), directory, opener, room);
         try {
             started.roomKeeper.look();
@@ -440,7 +441,7 @@ public final class StoreNode implements AutoCloseable {
         Optional<String> unusable = opening == Opening.AS_WITNESS
                 ? rows.damage().or(() -> rows.database().flatMap(RowDatabase::damage)) : rows.damage();
         room.look();
-        DurableFiles.createDirectory(home.raft());
+        DurableFiles.ensureDirectory(home.raft());
         if (unusable.isPresent()) {
             rows.database().ifPresent(RowDatabase::close);
             if (refusesDamage) {

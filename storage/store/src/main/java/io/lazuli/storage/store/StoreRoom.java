@@ -1,6 +1,7 @@
 package io.lazuli.storage.store;
 
 import io.lazuli.kernel.DataDisk;
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +55,7 @@ public final class StoreRoom {
 
     /** Of the disk that {@code directory}, which is created, lies on. */
     public static StoreRoom of(Path directory, StoreSettings settings) throws IOException {
-        DurableFiles.createDirectory(directory);
+        DurableFiles.ensureDirectory(directory);
         return new StoreRoom(DataDisk.of(directory), settings.reserveBytes());
     }
 

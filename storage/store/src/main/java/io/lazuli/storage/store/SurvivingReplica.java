@@ -1,5 +1,6 @@
 package io.lazuli.storage.store;
 
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.raft.LogMark;
 import io.lazuli.storage.store.raft.MarkFile;
 import io.lazuli.storage.store.raft.SalvagedLog;

@@ -1,6 +1,7 @@
 package io.lazuli.storage.store;
 
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.PartitionId;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -30,8 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class WriterSession {
 
-    private static final long FIRST_BACKOFF_MILLIS = 20;
-    private static final long MAX_BACKOFF_MILLIS = 200;
+    private static final Backoff BACKOFF = Backoff.exponential(20, 200);
 
     /** What a session needs of the world. */
     interface Surroundings {
@@ -72,7 +72,7 @@ final class WriterSession {
     private final AtomicInteger wakeUps = new AtomicInteger();
     private long lastSequence;
     private boolean resendScheduled;
-    private long backoffMillis = FIRST_BACKOFF_MILLIS;
+    private int failuresInARow;
     private RuntimeException end;
     private volatile long lastUsedNanos;
 
@@ -172,7 +172,7 @@ final class WriterSession {
             if (batch.state == State.DONE) {
                 return;
             }
-            backoffMillis = FIRST_BACKOFF_MILLIS;
+            failuresInARow = 0;
             Batch oldest;
             do {
                 oldest = unacknowledged.remove();
@@ -209,8 +209,8 @@ final class WriterSession {
         batch.state = State.WAITING;
         if (!resendScheduled) {
             resendScheduled = true;
-            surroundings.after(backoffMillis, this::resend);
-            backoffMillis = Math.min(2 * backoffMillis, MAX_BACKOFF_MILLIS);
+            failuresInARow++;
+            surroundings.after(BACKOFF.delayMillis(failuresInARow), this::resend);
         }
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.raft.SalvagedLog.Stretch;
@@ -50,7 +51,7 @@ class RecoveredStoreTest {
         }
         Path rows = old.resolve("node-1/group-0/rows/rows-1");
         DurableFiles.deleteTree(rows);
-        DurableFiles.createDirectory(rows);
+        DurableFiles.ensureDirectory(rows);
         try (Stream<Path> files = Files.walk(old.resolve("node-1/group-0/raft/snapshot"))) {
             for (Path file : files.filter(one -> one.getParent().endsWith("state")).toList()) {
                 Files.copy(file, rows.resolve(file.getFileName()));

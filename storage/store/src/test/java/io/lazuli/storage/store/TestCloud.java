@@ -7,6 +7,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.raft.RaftHost;
 import io.lazuli.storage.store.raft.RaftPorts;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
@@ -174,7 +175,7 @@ final class TestCloud implements AutoCloseable {
         Optional<RaftHost> raft = Optional.empty();
         Optional<StoreNode> storeNode = Optional.empty();
         if (storage) {
-            DurableFiles.createDirectory(directory(number));
+            DurableFiles.ensureDirectory(directory(number));
             Starts starts = StoreNode.countStart(directory(number), StoreRoom.unlimited());
             RaftHost host = RaftPorts.start(RaftSettings.of(raftConfig, "test", "127.0.0.1", raftPort), starts);
             raft = Optional.of(host);

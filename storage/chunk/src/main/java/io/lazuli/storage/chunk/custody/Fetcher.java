@@ -1,6 +1,7 @@
 package io.lazuli.storage.chunk.custody;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.pacing.ByteRate;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.ChunkDamagedException;
 import io.lazuli.storage.chunk.ChunkId;
@@ -9,7 +10,6 @@ import io.lazuli.storage.chunk.Lane;
 import io.lazuli.storage.chunk.NodeChunks;
 import io.lazuli.storage.chunk.SharedBuffer;
 import io.lazuli.storage.chunk.Slices;
-import io.lazuli.storage.chunk.local.LocalChunks;
 import io.lazuli.storage.chunk.replication.ReplicationSettings;
 import io.lazuli.storage.model.ChunkRun;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +34,7 @@ final class Fetcher {
     private final int inFlight;
     private final long timeoutMillis;
     private final Clock clock;
-    private final FetchRate rate;
+    private final ByteRate rate;
     private final Semaphore room;
     private final AtomicLong fetchedChunks = new AtomicLong();
     private final AtomicLong fetchedBytes = new AtomicLong();
@@ -46,7 +46,7 @@ final class Fetcher {
         this.inFlight = settings.fetchesInFlight();
         this.timeoutMillis = timeoutMillis;
         this.clock = clock;
-        this.rate = new FetchRate(settings.fetchBytesPerSecond(), clock.nanos());
+        this.rate = ByteRate.full(settings.fetchBytesPerSecond(), clock.nanos());
         this.room = new Semaphore(inFlight);
     }
 
@@ -68,7 +68,7 @@ final class Fetcher {
                     }
                     fetchedChunks.incrementAndGet();
                     fetchedBytes.addAndGet(bytes);
-                    rate.fetched(bytes);
+                    rate.spend(bytes);
                     return true;
                 })
                 .thenApply(fetched -> {

@@ -3,7 +3,10 @@ package io.lazuli.storage.chunk.local;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps work in the background to so many bytes per second, by pauses; a pause ends at once when the node closes. */
+/**
+ * Keeps work in the background to so many bytes per second, by pauses; a pause ends at once when the node closes.
+ * Unlike a token bucket it does not count the time of the work itself, so a slow disk gets its pauses too.
+ */
 final class Pace {
 
     private final long bytesPerSecond;

@@ -1,5 +1,6 @@
 package io.lazuli.storage.chunk.local;
 
+import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.Slices;
 import io.lazuli.storage.model.ChunkRun;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 import org.slf4j.Logger;
@@ -115,7 +114,7 @@ final class Recovery {
 
     private void rebuildIndex(Path directory, LocalSettings settings) throws IOException {
         extents.list().forEach(Extent::written);
-        deleteTree(directory);
+        DurableFiles.deleteTree(directory);
         Files.createDirectories(directory);
         try {
             index = new ChunkIndex(new IndexDatabase(directory, settings));
@@ -251,13 +250,5 @@ final class Recovery {
         IndexEntry entry = IndexEntry.of(found.header(), extent.number, found.offset(), damaged);
         long end = found.offset() + entry.recordBytes();
         index.put(List.of(new ChunkIndex.Put(found.header().id(), entry, null)), new ChunkIndex.Place(extent.number, end));
-    }
-
-    private static void deleteTree(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

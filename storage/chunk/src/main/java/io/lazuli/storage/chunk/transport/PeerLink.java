@@ -2,13 +2,13 @@ package io.lazuli.storage.chunk.transport;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.chunk.Lane;
 import io.lazuli.storage.chunk.PeerUnreachableException;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,9 +28,7 @@ final class PeerLink implements AutoCloseable {
     /** Calls under way on one connection; further ones are refused as ServerBusy. */
     static final int MAX_CALLS = 4_096;
 
-    private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long MAX_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final int MAX_DOUBLINGS = 6;
+    private static final Backoff BACKOFF = Backoff.exponential(100, 5_000);
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
 
@@ -107,8 +105,7 @@ final class PeerLink implements AutoCloseable {
     private synchronized void ended(Throwable why) {
         connection = null;
         failures++;
-        pausedUntilNanos = context.clock().nanos()
-                + Math.min(MAX_PAUSE_NANOS, MIN_PAUSE_NANOS << Math.min(failures - 1, MAX_DOUBLINGS));
+        pausedUntilNanos = context.clock().nanos() + BACKOFF.delay(failures).toNanos();
         if (failures == 1 && !closed) {
             LOG.info("lost node {} at {} ({}): {}", node, address, lane, why.toString());
         }

@@ -2,6 +2,7 @@ package io.lazuli.storage.chunk.custody;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lazuli.kernel.pacing.ByteRate;
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.local.LocalChunks;
@@ -77,15 +78,15 @@ class ComparisonTest {
 
     @Test
     void fetchingKeepsToItsRateWhateverComesAtOnce() {
-        FetchRate rate = new FetchRate(1_000, 0);
+        ByteRate rate = ByteRate.full(1_000, 0);
         assertEquals(0, rate.waitNanos(0));
-        rate.fetched(3_000);
+        rate.spend(3_000);
         assertEquals(TimeUnit.SECONDS.toNanos(2), rate.waitNanos(0));
         assertEquals(TimeUnit.SECONDS.toNanos(1), rate.waitNanos(TimeUnit.SECONDS.toNanos(1)));
         assertEquals(0, rate.waitNanos(TimeUnit.SECONDS.toNanos(2)));
         // What was not used for long is not saved up.
         assertEquals(0, rate.waitNanos(TimeUnit.HOURS.toNanos(1)));
-        rate.fetched(2_000);
+        rate.spend(2_000);
         assertEquals(TimeUnit.SECONDS.toNanos(1), rate.waitNanos(TimeUnit.HOURS.toNanos(1)));
     }
 }

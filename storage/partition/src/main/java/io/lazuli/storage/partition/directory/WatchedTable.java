@@ -1,5 +1,6 @@
 package io.lazuli.storage.partition.directory;
 
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.directory.RangePlan.RangeView;
 import io.lazuli.storage.partition.directory.RangePlan.TableView;
@@ -23,7 +24,7 @@ final class WatchedTable {
     /** How long a range with nothing to split, or whose move did not work out, is left alone. */
     private static final long LEFT_ALONE_MILLIS = 60_000;
     /** The search for a key to split at reads the whole range: each time in vain the next one waits twice as long, up to this. */
-    private static final long MAX_LEFT_ALONE_MILLIS = 3_600_000;
+    private static final Backoff UNSPLITTABLE = Backoff.exponential(LEFT_ALONE_MILLIS, 3_600_000);
     /** Of {@code splitOperationsPerSecond}; a range that does less is idle. */
     private static final double IDLE_PART = 0.01;
 
@@ -40,7 +41,7 @@ final class WatchedTable {
         /** Since when it has been too busy, or -1. */
         private long overloadedSinceMillis = -1;
         private long idleSinceMillis;
-        private long unsplittableForMillis;
+        private int failedSplits;
         private long unsplittableUntilMillis;
         private long settledAtMillis;
 
@@ -117,8 +118,8 @@ final class WatchedTable {
     /** Some range has nothing to split. */
     void unsplittable(PartitionId partition, long nowMillis) {
         Optional.ofNullable(byPartition.get(partition.toString())).ifPresent(range -> {
-            range.unsplittableForMillis = Math.clamp(2 * range.unsplittableForMillis, LEFT_ALONE_MILLIS, MAX_LEFT_ALONE_MILLIS);
-            range.unsplittableUntilMillis = nowMillis + range.unsplittableForMillis;
+            range.failedSplits++;
+            range.unsplittableUntilMillis = nowMillis + UNSPLITTABLE.delayMillis(range.failedSplits);
         });
     }
 
@@ -147,7 +148,7 @@ final class WatchedTable {
                 lower.writesPerSecond = upper.writesPerSecond;
                 lower.reads = new LoadMeter();
                 lower.overloadedSinceMillis = -1;
-                lower.unsplittableForMillis = 0;
+                lower.failedSplits = 0;
                 lower.idleSinceMillis = nowMillis;
                 add(upper);
             }

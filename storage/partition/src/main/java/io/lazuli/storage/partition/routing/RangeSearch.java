@@ -1,5 +1,6 @@
 package io.lazuli.storage.partition.routing;
 
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.routing.RangeRoutes.Range;
@@ -24,8 +25,7 @@ public final class RangeSearch {
     private static final int MAX_TRIES = 100;
     /** After so many tries in vain, and again after as many, the directory is woken: a crash may have interrupted a hand-over. */
     private static final int TRIES_UNTIL_RESUME = 8;
-    private static final long MIN_PAUSE_MILLIS = 5;
-    private static final long MAX_PAUSE_MILLIS = 100;
+    private static final Backoff BACKOFF = Backoff.exponential(5, 100);
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     /** One try at a range, to be over within a time. Empty if the range does not serve the key. */
@@ -77,7 +77,7 @@ public final class RangeSearch {
 
         /** At once the first time, because most often the route is old and the hand-over over; then after pauses. */
         private CompletionStage<T> tryAgain(Route stale) {
-            long pauseMillis = tries == 1 ? 0 : Math.min(MAX_PAUSE_MILLIS, MIN_PAUSE_MILLIS << Math.min(tries - 2, 10));
+            long pauseMillis = BACKOFF.delayMillis(tries - 1);
             if (tries >= MAX_TRIES || System.nanoTime() + pauseMillis * NANOS_PER_MILLI >= deadlineNanos) {
                 routes.forget(name, stale);
                 return ServiceFailures.failed(StorageErrorCode.SERVER_BUSY);

@@ -1,5 +1,6 @@
 package io.lazuli.storage.partition.routing;
 
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.routing.Places.Place;
 import java.util.OptionalLong;
@@ -28,6 +29,7 @@ final class Repetition {
     static final int MAX_SENDS = 64;
     /** An overloaded partition is asked for so long whether a former copy was done. */
     static final long MAX_OVERLOAD_MILLIS = 1_000;
+    private static final Backoff PAUSES = Backoff.exponential(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS);
 
     private final boolean repeatable;
     private final boolean waits;
@@ -109,6 +111,6 @@ final class Repetition {
     }
 
     long pauseMillis() {
-        return Math.min(MAX_PAUSE_MILLIS, MIN_PAUSE_MILLIS << Math.min(Math.max(0, sendsHere - 1), 10));
+        return PAUSES.delayMillis(Math.max(1, sendsHere));
     }
 }

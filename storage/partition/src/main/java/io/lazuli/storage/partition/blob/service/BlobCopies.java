@@ -3,6 +3,7 @@ package io.lazuli.storage.partition.blob.service;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.AccountRules;
@@ -244,7 +245,8 @@ final class BlobCopies {
                 LOG.warn("the copy {} to {}/{} has failed", destination.copyId(), destination.container(), destination.blob(), cause);
                 return target.fail(FAILED);
             }
-            long pauseMillis = settings.copyRetryPauseMillis() * Math.min(1 << (used - 1), MAX_PAUSE_FACTOR);
+            long firstPauseMillis = settings.copyRetryPauseMillis();
+            long pauseMillis = Backoff.exponential(firstPauseMillis, MAX_PAUSE_FACTOR * firstPauseMillis).delayMillis(used);
             // Who waits for its source is not to be taken for dead.
             return target.report(work.doneBytes()).exceptionallyCompose(unsaid -> hasEnded(unsaid)
                             ? CompletableFuture.failedStage(unsaid)
