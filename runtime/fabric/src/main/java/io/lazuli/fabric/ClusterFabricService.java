@@ -28,6 +28,7 @@ import io.lazuli.host.Route;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,8 +76,8 @@ final class ClusterFabricService implements FabricService {
         this.system = system;
         this.asking = new FabricAsking(system, settings.requestTimeout());
         this.settings = settings;
-        this.actors = new FabricActors(asking, settings.askTimeout(), controller, deployments);
-        this.jobs = new ClusterJobService(asking, settings.askTimeout(), FormatLevel::current, (name, request) ->
+        this.actors = new FabricActors(asking, FormatLevels.of(system), settings.askTimeout(), controller, deployments);
+        this.jobs = new ClusterJobService(asking, settings.askTimeout(), FormatLevels.of(system)::current, (name, request) ->
                 actors.ask(controller, replyTo -> new Controller.AskJobs(name, request, replyTo)));
         this.updates = new ClusterUpdateService(actors, settings, packages);
         this.packages = packages;
@@ -103,7 +104,7 @@ final class ClusterFabricService implements FabricService {
 
     @Override
     public CompletionStage<Void> suspendInstances(Duration duration) {
-        if (FormatLevel.current() < FormatLevel.WEB_ROLES) {
+        if (!FormatLevels.of(system).hasReached(FormatLevel.WEB_ROLES)) {
             return CompletableFuture.completedStage(null);
         }
         return FabricAsking.answering(() -> Asking.<NodeAgentProtocol.Command, Done>askAll(
@@ -179,7 +180,7 @@ final class ClusterFabricService implements FabricService {
 
     @Override
     public CompletionStage<Boolean> noteFilledDisk(FilledDisk filled) {
-        if (FormatLevel.current() < FormatLevel.INTEGRITY) {
+        if (!FormatLevels.of(system).hasReached(FormatLevel.INTEGRITY)) {
             // A node of an earlier version would take it for an exit.
             return CompletableFuture.completedStage(false);
         }
@@ -193,7 +194,7 @@ final class ClusterFabricService implements FabricService {
     @Override
     public CompletionStage<StoredState.Fate> remove(String name, Disposal wanted) {
         // A node of an earlier version would forget the wish.
-        Disposal disposal = FormatLevel.current() >= FormatLevel.ROLE_STATE ? wanted : Disposal.KEEP;
+        Disposal disposal = FormatLevels.of(system).hasReached(FormatLevel.ROLE_STATE) ? wanted : Disposal.KEEP;
         return answering(name, () -> storedState.holdings(name).thenCompose(
                 held -> actors.change(name, new DeploymentRequest.Remove(disposal)).thenApply(state -> held.fate(state.disposal()))));
     }

@@ -25,14 +25,16 @@ final class FabricActors {
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
     private final FabricAsking asking;
+    private final FormatLevel level;
     private final Duration askTimeout;
     private final ActorRef<Controller.Command> controller;
     private final Function<String, RecipientRef<Deployment.Command>> deployments;
 
     FabricActors(
-            FabricAsking asking, Duration askTimeout, ActorRef<Controller.Command> controller,
+            FabricAsking asking, FormatLevel level, Duration askTimeout, ActorRef<Controller.Command> controller,
             Function<String, RecipientRef<Deployment.Command>> deployments) {
         this.asking = asking;
+        this.level = level;
         this.askTimeout = askTimeout;
         this.controller = controller;
         this.deployments = deployments;
@@ -53,7 +55,7 @@ final class FabricActors {
 
     /** Waits a little: a cloud that has just been started or upgraded is about to reach the level. */
     CompletionStage<Void> reached(int formatLevel, String feature) {
-        return asking.again(asking.deadlineNanos(), () -> FormatLevel.current() >= formatLevel
+        return asking.again(asking.deadlineNanos(), () -> level.hasReached(formatLevel)
                 ? CompletableFuture.completedStage(null)
                 : CompletableFuture.failedStage(new FabricException(FabricErrorCode.UNAVAILABLE,
                         "not every node of the cloud is known to support " + feature + "; upgrade and start all nodes first")));

@@ -29,8 +29,8 @@ public record RoleNetwork(String host, String bindHost, URI gateway) {
     }
 
     /** The same for calls by this instance. */
-    public URI rolesOf(InstanceSpec caller) {
-        boolean mayBeStaged = caller.kind() == RoleKind.WEB && FormatLevel.current() >= FormatLevel.UPDATES;
+    public URI rolesOf(InstanceSpec caller, FormatLevel level) {
+        boolean mayBeStaged = caller.kind() == RoleKind.WEB && level.hasReached(FormatLevel.UPDATES);
         return rolesOf(caller.key().deployment() + (mayBeStaged ? CALLER_MARK + caller.roleGeneration() : ""));
     }
 }

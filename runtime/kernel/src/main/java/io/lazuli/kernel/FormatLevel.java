@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * and goes on to write the former one until the cloud has reached that level:
  *
  * <pre>
- * byte version = FormatLevel.current() >= FormatLevel.SELF_HEALING ? 2 : 1;
+ * byte version = level.hasReached(FormatLevel.SELF_HEALING) ? 2 : 1;
  * </pre>
  *
  * <p>The cloud reaches a level when every node can read it, never before and never back (the store's
@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * its messages are not ({@link FormatRange#FIRST_RELEASE}). 3 is {@link #SELF_HEALING}, 4 {@link #WEB_ROLES},
  * 5 {@link #UPDATES}, 6 {@link #ROLE_STATE}, 7 {@link #BACKUPS}, 8 {@link #INTEGRITY}.
  *
- * <p>One for the process, as a process is one node. Any thread. Kept in the node's directory, from where a restarted
- * process learns it before it writes anything.
+ * <p>Each node has one instance, which holds what the node knows. Its parts get it from {@link FormatLevels} or from the store.
+ * Any thread may use it. It is kept in the node's directory, from where a restarted node learns it before it writes anything.
  */
 public final class FormatLevel {
 
@@ -52,20 +52,30 @@ public final class FormatLevel {
     /** From here on snapshots of the store have a seal, its starts have a checksum, and replicas compare digests. */
     public static final int INTEGRITY = 8;
 
-    private static final AtomicInteger CURRENT = new AtomicInteger(UNDERSTOOD.lowest());
+    private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 
-    private FormatLevel() {}
+    /** For a node that knows that much already. A new instance knows the lowest level that is understood. */
+    public static FormatLevel at(int level) {
+        FormatLevel known = new FormatLevel();
+        known.learn(level);
+        return known;
+    }
 
     /** The cloud's level as far as this node knows: never higher than it is, perhaps lower for a second. */
-    public static int current() {
-        return CURRENT.get();
+    public int current() {
+        return current.get();
+    }
+
+    /** Whether the forms of that level may be written. */
+    public boolean hasReached(int level) {
+        return current.get() >= level;
     }
 
     /**
      * The cloud has reached that level, and this node has written it down. What is lower than what is known changes
      * nothing.
      */
-    public static void learn(int level) {
-        CURRENT.accumulateAndGet(level, Math::max);
+    public void learn(int level) {
+        current.accumulateAndGet(level, Math::max);
     }
 }

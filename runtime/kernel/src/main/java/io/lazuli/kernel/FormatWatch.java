@@ -27,19 +27,20 @@ public final class FormatWatch {
     private FormatWatch() {}
 
     /**
+     * @param level of this node
      * @param keep writes the level down, durably; blocks, so the actor belongs on a dispatcher for that
      * @param refused is told in one sentence why this node cannot take part in the cloud
      */
-    public static Behavior<Reached> create(IntConsumer keep, Consumer<String> refused) {
+    public static Behavior<Reached> create(FormatLevel level, IntConsumer keep, Consumer<String> refused) {
         return Behaviors.receiveMessage(reached -> {
             Optional<String> refusal = FormatLevel.UNDERSTOOD.refusal("this node", reached.level());
             if (refusal.isPresent()) {
                 refused.accept(refusal.get());
                 return Behaviors.stopped();
             }
-            if (reached.level() > FormatLevel.current()) {
+            if (reached.level() > level.current()) {
                 keep.accept(reached.level());
-                FormatLevel.learn(reached.level());
+                level.learn(reached.level());
                 LOG.info("the cloud has reached format level {}", reached.level());
             }
             return Behaviors.same();

@@ -34,22 +34,22 @@ public record Greeting(FormatRange understood, int level, String sender, ByteBuf
     private static final int MAX_BODY_BYTES = 1 << 10;
 
     /** @param protocol four letters that no other port answers to */
-    public static byte[] encode(String protocol, String cloudName, String sender) {
-        return encode(protocol, cloudName, sender, new byte[0]);
+    public static byte[] encode(String protocol, String cloudName, FormatLevel own, String sender) {
+        return encode(protocol, cloudName, own, sender, new byte[0]);
     }
 
     /**
      * @param protocol four letters that no other port answers to
      * @param added the port's own part, at most 256 bytes
      */
-    public static byte[] encode(String protocol, String cloudName, String sender, byte[] added) {
+    public static byte[] encode(String protocol, String cloudName, FormatLevel own, String sender, byte[] added) {
         byte[] cloud = utf8(cloudName);
         byte[] name = utf8(sender);
         int body = 3 * Short.BYTES + 1 + cloud.length + 1 + name.length + added.length;
         return ByteBuffer.allocate(HEAD_BYTES + body)
                 .put(protocol.getBytes(StandardCharsets.US_ASCII)).put(FORM).putShort((short) body)
                 .putShort((short) FormatLevel.UNDERSTOOD.lowest()).putShort((short) FormatLevel.UNDERSTOOD.highest())
-                .putShort((short) FormatLevel.current())
+                .putShort((short) own.current())
                 .put((byte) cloud.length).put(cloud).put((byte) name.length).put(name).put(added)
                 .array();
     }
@@ -97,8 +97,8 @@ public record Greeting(FormatRange understood, int level, String sender, ByteBuf
     }
 
     /** Why the two ends cannot work together: one of them does not understand what the other's cloud writes. */
-    public Optional<String> refusal() {
-        return understood.refusal("node " + sender, FormatLevel.current())
+    public Optional<String> refusal(FormatLevel own) {
+        return understood.refusal("node " + sender, own.current())
                 .or(() -> FormatLevel.UNDERSTOOD.refusal("this node", level));
     }
 

@@ -12,13 +12,14 @@ import org.junit.jupiter.api.Test;
 
 class FormatWatchTest {
 
+    private final FormatLevel level = new FormatLevel();
     private final List<Integer> kept = new ArrayList<>();
     private final List<String> refusals = new ArrayList<>();
-    private final BehaviorTestKit<Reached> watch = BehaviorTestKit.create(FormatWatch.create(kept::add, refusals::add));
+    private final BehaviorTestKit<Reached> watch = BehaviorTestKit.create(FormatWatch.create(level, kept::add, refusals::add));
 
     @Test
     void aLevelThatIsKnownChangesNothing() {
-        watch.run(new Reached(FormatLevel.current()));
+        watch.run(new Reached(level.current()));
         assertTrue(watch.isAlive());
         assertEquals(List.of(), kept);
         assertEquals(List.of(), refusals);

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class GreetingTest {
 
-    private static final byte[] OURS = Greeting.encode("LZXX", "cloud", "node-1");
+    private static final FormatLevel LEVEL = new FormatLevel();
+    private static final byte[] OURS = Greeting.encode("LZXX", "cloud", LEVEL, "node-1");
 
     @Test
     void isReadWhenItIsWholeWhateverFollows() {
@@ -19,14 +20,14 @@ class GreetingTest {
             assertEquals(Optional.empty(), Greeting.decode("LZXX", "cloud", Arrays.copyOf(OURS, length)));
         }
         Greeting expected =
-                new Greeting(FormatLevel.UNDERSTOOD, FormatLevel.current(), "node-1", ByteBuffer.allocate(0), OURS.length);
+                new Greeting(FormatLevel.UNDERSTOOD, LEVEL.current(), "node-1", ByteBuffer.allocate(0), OURS.length);
         assertEquals(Optional.of(expected), Greeting.decode("LZXX", "cloud", Arrays.copyOf(OURS, OURS.length + 9)));
-        assertEquals(Optional.empty(), expected.refusal());
+        assertEquals(Optional.empty(), expected.refusal(LEVEL));
     }
 
     @Test
     void whatAPortAddsIsHandedOn() {
-        byte[] longer = Greeting.encode("LZXX", "cloud", "node-1", new byte[] {7, 8});
+        byte[] longer = Greeting.encode("LZXX", "cloud", LEVEL, "node-1", new byte[] {7, 8});
         assertEquals(ByteBuffer.wrap(new byte[] {7, 8}), Greeting.decode("LZXX", "cloud", longer).orElseThrow().added());
     }
 
@@ -45,12 +46,12 @@ class GreetingTest {
         refused("of 65535 bytes", new byte[] {'L', 'Z', 'X', 'X', 2, -1, -1});
         refused("ends too early", new byte[] {'L', 'Z', 'X', 'X', 2, 0, 7, 0, 2, 0, 2, 0, 2, 9});
         refused("format levels", new byte[] {'L', 'Z', 'X', 'X', 2, 0, 6, 0, 2, 0, 1, 0, 2});
-        refused("another cloud", Greeting.encode("LZXX", "clouds", "node-1"));
+        refused("another cloud", Greeting.encode("LZXX", "clouds", LEVEL, "node-1"));
     }
 
     @Test
     void bothEndsSayWhyTheyCannotWorkTogether() {
-        int level = FormatLevel.current();
+        int level = LEVEL.current();
         String old = refusal(new FormatRange(1, level - 1), level - 1);
         assertTrue(old.startsWith("node node-1 understands the formats of level ") && old.contains("too old"), old);
         String young = refusal(new FormatRange(level + 1, level + 2), level + 1);
@@ -61,7 +62,7 @@ class GreetingTest {
     }
 
     private static String refusal(FormatRange understood, int level) {
-        return new Greeting(understood, level, "node-1", ByteBuffer.allocate(0), 0).refusal().orElseThrow();
+        return new Greeting(understood, level, "node-1", ByteBuffer.allocate(0), 0).refusal(LEVEL).orElseThrow();
     }
 
     private static void refused(String why, byte[] received) {

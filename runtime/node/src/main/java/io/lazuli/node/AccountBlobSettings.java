@@ -17,9 +17,11 @@ import java.util.concurrent.CompletionStage;
 final class AccountBlobSettings implements BlobSettingsOperations {
 
     private final BlobService blobs;
+    private final FormatLevel level;
     private final AccountKeys accounts;
 
-    AccountBlobSettings(BlobService blobs, AccountKeys accounts) {
+    AccountBlobSettings(BlobService blobs, AccountKeys accounts, FormatLevel level) {
+        this.level = level;
         this.blobs = blobs;
         this.accounts = accounts;
     }
@@ -46,7 +48,7 @@ final class AccountBlobSettings implements BlobSettingsOperations {
     @Override
     public CompletionStage<String> setLifecycle(String account, byte[] policy) {
         try {
-            return keepLifecycle(account, supported(LifecyclePolicy.read(policy), FormatLevel.current()));
+            return keepLifecycle(account, supported(LifecyclePolicy.read(policy), level.current()));
         } catch (AdminException e) {
             return CompletableFuture.failedStage(e);
         } catch (LifecyclePolicy.Malformed e) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /** What follows for Pekko from the node's settings, over the node's whole configuration ({@code lazuli-pekko.conf} among it). */
 final class ClusterConfig {
@@ -56,6 +57,7 @@ final class ClusterConfig {
         List<String> roles = new ArrayList<>(facts.toClusterRoles());
         roles.add(FormatLevel.UNDERSTOOD.toClusterRole());
         own.put("pekko.cluster.roles", roles);
+        own.put(JoinCheck.LIFE, UUID.randomUUID().toString());
         double rarer = Math.clamp((double) nodes / FEW_NODES, 1, MAX_RARER);
         Duration heartbeatInterval = Duration.ofMillis(Math.round(rarer * settings.heartbeatIntervalMillis()));
         own.put("pekko.cluster.failure-detector.heartbeat-interval", heartbeatInterval);

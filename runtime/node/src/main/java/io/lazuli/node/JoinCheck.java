@@ -2,10 +2,13 @@ package io.lazuli.node;
 
 import com.typesafe.config.Config;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.FormatRange;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.Cluster;
@@ -29,13 +32,20 @@ public final class JoinCheck extends JoinConfigCompatChecker {
     /** Not compared, but a member of the first release fails if it is not told. */
     private static final String DOWNING = "pekko.cluster.downing-provider-class";
 
-    /** Which end this process is; a process is one node. */
-    private static volatile boolean member;
+    /** Names the actor system in its own configuration, which is all that Pekko gives a checker. It is not sent to others. */
+    public static final String LIFE = "pekko.cluster.lazuli-life";
 
-    /** From now on this process is the end that joins, until {@code system} is a member. */
-    static void joins(ActorSystem<?> system) {
-        member = false;
-        Cluster.get(Adapter.toClassic(system)).registerOnMemberUp(() -> member = true);
+    /** The levels of the actor systems that are members, by {@link #LIFE}. */
+    private static final Map<String, FormatLevel> MEMBERS = new ConcurrentHashMap<>();
+
+    /** {@code system} is the end that joins, until it is a member. */
+    public static void joins(ActorSystem<?> system) {
+        String life = system.settings().config().getString(LIFE);
+        FormatLevel level = FormatLevels.of(system);
+        Cluster.get(Adapter.toClassic(system)).registerOnMemberUp(() -> {
+            MEMBERS.put(life, level);
+            system.getWhenTerminated().whenComplete((done, failure) -> MEMBERS.remove(life));
+        });
     }
 
     @Override
@@ -46,13 +56,15 @@ public final class JoinCheck extends JoinConfigCompatChecker {
     @Override
     public ConfigValidation check(Config other, Config own) {
         Set<String> roles = other.hasPath(ROLES) ? Set.copyOf(other.getStringList(ROLES)) : Set.of();
+        Optional<FormatLevel> member = Optional.ofNullable(own.hasPath(LIFE) ? MEMBERS.get(own.getString(LIFE)) : null);
         return check(member, FormatRange.ofClusterRoles(roles));
     }
 
-    static ConfigValidation check(boolean member, FormatRange other) {
+    /** @param member the cloud's level if this end is a member; empty if it joins */
+    static ConfigValidation check(Optional<FormatLevel> member, FormatRange other) {
         Optional<String> refusal = Optional.empty();
-        if (member) {
-            refusal = other.refusal("it", FormatLevel.current());
+        if (member.isPresent()) {
+            refusal = other.refusal("it", member.get().current());
         } else if (!other.overlaps(FormatLevel.UNDERSTOOD)) {
             refusal = Optional.of("the cloud's nodes understand the formats of level " + other);
         }

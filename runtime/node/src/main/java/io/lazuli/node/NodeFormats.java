@@ -1,6 +1,7 @@
 package io.lazuli.node;
 
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.files.FormatLevelFile;
 import io.lazuli.kernel.files.MirroredFile;
@@ -35,7 +36,7 @@ final class NodeFormats {
      *
      * @throws NodeStartException if this version does not understand it
      */
-    static void learn(Path directory) {
+    static FormatLevel learn(Path directory) {
         Path file = directory.resolve(FILE);
         try {
             if (SmallFiles.read(file).text().isEmpty() && !Files.exists(directory.resolve("store"))) {
@@ -48,7 +49,7 @@ final class NodeFormats {
                         : refusal + " (if no such version has run here, " + file + " is damaged: delete it)");
             });
             kept.text().ifPresent(text -> SmallFiles.mend(kept, text));
-            FormatLevel.learn(level);
+            return FormatLevel.at(level);
         } catch (NumberFormatException e) {
             throw new NodeStartException(FormatLevelFile.damage(file));
         } catch (IOException e) {
@@ -59,6 +60,7 @@ final class NodeFormats {
     /** To be told of higher levels; ends the system if the cloud is at one that this version does not understand. */
     static Behavior<FormatWatch.Reached> watch(Path directory, ActorSystem<?> system) {
         return FormatWatch.create(
+                FormatLevels.of(system),
                 level -> {
                     try {
                         write(directory, level);

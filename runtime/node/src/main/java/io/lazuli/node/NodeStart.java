@@ -24,6 +24,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.CloudClock;
 import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeWarnings;
@@ -92,8 +93,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -117,6 +120,7 @@ final class NodeStart {
     private final NodeSettings settings;
     private final NodeDirectory directory;
     private Joining joining;
+    private FormatLevel level;
     /** What this node says while it has no data and is not among those that may have them. */
     private final Optional<String> waiting;
     private final MemberFacts facts;
@@ -164,7 +168,7 @@ final class NodeStart {
 
     private Node start() {
         LOG.info("node {} of cloud {} starts in {}", directory.id(), settings.cloudName(), directory.root());
-        NodeFormats.learn(directory.root());
+        level = NodeFormats.learn(directory.root());
         Optional<StoreNode> storeNode = settings.isStorage() ? Optional.of(openReplicas()) : Optional.empty();
         voters.ifPresent(watch -> joining = joining.orAsking(settings.clusterAddress(),
                 watch.standing().likelyMembers(settings.ports().cluster())));
@@ -196,7 +200,7 @@ final class NodeStart {
         started.push(web);
         Partitions.Services services = Partitions.start(
                 system, stores.rowStore(), stores.leaderBoard(), chunks.store(), web.copySources(), PartitionSettings.of(config), clock);
-        StoredPackages packages = new StoredPackages(stores.rowStore(), services.blobs(), directory.host(), FormatLevel::current);
+        StoredPackages packages = new StoredPackages(stores.rowStore(), services.blobs(), directory.host(), level::current);
         started.push(packages);
         FabricSettings fabricSettings = FabricSettings.of(config);
         RoleState roleState = new RoleState(system, stores.rowStore(), stores.leaderBoard());
@@ -211,7 +215,7 @@ final class NodeStart {
         services.blobUpkeep().start(chunks.upkeep());
         LogContainers logContainers = LogContainers.of(services.blobs(), services.queues(), services.tables());
         NodeBilling billing = new NodeBilling(
-                new HourlyRows(stores.rowStore()), new StoredDocuments(stores.rowStore(), blocking), leadsStore(storeNode), clock);
+                new HourlyRows(stores.rowStore()), new StoredDocuments(stores.rowStore(), blocking), level, leadsStore(storeNode), clock);
         started.push(billing);
         billing.start(config, fabric, warnings, new LogExpiry(logContainers, accounts.names(), cloudAccounts.service(), clock));
         NodeBackups backups = new NodeBackups(config, new NodeBackups.Dependencies(settings.cloudName(), stores, chunks.store(),
@@ -255,7 +259,7 @@ final class NodeStart {
             FrontEnds frontEnds = FrontEnds.start(web, withUploadsIn(packages.scratch()), settings, clock, services, all, new ManagedCloud(
                     view, fabric, new AccountQueues(services.queues(), home), all,
                     new CloudPartitions(services, stores.rowStore(), all, stores.leaderBoard(), clock),
-                    new StoredChunks(chunks.upkeep()), quotas, billing, events, new AccountBlobSettings(services.blobs(), all),
+                    new StoredChunks(chunks.upkeep()), quotas, billing, events, new AccountBlobSettings(services.blobs(), all, level),
                     new NodeRetirements(view, stores, settings.moved()), gateway, packages, entities.operations(), informants,
                             backups.server()),
                     monitoring.endpoint(), monitoring.storageRequests(), usage.quotaGate(), usage.storageRequests(), analytics);
@@ -384,7 +388,7 @@ final class NodeStart {
                     RaftSettings.of(config, settings.cloudName(), settings.host(), settings.bindHost(), settings.ports().raft());
             StoreSettings storeSettings = StoreSettings.of(config);
             StoreRoom room = StoreRoom.of(directory.store(), storeSettings);
-            Starts starts = StoreNode.countStart(directory.store(), room, others().isEmpty());
+            Starts starts = StoreNode.countStart(directory.store(), room, level, others().isEmpty());
             RaftHost raft = RaftHost.start(raftSettings, room::hasRoomFor, starts);
             started.push(raft);
             raftHost = Optional.of(raft);
@@ -419,7 +423,7 @@ final class NodeStart {
     private ChunkNode openChunks(ChunkSettings chunkSettings) {
         try {
             ChunkNode chunks = ChunkNode.start(
-                    chunkSettings, settings.cloudName(), directory.id(), settings.bindHost(), settings.ports().chunk(),
+                    chunkSettings, settings.cloudName(), level, directory.id(), settings.bindHost(), settings.ports().chunk(),
                     DiskChunks.open(directory.chunks(), chunkSettings.local(), clock, warnings), clock);
             started.push(chunks);
             return chunks;
@@ -433,7 +437,8 @@ final class NodeStart {
         try {
             int nodes = Math.max(settings.expectedNodes(), 1 + others().size());
             return ActorSystem.create(
-                    NodeGuardian.create(), "lazuli-" + settings.cloudName(), ClusterConfig.of(settings, facts, nodes, config));
+                    NodeGuardian.create(), "lazuli-" + settings.cloudName(), ActorSystemSetup.create(
+                            BootstrapSetup.create(ClusterConfig.of(settings, facts, nodes, config)), FormatLevels.setup(level)));
         } catch (RuntimeException e) {
             if (NodeStartException.rootOf(e) instanceof java.net.BindException bind) {
                 throw new NodeStartException("cannot bind the cluster address " + settings.clusterAddress() + ": " + bind.getMessage());

@@ -8,24 +8,26 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
+import java.util.Optional;
 import org.apache.pekko.cluster.Invalid;
 import org.apache.pekko.cluster.Valid;
 import org.junit.jupiter.api.Test;
 
 class JoinCheckTest {
 
-    private static final int LEVEL = FormatLevel.current();
+    private static final int LEVEL = FormatLevel.UNDERSTOOD.lowest();
+    private static final Optional<FormatLevel> MEMBER = Optional.of(FormatLevel.at(LEVEL));
 
     @Test
     void aMemberLetsInWhoUnderstandsTheCloudsLevel() {
-        assertEquals(Valid.getInstance(), JoinCheck.check(true, FormatLevel.UNDERSTOOD));
-        assertEquals(Valid.getInstance(), JoinCheck.check(true, new FormatRange(LEVEL - 1, LEVEL + 3)));
+        assertEquals(Valid.getInstance(), JoinCheck.check(MEMBER, FormatLevel.UNDERSTOOD));
+        assertEquals(Valid.getInstance(), JoinCheck.check(MEMBER, new FormatRange(LEVEL - 1, LEVEL + 3)));
         refused("too old", new FormatRange(LEVEL - 1, LEVEL - 1));
         refused("too new", new FormatRange(LEVEL + 1, LEVEL + 1));
     }
 
     private static void refused(String why, FormatRange range) {
-        Invalid refusal = assertInstanceOf(Invalid.class, JoinCheck.check(true, range));
+        Invalid refusal = assertInstanceOf(Invalid.class, JoinCheck.check(MEMBER, range));
         assertTrue(refusal.errorMessages().mkString().contains(why), refusal.toString());
     }
 
@@ -33,8 +35,8 @@ class JoinCheckTest {
     @Test
     void aNodeThatJoinsLeavesTheDecisionToTheMemberButNeverJoinsTheFirstRelease() {
         int highest = FormatLevel.UNDERSTOOD.highest();
-        assertEquals(Valid.getInstance(), JoinCheck.check(false, new FormatRange(highest, highest + 1)));
-        assertInstanceOf(Invalid.class, JoinCheck.check(false, FormatRange.FIRST_RELEASE));
+        assertEquals(Valid.getInstance(), JoinCheck.check(Optional.empty(), new FormatRange(highest, highest + 1)));
+        assertInstanceOf(Invalid.class, JoinCheck.check(Optional.empty(), FormatRange.FIRST_RELEASE));
     }
 
     @Test

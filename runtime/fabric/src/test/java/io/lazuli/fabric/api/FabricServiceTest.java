@@ -22,6 +22,7 @@ import io.lazuli.host.NodeAgentProtocol.Assign;
 import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import java.io.IOException;
@@ -131,7 +132,7 @@ class FabricServiceTest {
 
     @Test
     void whatWasSetByHandOutlivesUpdatesAndARollbackKeepsTheCounts() throws Exception {
-        FormatLevel.learn(FormatLevel.UPDATES);
+        FormatLevels.of(kit.system()).learn(FormatLevel.UPDATES);
         UpdateService updates = fabric.updates();
         String first = get(fabric.deploy("hand", jar("hand", CONF + "\n# 1"), Map.of(), Map.of("counter", Map.of("queue", "a")))).packageDigest();
         get(fabric.scale("hand", Map.of("counter", 2)));

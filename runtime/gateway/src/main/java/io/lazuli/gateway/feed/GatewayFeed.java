@@ -10,6 +10,7 @@ import io.lazuli.kernel.BroadcastPace;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
@@ -180,7 +181,8 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         if (ticksAsMember < MAX_WAITING_TICKS) {
             return reports.covers(computeNodes);
         }
-        return reports.covers(Set.of()) || computeNodes.isEmpty() || FormatLevel.current() < FormatLevel.WEB_ROLES;
+        return reports.covers(Set.of()) || computeNodes.isEmpty()
+                || !FormatLevels.of(getContext().getSystem()).hasReached(FormatLevel.WEB_ROLES);
     }
 
     private void onBound(Optional<Throwable> failure) {

@@ -35,6 +35,7 @@ import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,7 +156,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         CodeRunner runner = new CodeRunner(logs, peers, new QueueClient(storage, settings.queue()));
         this.services = services;
         this.links = new LinkServer(services);
-        Places places = new Places(settings.ports(), network, links, dataDirectory.resolve("host/instances"), blocking);
+        Places places = new Places(settings.ports(), network, FormatLevels.of(context.getSystem()), links,
+                dataDirectory.resolve("host/instances"), blocking);
         this.instanceSurroundings =
                 new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places, storage, runs);
         this.roleHosts = new RoleHosts(

@@ -5,6 +5,7 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.link.LinkServer;
+import io.lazuli.kernel.FormatLevel;
 import java.net.DatagramSocket;
 import java.nio.file.Path;
 import java.util.Map;
@@ -21,6 +22,7 @@ public final class Places {
     private static final int NO_PORT = 0;
 
     private final RoleNetwork network;
+    private final FormatLevel level;
     private final LinkServer links;
     private final Executor blocking;
     private final PortPool ports;
@@ -28,7 +30,9 @@ public final class Places {
     private final Map<Integer, DatagramSocket> reservations = new ConcurrentHashMap<>();
 
     /** @param directory of this node alone; what no run uses there is removed */
-    public Places(PortSettings settings, RoleNetwork network, LinkServer links, Path directory, Executor blocking) {
+    public Places(PortSettings settings, RoleNetwork network, FormatLevel level, LinkServer links, Path directory,
+            Executor blocking) {
+        this.level = level;
         this.links = links;
         this.network = network;
         this.blocking = blocking;
@@ -43,7 +47,7 @@ public final class Places {
         return CompletableFuture.supplyAsync(() -> {
             int port = spec.servesHttp() ? reservePort() : NO_PORT;
             return new CodePlace(
-                    network.bindHost(), port, directories.reserve(spec.key()), network.rolesOf(spec), links.admit(spec));
+                    network.bindHost(), port, directories.reserve(spec.key()), network.rolesOf(spec, level), links.admit(spec));
         }, blocking);
     }
 

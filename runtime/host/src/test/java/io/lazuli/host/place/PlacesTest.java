@@ -14,6 +14,7 @@ import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.link.LinkServer;
 import io.lazuli.host.link.NodeServices;
+import io.lazuli.kernel.FormatLevel;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -85,6 +86,7 @@ class PlacesTest {
 
     private Places startNode() {
         RoleNetwork network = new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1"));
-        return new Places(RANGE, network, new LinkServer(NodeServices.NONE), directory.resolve("instances"), Runnable::run);
+        return new Places(RANGE, network, new FormatLevel(), new LinkServer(NodeServices.NONE),
+                directory.resolve("instances"), Runnable::run);
     }
 }

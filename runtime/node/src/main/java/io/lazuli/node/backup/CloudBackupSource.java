@@ -11,6 +11,7 @@ import io.lazuli.backup.api.ItemKind;
 import io.lazuli.backup.api.Page;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.store.RowCheckpoint;
 import java.time.Instant;
 import java.util.List;
@@ -27,10 +28,12 @@ final class CloudBackupSource implements BackupSource {
     private final Supplier<CompletionStage<RowCheckpoint>> checkpoints;
     private final Function<FrozenRows, List<String>> accounts;
     private final Map<ItemKind, ItemTransfer> transfers;
+    private final CloudCalls calls;
     private final Clock clock;
 
     CloudBackupSource(Supplier<String> cloud, Supplier<CompletionStage<RowCheckpoint>> checkpoints,
-            Function<FrozenRows, List<String>> accounts, Map<ItemKind, ItemTransfer> transfers, Clock clock) {
+            Function<FrozenRows, List<String>> accounts, Map<ItemKind, ItemTransfer> transfers, FormatLevel level, Clock clock) {
+        this.calls = new CloudCalls(level);
         this.cloud = cloud;
         this.checkpoints = checkpoints;
         this.accounts = accounts;
@@ -40,7 +43,7 @@ final class CloudBackupSource implements BackupSource {
 
     @Override
     public Checkpoint checkpoint() {
-        return CloudCalls.get(() -> {
+        return calls.get(() -> {
             String name = cloud.get();
             long fromMillis = clock.epochMillis();
             RowCheckpoint taken = Blocking.await(checkpoints.get());
@@ -85,22 +88,22 @@ final class CloudBackupSource implements BackupSource {
 
         @Override
         public Page<Item> items(ItemKind kind, String account, String cursor) {
-            return CloudCalls.get(() -> transfers.get(kind).items(rows, account, cursor));
+            return calls.get(() -> transfers.get(kind).items(rows, account, cursor));
         }
 
         @Override
         public Page<Entry> entries(Item item, String cursor) {
-            return CloudCalls.get(() -> transfers.get(item.kind()).entries(rows, item, cursor));
+            return calls.get(() -> transfers.get(item.kind()).entries(rows, item, cursor));
         }
 
         @Override
         public byte[] read(ItemKind kind, Content content, long offset) {
-            return CloudCalls.get(() -> transfers.get(kind).read(rows, content, offset));
+            return calls.get(() -> transfers.get(kind).read(rows, content, offset));
         }
 
         @Override
         public void renew() {
-            CloudCalls.run(() -> Blocking.await(taken.renew()));
+            calls.run(() -> Blocking.await(taken.renew()));
         }
 
         @Override

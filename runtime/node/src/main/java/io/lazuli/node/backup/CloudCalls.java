@@ -22,10 +22,14 @@ final class CloudCalls {
 
     private static final Logger LOG = LoggerFactory.getLogger(CloudCalls.class);
 
-    private CloudCalls() {}
+    private final FormatLevel level;
 
-    static <T> T get(Supplier<T> step) {
-        if (FormatLevel.current() < FormatLevel.BACKUPS) {
+    CloudCalls(FormatLevel level) {
+        this.level = level;
+    }
+
+    <T> T get(Supplier<T> step) {
+        if (!level.hasReached(FormatLevel.BACKUPS)) {
             // A cloud that has just started reaches the level within seconds.
             throw new BackupException(Reason.BUSY,
                     "not all nodes run a version of Lazuli that knows backups; upgrade them first");
@@ -37,7 +41,7 @@ final class CloudCalls {
         }
     }
 
-    static void run(Runnable step) {
+    void run(Runnable step) {
         get(() -> {
             step.run();
             return null;

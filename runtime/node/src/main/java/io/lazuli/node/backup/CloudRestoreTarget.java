@@ -8,6 +8,7 @@ import io.lazuli.backup.api.Item;
 import io.lazuli.backup.api.ItemKind;
 import io.lazuli.backup.api.RestoreOptions;
 import io.lazuli.backup.api.RestoreTarget;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.node.backup.RestoreProgress.Mark;
 import java.io.InputStream;
 import java.util.List;
@@ -20,9 +21,12 @@ final class CloudRestoreTarget implements RestoreTarget {
 
     private final Map<ItemKind, ItemTransfer> transfers;
     private final RestoreProgress progress;
+    private final CloudCalls calls;
     private final BooleanSupplier disksAreFull;
 
-    CloudRestoreTarget(Map<ItemKind, ItemTransfer> transfers, RestoreProgress progress, BooleanSupplier disksAreFull) {
+    CloudRestoreTarget(Map<ItemKind, ItemTransfer> transfers, RestoreProgress progress, FormatLevel level,
+            BooleanSupplier disksAreFull) {
+        this.calls = new CloudCalls(level);
         this.disksAreFull = disksAreFull;
         this.transfers = transfers;
         this.progress = progress;
@@ -30,7 +34,7 @@ final class CloudRestoreTarget implements RestoreTarget {
 
     @Override
     public State state(Item item, RestoreOptions options) {
-        return CloudCalls.get(() -> {
+        return calls.get(() -> {
             ItemTransfer transfer = transfers.get(item.kind());
             Optional<Mark> appeared = progress.read(item, options).filter(mark -> hasAppeared(item, options, mark));
             if (!transfer.exists(item)) {
@@ -62,7 +66,7 @@ final class CloudRestoreTarget implements RestoreTarget {
             throw new BackupException(Reason.FAILED, "nothing was restored, because the disks of the cloud are full");
         }
         try {
-            CloudCalls.run(() -> transfers.get(item.kind()).check(item, options));
+            calls.run(() -> transfers.get(item.kind()).check(item, options));
             return Optional.empty();
         } catch (BackupException e) {
             if (e.reason() != Reason.FAILED) {
@@ -74,22 +78,22 @@ final class CloudRestoreTarget implements RestoreTarget {
 
     @Override
     public String begin(Item item, RestoreOptions options) {
-        return CloudCalls.get(() -> item.kind() + ":" + transfers.get(item.kind()).begin(item, options));
+        return calls.get(() -> item.kind() + ":" + transfers.get(item.kind()).begin(item, options));
     }
 
     @Override
     public Content upload(String handle, long lengthBytes, InputStream bytes) {
-        return CloudCalls.get(() -> transferOf(handle).upload(inner(handle), lengthBytes, bytes));
+        return calls.get(() -> transferOf(handle).upload(inner(handle), lengthBytes, bytes));
     }
 
     @Override
     public void write(String handle, List<Entry> entries) {
-        CloudCalls.run(() -> transferOf(handle).write(inner(handle), entries));
+        calls.run(() -> transferOf(handle).write(inner(handle), entries));
     }
 
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
-        CloudCalls.run(() -> {
+        calls.run(() -> {
             progress.write(item, options, new Mark(handle, false));
             transferOf(handle).finish(inner(handle), item, options);
             progress.write(item, options, new Mark(handle, true));
@@ -98,12 +102,12 @@ final class CloudRestoreTarget implements RestoreTarget {
 
     @Override
     public void abort(String handle) {
-        CloudCalls.run(() -> transferOf(handle).abort(inner(handle)));
+        calls.run(() -> transferOf(handle).abort(inner(handle)));
     }
 
     @Override
     public void end(RestoreOptions options) {
-        CloudCalls.run(() -> progress.forget(options));
+        calls.run(() -> progress.forget(options));
     }
 
     private ItemTransfer transferOf(String handle) {

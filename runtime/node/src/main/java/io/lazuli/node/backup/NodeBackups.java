@@ -54,13 +54,14 @@ public final class NodeBackups implements AutoCloseable {
                 ItemKind.BILLING, new BillingTransfer(store));
         Documents documents = new StoredDocuments(store, cloud.blocking());
         BackupSource source = new CloudBackupSource(() -> cloud.cloud() + "-" + storedId(documents),
-                cloud.stores()::checkpoint, accounts::accounts, transfers, cloud.clock());
+                cloud.stores()::checkpoint, accounts::accounts, transfers, store.formatLevel(), cloud.clock());
         LeaderBoard leaders = cloud.stores().leaderBoard();
         CloudRestoreTarget target = new CloudRestoreTarget(transfers, new RestoreProgress(store, cloud.clock()),
+                store.formatLevel(),
                 () -> !leaders.groups().isEmpty() && leaders.groups().stream().noneMatch(leaders::takesGrowth));
         server = new TransferServer(source, target, System::nanoTime);
         schedule = ScheduleSettings.of(config)
-                .map(settings -> new ScheduledBackups(settings, source, documents, warnings, cloud.clock()));
+                .map(settings -> new ScheduledBackups(settings, source, documents, store.formatLevel(), warnings, cloud.clock()));
         schedule.ifPresent(ScheduledBackups::start);
     }
 

@@ -35,11 +35,14 @@ final class ScheduledBackups implements AutoCloseable {
     private final ScheduleSettings settings;
     private final BackupSource source;
     private final Documents documents;
+    private final FormatLevel level;
     private final NodeWarnings warnings;
     private final Clock clock;
     private final Thread loop = Thread.ofVirtual().name("backup-schedule").unstarted(this::loop);
 
-    ScheduledBackups(ScheduleSettings settings, BackupSource source, Documents documents, NodeWarnings warnings, Clock clock) {
+    ScheduledBackups(ScheduleSettings settings, BackupSource source, Documents documents, FormatLevel level,
+            NodeWarnings warnings, Clock clock) {
+        this.level = level;
         this.settings = settings;
         this.source = source;
         this.documents = documents;
@@ -55,7 +58,7 @@ final class ScheduledBackups implements AutoCloseable {
         while (true) {
             try {
                 Thread.sleep(LOOK_MILLIS);
-                if (FormatLevel.current() >= FormatLevel.BACKUPS) {
+                if (level.hasReached(FormatLevel.BACKUPS)) {
                     look();
                 } else {
                     warnings.raise(WARNING, "no backups are made until this node is in a cloud whose nodes all know backups");

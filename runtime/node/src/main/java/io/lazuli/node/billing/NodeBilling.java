@@ -38,11 +38,11 @@ public final class NodeBilling implements BillingOperations, AutoCloseable {
     private final Semaphore calls = new Semaphore(MAX_CALLS);
     private final List<Thread> loops = new CopyOnWriteArrayList<>();
 
-    public NodeBilling(HourlyUsage usage, Documents documents, BooleanSupplier leadsStore, Clock clock) {
+    public NodeBilling(HourlyUsage usage, Documents documents, FormatLevel level, BooleanSupplier leadsStore, Clock clock) {
         this.billing = new Billing(usage, documents, clock);
         this.budgets = new Budgets(billing, documents);
         this.clock = clock;
-        this.inCharge = () -> FormatLevel.current() >= FormatLevel.ROLE_STATE && leadsStore.getAsBoolean();
+        this.inCharge = () -> level.hasReached(FormatLevel.ROLE_STATE) && leadsStore.getAsBoolean();
     }
 
     public void start(Config config, FabricService fabric, NodeWarnings warnings, LogExpiry logExpiry) {

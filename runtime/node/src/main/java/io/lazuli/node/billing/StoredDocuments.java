@@ -56,7 +56,7 @@ public final class StoredDocuments implements Documents {
 
     @Override
     public CompletionStage<String> update(String name, Function<Optional<String>, String> change) {
-        if (FormatLevel.current() < FormatLevel.ROLE_STATE) {
+        if (!store.formatLevel().hasReached(FormatLevel.ROLE_STATE)) {
             return CompletableFuture.failedFuture(new MeterException(MeterException.Reason.CONFLICT,
                     "this needs format level " + FormatLevel.ROLE_STATE + "; upgrade all nodes first"));
         }

@@ -3,6 +3,7 @@ package io.lazuli.node.entity;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,7 @@ final class ShardRegion {
      * @return whether it runs
      */
     boolean start() {
-        if (region.isEmpty() && !leaving && FormatLevel.current() >= FormatLevel.ROLE_STATE) {
+        if (region.isEmpty() && !leaving && FormatLevels.of(system).hasReached(FormatLevel.ROLE_STATE)) {
             Config usual = system.settings().config().getConfig("pekko.cluster.sharding");
             String key = "rebalance-interval";
             Config own = usual.withValue(key, ConfigValueFactory.fromAnyRef(usual.getDuration(key).dividedBy(QUICKER_REBALANCE)));

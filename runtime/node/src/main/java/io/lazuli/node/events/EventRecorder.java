@@ -5,6 +5,7 @@ import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -108,7 +109,7 @@ public final class EventRecorder implements AutoCloseable {
     }
 
     private boolean isResponsible() {
-        return FormatLevel.current() >= FormatLevel.BACKUPS && leadsStore.getAsBoolean()
+        return FormatLevels.of(system).hasReached(FormatLevel.BACKUPS) && leadsStore.getAsBoolean()
                 && Cluster.get(system).selfMember().status() == MemberStatus.up();
     }
 

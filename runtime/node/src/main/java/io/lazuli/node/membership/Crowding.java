@@ -3,8 +3,6 @@ package io.lazuli.node.membership;
 /**
  * Whether this machine has more to do than it can do at once. The threads that want to run are counted at each tick.
  * The load average serves only where they cannot be: it knows nothing yet of what has just begun, and remembers what is over.
- *
- * <p>Pekko makes the {@link PeerFailureDetector}s by itself, so what they need of it is one for the process.
  */
 final class Crowding {
 
@@ -13,10 +11,9 @@ final class Crowding {
     /** What one tick counts for in the average: it is of the last two seconds or so. */
     private static final double WEIGHT = 0.1;
 
-    private static volatile double current = 1;
-
     private final int cores;
     private double running;
+    private volatile double current = 1;
 
     /** @param cores of the whole machine, whose threads are counted */
     Crowding(int cores) {
@@ -38,7 +35,7 @@ final class Crowding {
      * How many times longer than usual an answer may take, as of the last tick. A thread waits for all that are before it, and
      * an answer needs several threads in turn, so this is the square of how many times too many there are.
      */
-    static double current() {
+    double current() {
         return current;
     }
 }

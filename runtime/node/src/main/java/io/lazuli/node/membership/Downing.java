@@ -70,8 +70,10 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
     private final Quarantines quarantines = new Quarantines();
     private final ReplacedLeaders replaced = new ReplacedLeaders();
     private final Lateness lateness;
+    private final Findings findings;
     /** The silent node may be on this machine, and it may have too much to do. */
-    private final Crowding crowding = new Crowding(MachineLoad.cores());
+    private final Crowding crowding;
+    private final PortProbe ports;
     private Set<Broken> broken = Set.of();
 
     /**
@@ -94,6 +96,9 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
             long silenceMillis, Clock clock) {
         super(context);
         this.board = board;
+        this.findings = Findings.of(context.getSystem());
+        this.crowding = findings.crowding();
+        this.ports = new PortProbe(findings.ended());
         this.leadsStore = leadsStore;
         this.clock = clock;
         this.cluster = Cluster.get(context.getSystem());
@@ -126,7 +131,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
         for (Member member : cluster.state().getMembers()) {
             Optional<String> raftAddress = MemberFacts.ofClusterRoles(member.getRoles()).raftAddress();
             if (raftAddress.filter(closed.raftAddress()::equals).isPresent()) {
-                PortProbe.probe(member.address());
+                ports.probe(member.address());
             }
         }
         return this;
@@ -149,7 +154,7 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
         for (int group : board.groups()) {
             board.leaderOf(group).ifPresent(leader -> replaced.observe(group, leader.member(), clock.nanos()));
         }
-        Set<String> overdue = OverduePeers.drain();
+        Set<String> overdue = findings.overdue().drain();
         if (!broken.isEmpty() || !overdue.isEmpty()) {
             probe(overdue);
             decide();
@@ -187,12 +192,12 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
         }
         for (Member member : cluster.state().getMembers()) {
             if (overdue.contains(member.address().toString())) {
-                PortProbe.probe(member.address());
+                ports.probe(member.address());
             }
         }
         broken.stream().map(pair -> pair.subject().address()).distinct()
                 .filter(address -> !address.equals(cluster.selfMember().address()))
-                .forEach(PortProbe::probe);
+                .forEach(ports::probe);
     }
 
     private void decide() {
@@ -223,14 +228,14 @@ public final class Downing extends AbstractBehavior<Downing.Command> {
                 leadsStore.getAsBoolean(),
                 members.keySet().stream().filter(member -> hasEnded(member.address(), nowNanos)).collect(Collectors.toSet()),
                 replaced.members(),
-                Math.min(Math.round(silenceNanos * Crowding.current()) + lateness.excuseNanos(),
+                Math.min(Math.round(silenceNanos * crowding.current()) + lateness.excuseNanos(),
                         DowningPlan.MAX_SILENCE_NANOS));
     }
 
     /** Within two ticks, also late ones, since it is looked for at each of them. */
     private boolean hasEnded(Address address, long nowNanos) {
         long lateNanos = Math.min(lateness.worstNanos(), MAX_LATE_EVIDENCE_NANOS);
-        return EndedPeers.foundSince(address.toString(), nowNanos - 2 * TICK.toNanos() - lateNanos);
+        return findings.ended().foundSince(address.toString(), nowNanos - 2 * TICK.toNanos() - lateNanos);
     }
 
     private void down(Address address) {

@@ -2,6 +2,7 @@ package io.lazuli.node.membership;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class Entering extends AbstractBehavior<Entering.Tick> {
 
     private final List<Address> seeds;
     private final BooleanSupplier leadsStore;
+    private final Crowding crowding;
     private final BooleanSupplier storeHasLeader;
     private final boolean ordered;
     private final boolean lowest;
@@ -84,6 +86,7 @@ public final class Entering extends AbstractBehavior<Entering.Tick> {
         super(context);
         this.seeds = seeds;
         this.leadsStore = leadsStore;
+        this.crowding = Findings.of(context.getSystem()).crowding();
         this.storeHasLeader = storeHasLeader;
         this.ordered = ordered;
         this.lowest = lowest;
@@ -108,7 +111,7 @@ public final class Entering extends AbstractBehavior<Entering.Tick> {
         boolean mayForm = mayForm(nowNanos);
         // Whoever forms is not asked to begin anew: a member that has accepted this node must not find it in another cluster.
         boolean due = !mayForm
-                && nowNanos - askedNanos >= patienceNanos(askAgainNanos, nowNanos - startedNanos, Crowding.current());
+                && nowNanos - askedNanos >= patienceNanos(askAgainNanos, nowNanos - startedNanos, crowding.current());
         if (mayForm != forming || due) {
             forming = mayForm;
             askAgainNanos = Math.min(2 * askAgainNanos, MAX_ASK_AGAIN_NANOS);
@@ -136,8 +139,8 @@ public final class Entering extends AbstractBehavior<Entering.Tick> {
                 : ordered || lowest && waitedNanos >= LOWEST_FORMS_AFTER_NANOS;
     }
 
-    private static boolean allKnowTheRule() {
-        return FormatLevel.current() >= FormatLevel.SELF_HEALING;
+    private boolean allKnowTheRule() {
+        return FormatLevels.of(getContext().getSystem()).hasReached(FormatLevel.SELF_HEALING);
     }
 
     /** The first seed node joins itself if none of the others takes it in. */

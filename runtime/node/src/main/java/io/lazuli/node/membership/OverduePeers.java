@@ -4,23 +4,20 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Members that have missed heartbeats, until {@link Downing} has taken note. One for the process, like {@link EndedPeers}, and
- * with the same addresses.
+ * Members that have missed heartbeats, until {@link Downing} has taken note. Addresses are those of {@link EndedPeers}.
  */
 final class OverduePeers {
 
-    private static final Set<String> ADDRESSES = ConcurrentHashMap.newKeySet();
+    private final Set<String> addresses = ConcurrentHashMap.newKeySet();
 
-    private OverduePeers() {}
-
-    static void add(String address) {
-        ADDRESSES.add(address);
+    void add(String address) {
+        addresses.add(address);
     }
 
     /** Those that were added since the last call. */
-    static Set<String> drain() {
-        Set<String> drained = Set.copyOf(ADDRESSES);
-        ADDRESSES.removeAll(drained);
+    Set<String> drain() {
+        Set<String> drained = Set.copyOf(addresses);
+        addresses.removeAll(drained);
         return drained;
     }
 }

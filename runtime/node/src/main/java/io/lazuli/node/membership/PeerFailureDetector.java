@@ -24,6 +24,7 @@ public final class PeerFailureDetector implements FailureDetector, FailureDetect
     private final PhiAccrualFailureDetector silence;
     private final long acceptablePauseNanos;
     private final long overdueNanos;
+    private final Findings findings;
     private final LongSupplier nanos;
     private boolean overdue;
     private boolean silent;
@@ -32,10 +33,11 @@ public final class PeerFailureDetector implements FailureDetector, FailureDetect
 
     /** @param config {@code pekko.cluster.failure-detector} */
     public PeerFailureDetector(Config config, EventStream events) {
-        this(config, new PhiAccrualFailureDetector(config, events), System::nanoTime);
+        this(config, new PhiAccrualFailureDetector(config, events), Findings.of(events), System::nanoTime);
     }
 
-    PeerFailureDetector(Config config, PhiAccrualFailureDetector silence, LongSupplier nanos) {
+    PeerFailureDetector(Config config, PhiAccrualFailureDetector silence, Findings findings, LongSupplier nanos) {
+        this.findings = findings;
         this.nanos = nanos;
         this.lastHeartbeatNanos = nanos.getAsLong();
         this.overdueNanos = OVERDUE_INTERVALS * config.getDuration("heartbeat-interval").toNanos();
@@ -53,15 +55,15 @@ public final class PeerFailureDetector implements FailureDetector, FailureDetect
     public synchronized boolean isAvailable() {
         if (!overdue && nanos.getAsLong() - lastHeartbeatNanos > overdueNanos) {
             overdue = true;
-            OverduePeers.add(address);
+            findings.overdue().add(address);
         }
         // A crowd that comes later excuses nothing: the member would seem to be back, and its removal would begin anew.
         silent = silent || !(silence.isAvailable() || isExcused());
-        return !silent && !EndedPeers.foundSince(address, lastHeartbeatNanos);
+        return !silent && !findings.ended().foundSince(address, lastHeartbeatNanos);
     }
 
     private boolean isExcused() {
-        double crowding = Crowding.current();
+        double crowding = findings.crowding().current();
         long maxNanos = Math.max(MAX_PAUSE_NANOS, MAX_PAUSES * acceptablePauseNanos);
         return crowding > 1 && nanos.getAsLong() - lastHeartbeatNanos < Math.min(crowding * acceptablePauseNanos, maxNanos);
     }

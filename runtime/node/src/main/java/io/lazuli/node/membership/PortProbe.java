@@ -24,30 +24,34 @@ final class PortProbe {
 
     private static final long TIMEOUT_MILLIS = 1_000;
     private static final long REST_MILLIS = 1_000;
-    /** Addresses that are being probed, or left alone. */
-    private static final Set<Address> BUSY = ConcurrentHashMap.newKeySet();
 
-    private PortProbe() {}
+    private final EndedPeers ended;
+    /** Addresses that are being probed, or left alone. */
+    private final Set<Address> busy = ConcurrentHashMap.newKeySet();
+
+    PortProbe(EndedPeers ended) {
+        this.ended = ended;
+    }
 
     /** Tells {@link EndedPeers} if the port refuses; returns at once. */
-    static void probe(Address address) {
-        if (BUSY.add(address)) {
+    void probe(Address address) {
+        if (busy.add(address)) {
             // Looking up a name blocks.
             Thread.ofPlatform().daemon().name("port-probe").start(() -> connect(address));
         }
     }
 
-    private static void connect(Address address) {
+    private void connect(Address address) {
         InetSocketAddress port = new InetSocketAddress(address.host().get(), (Integer) address.port().get());
         if (port.isUnresolved()) {
-            BUSY.remove(address);
+            busy.remove(address);
             return;
         }
         AsynchronousSocketChannel channel;
         try {
             channel = AsynchronousSocketChannel.open();
         } catch (IOException e) {
-            BUSY.remove(address);
+            busy.remove(address);
             LOG.warn("cannot probe {}: {}", address, e.toString());
             return;
         }
@@ -56,13 +60,13 @@ final class PortProbe {
             close(channel);
             if (failure == null) {
                 CompletableFuture.delayedExecutor(REST_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(() -> BUSY.remove(address));
+                        .execute(() -> busy.remove(address));
                 return;
             }
-            BUSY.remove(address);
+            busy.remove(address);
             // The kernel's time-out has this type too, but comes long after that of the probe.
             if (failure instanceof ConnectException) {
-                EndedPeers.found(address.toString(), System.nanoTime());
+                ended.found(address.toString(), System.nanoTime());
             }
         });
         channel.connect(port, null, new CompletionHandler<>() {

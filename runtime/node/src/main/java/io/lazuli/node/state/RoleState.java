@@ -6,7 +6,6 @@ import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.durable.FabricDurableSerializer;
 import io.lazuli.host.InstanceSpec;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.journal.JournalRemoval;
 import io.lazuli.storage.journal.RoleJournals;
 import io.lazuli.storage.store.LeaderBoard;
@@ -30,8 +29,9 @@ public final class RoleState implements StoredState {
     public RoleState(ActorSystem<?> system, RowStore store, LeaderBoard leaders) {
         this.store = store;
         this.executor = system.executionContext();
-        this.requests = new JournalRequests(leaders::takesGrowth, FormatLevel::current);
-        this.journals = new RoleJournals(new RoleJournals.Needs(store, () -> groupsWithRoom(leaders), FormatLevel::current,
+        this.requests = new JournalRequests(leaders::takesGrowth, store.formatLevel()::current);
+        this.journals = new RoleJournals(new RoleJournals.Needs(
+                store, () -> groupsWithRoom(leaders), store.formatLevel()::current,
                 FabricDurableSerializer.IDENTIFIER, new SecureRandom(), executor), system.settings().config());
     }
 

@@ -3,6 +3,7 @@ package io.lazuli.node.usage;
 import io.lazuli.gateway.TrafficListener;
 import io.lazuli.host.RunListener;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.meter.UsageKey;
 import io.lazuli.storage.partition.writer.UsageCounter;
@@ -41,7 +42,8 @@ public final class NodeUsage implements AutoCloseable {
     private final LeaderBoard leaders;
     private final Clock clock;
     private final boolean edge;
-    private final RequestCounts requests = new RequestCounts();
+    private final FormatLevel level;
+    private final RequestCounts requests;
     private final InstanceTimes instances;
     private final QuotaGate gate;
     private final CounterWriter writer;
@@ -56,12 +58,15 @@ public final class NodeUsage implements AutoCloseable {
         this.clock = clock;
         this.edge = edge;
         this.instances = new InstanceTimes(clock);
+        this.level = store.formatLevel();
+        this.requests = new RequestCounts(level);
         this.gate = new QuotaGate(store, clock);
         this.writer = new CounterWriter(store, node.value());
         this.flushedNanos = clock.nanos();
         this.quotasDueNanos = flushedNanos;
         Collector collector =
-                new Collector(store, clock, () -> UsageCounter.isCounting() && !tasks.isShutdown() && leadsStore.getAsBoolean());
+                new Collector(store, clock,
+                        () -> UsageCounter.isCounting(level) && !tasks.isShutdown() && leadsStore.getAsBoolean());
         repeat("store its usage", 1, this::tick);
         repeat("measure accounts", MEASURE_SECONDS, collector::measure);
         repeat("meter stored bytes", 1, () -> collector.accrue(leaders.takesGrowth(0)));
@@ -100,7 +105,7 @@ public final class NodeUsage implements AutoCloseable {
 
     private synchronized void tick() {
         gather();
-        if (!UsageCounter.isCounting() || leaders.leaderOf(0).isEmpty()) {
+        if (!UsageCounter.isCounting(level) || leaders.leaderOf(0).isEmpty()) {
             return;
         }
         boolean hasRoom = leaders.takesGrowth(0);
@@ -128,7 +133,7 @@ public final class NodeUsage implements AutoCloseable {
     private void gather() {
         InstanceTimes.Drained ran = instances.drain();
         Map<UsageKey, Long> used = requests.drain();
-        if (UsageCounter.isCounting()) {
+        if (UsageCounter.isCounting(level)) {
             urgent |= ran.anyEnded() || !used.isEmpty();
             used.putAll(ran.seconds());
             used.forEach((key, amount) -> writer.add(HourlyRows.increment(clock.epochMillis(), key, amount)));

@@ -1,6 +1,7 @@
 package io.lazuli.node.usage;
 
 import io.lazuli.gateway.TrafficListener;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.meter.Meter;
 import io.lazuli.meter.Owner;
 import io.lazuli.meter.UsageKey;
@@ -27,10 +28,15 @@ final class RequestCounts implements RequestListener, TrafficListener {
 
     /** Only of owners that exist. */
     private final Map<UsageKey, Long> sums = new ConcurrentHashMap<>();
+    private final FormatLevel level;
+
+    RequestCounts(FormatLevel level) {
+        this.level = level;
+    }
 
     @Override
     public void finished(FinishedRequest request) {
-        if (UsageCounter.isCounting() && isMetered(request)) {
+        if (UsageCounter.isCounting(level) && isMetered(request)) {
             Owner owner = Owner.account(request.account());
             String service = request.service().label();
             kind(request).ifPresent(kind -> add(new UsageKey(owner, Meter.TRANSACTIONS, service, kind), 1));

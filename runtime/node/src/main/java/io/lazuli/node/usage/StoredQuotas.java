@@ -36,7 +36,7 @@ public final class StoredQuotas implements QuotaOperations {
 
     @Override
     public CompletionStage<Quota> setQuota(String account, OptionalLong bytes, OptionalLong transactionsPerSecond) {
-        if (!UsageCounter.isCounting()) {
+        if (!UsageCounter.isCounting(store.formatLevel())) {
             return CompletableFuture.failedStage(unavailable(
                     "not every node of the cloud is known to support quotas; upgrade and start all nodes first"));
         }

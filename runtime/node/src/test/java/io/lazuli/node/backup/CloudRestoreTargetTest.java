@@ -12,7 +12,6 @@ import io.lazuli.backup.api.ItemKind;
 import io.lazuli.backup.api.RestoreOptions;
 import io.lazuli.backup.api.RestoreTarget.State;
 import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.node.backup.RestoreProgress.Mark;
 import io.lazuli.node.packages.StorageStack;
 import io.lazuli.storage.partition.PartitionSettings;
@@ -45,7 +44,6 @@ class CloudRestoreTargetTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        FormatLevel.learn(FormatLevel.BACKUPS);
         stack = new StorageStack(directory.resolve("node"), Clock.system(), Optional.empty());
         services = stack.services;
         progress = new RestoreProgress(stack.stores.rowStore(), Clock.system());
@@ -54,7 +52,8 @@ class CloudRestoreTargetTest {
                 ItemKind.TABLE, new TableTransfer(services.tableImport()),
                 ItemKind.CONTAINER, new ContainerTransfer(services.containerImport(), stack.stores, stack.chunks.store(),
                         PartitionSettings.of(StorageStack.CONFIG), stack.kit.system().executionContext(), Clock.system())),
-                progress, () -> false);
+                progress, stack.stores.rowStore().formatLevel(),
+                () -> false);
     }
 
     @AfterAll
@@ -114,7 +113,8 @@ class CloudRestoreTargetTest {
 
         items("checked").forEach(item -> assertEquals(Optional.empty(), target.obstacle(item, options)));
         assertEquals(Optional.of("'No' is not the name of a queue"), target.obstacle(misnamed, options));
-        CloudRestoreTarget full = new CloudRestoreTarget(Map.of(), progress, () -> true);
+        CloudRestoreTarget full = new CloudRestoreTarget(Map.of(), progress, stack.stores.rowStore().formatLevel(),
+                () -> true);
         assertEquals("nothing was restored, because the disks of the cloud are full",
                 assertThrows(BackupException.class, () -> full.obstacle(queue, options)).getMessage());
     }

@@ -24,7 +24,6 @@ import io.lazuli.fabric.account.Accounts;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.node.packages.StorageStack;
 import io.lazuli.node.packages.StoredPackages;
 import io.lazuli.node.state.RoleState;
@@ -66,7 +65,6 @@ final class FabricCloud {
     final ConfiguredAccounts configured;
 
     FabricCloud(Path directory) throws IOException {
-        FormatLevel.learn(FormatLevel.BACKUPS);
         stack = new StorageStack(directory.resolve("node"), Clock.system(), Optional.empty());
         store = stack.stores.rowStore();
         rows = new FrozenRows(store, List.of(0), 0);
@@ -76,7 +74,7 @@ final class FabricCloud {
                 lazuli.fabric { settle-timeout = 1s, request-timeout = 50s, accounts.delete-quiet = 10m }
                 """).withFallback(system.settings().config());
         JournalStore.get(system).provide(store);
-        packages = new StoredPackages(store, stack.services.blobs(), directory.resolve("host"), FormatLevel::current);
+        packages = new StoredPackages(store, stack.services.blobs(), directory.resolve("host"), store.formatLevel()::current);
         RoleState state = new RoleState(system, store, stack.stores.leaderBoard());
         journals = state.journals();
         fabric = Fabric.start(system, FabricSettings.of(config), packages, state, Clock.system(), Thread::startVirtualThread);

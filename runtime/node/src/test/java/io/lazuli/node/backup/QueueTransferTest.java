@@ -13,7 +13,6 @@ import io.lazuli.backup.api.Entry;
 import io.lazuli.backup.api.Item;
 import io.lazuli.backup.api.Page;
 import io.lazuli.backup.api.RestoreOptions;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.node.packages.StorageStack;
 import io.lazuli.storage.model.PartitionId;
@@ -65,7 +64,6 @@ class QueueTransferTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        FormatLevel.learn(FormatLevel.BACKUPS);
         stack = new StorageStack(directory.resolve("node-1"), CLOCK, Optional.empty());
         queues = stack.queues;
         transfer = new QueueTransfer(stack.services.queueImport());

@@ -14,7 +14,6 @@ import io.lazuli.backup.api.Page;
 import io.lazuli.backup.api.RestoreOptions;
 import io.lazuli.backup.api.TransferLimits;
 import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.node.packages.StorageStack;
 import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.table.EdmValue;
@@ -51,7 +50,6 @@ class TableTransferTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        FormatLevel.learn(FormatLevel.BACKUPS);
         stack = new StorageStack(directory.resolve("node"), Clock.system(), Optional.empty());
         tables = stack.services.tables();
         transfer = new TableTransfer(stack.services.tableImport());

@@ -14,7 +14,7 @@ class CrowdingTest {
     @Test
     void aMachineThatCanDoWhatItHasToDoIsNotCrowded() {
         crowding.tick(CORES, CORES);
-        assertEquals(1, Crowding.current());
+        assertEquals(1, crowding.current());
     }
 
     @Test
@@ -22,13 +22,13 @@ class CrowdingTest {
         for (int tick = 0; tick < 20; tick++) {
             crowding.tick(80, 1);
         }
-        assertTrue(Crowding.current() > 8, () -> "factor " + Crowding.current());
+        assertTrue(crowding.current() > 8, () -> "factor " + crowding.current());
     }
 
     @Test
     void oneMomentWithManyThreadsIsNoCrowd() {
         crowding.tick(60, 1);
-        assertEquals(1, Crowding.current());
+        assertEquals(1, crowding.current());
     }
 
     @Test
@@ -36,16 +36,16 @@ class CrowdingTest {
         for (int tick = 0; tick < 50; tick++) {
             crowding.tick(24, 24);
         }
-        assertEquals(9, Crowding.current(), 0.5);
+        assertEquals(9, crowding.current(), 0.5);
         for (int tick = 0; tick < 25; tick++) {
             crowding.tick(CORES, 24);
         }
-        assertEquals(1, Crowding.current());
+        assertEquals(1, crowding.current());
     }
 
     @Test
     void theLoadAverageCountsWhereThreadsCannotBeCounted() {
         crowding.tick(0, 24);
-        assertEquals(9, Crowding.current());
+        assertEquals(9, crowding.current());
     }
 }

@@ -94,10 +94,12 @@ class ForeignProcessTest {
                 notListening.bind(new InetSocketAddress(LOOPBACK, 0));
                 Address peer = new Address("pekko", "cloud", LOOPBACK, notListening.getLocalPort());
                 long startNanos = System.nanoTime();
-                while (!EndedPeers.foundSince(peer.toString(), startNanos)) {
+                EndedPeers ended = new EndedPeers();
+                PortProbe ports = new PortProbe(ended);
+                while (!ended.foundSince(peer.toString(), startNanos)) {
                     assertTrue(System.nanoTime() - startNanos < TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS),
                             "a closed port counts as a silent one");
-                    PortProbe.probe(peer);
+                    ports.probe(peer);
                     LockSupport.parkNanos(POLL_NANOS);
                 }
             }

@@ -20,6 +20,7 @@ class PeerFailureDetectorTest {
             threshold = 8, max-sample-size = 10, min-std-deviation = 100 ms
             """);
 
+    private final Findings findings = new Findings(2);
     private long nowNanos;
     private boolean silentForLong;
     private final PeerFailureDetector detector = new PeerFailureDetector(CONFIG, new PhiAccrualFailureDetector(CONFIG, null) {
@@ -27,11 +28,11 @@ class PeerFailureDetectorTest {
         public boolean isAvailable() {
             return !silentForLong;
         }
-    }, () -> nowNanos);
+    }, findings, () -> nowNanos);
 
     @Test
     void aCrowdExcusesASilenceButOnlyAHeartbeatBringsAMemberBack() {
-        Crowding crowding = new Crowding(2);
+        Crowding crowding = findings.crowding();
         silentForLong = true;
         nowNanos += 15 * SECOND;
         crowding.tick(0, 18);
@@ -49,16 +50,15 @@ class PeerFailureDetectorTest {
     @Test
     void eachSilenceAsksForOneProbeAndOnlyAClosedPortEndsItEarly() {
         detector.setAddress(PEER);
-        OverduePeers.drain();
         for (int silence = 0; silence < 2; silence++) {
             detector.heartbeat();
             for (int second = 1; second <= 5; second++) {
                 nowNanos += SECOND;
                 assertTrue(detector.isAvailable());
-                assertEquals(second == 3 ? Set.of(PEER) : Set.of(), OverduePeers.drain());
+                assertEquals(second == 3 ? Set.of(PEER) : Set.of(), findings.overdue().drain());
             }
         }
-        EndedPeers.found(PEER, nowNanos);
+        findings.ended().found(PEER, nowNanos);
         assertFalse(detector.isAvailable());
     }
 }

@@ -6,6 +6,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.local.DiskChunks;
@@ -39,6 +41,7 @@ import org.apache.pekko.cluster.typed.Join;
 /** The real storage layers of one node, in this process. */
 public final class StorageStack implements AutoCloseable {
 
+    private static final int LEVEL = FormatLevel.UNDERSTOOD.highest();
     static final String HOST = "127.0.0.1";
     /** Nothing is given up because the machine is slow. */
     public static final Config CONFIG = ConfigFactory.parseString("""
@@ -75,7 +78,7 @@ public final class StorageStack implements AutoCloseable {
             raftAddress = Optional.of(raft.self().address());
             Path store = Files.createDirectories(directory.resolve("store"));
             replicas = Optional.of(own(StoreNode.start(storeSettings, id, raftAddress.get(), store, true, raft::open)));
-            chunkNode = Optional.of(own(ChunkNode.start(chunkSettings, "test", id, HOST, 0,
+            chunkNode = Optional.of(own(ChunkNode.start(chunkSettings, "test", FormatLevel.at(LEVEL), id, HOST, 0,
                     DiskChunks.open(directory.resolve("chunks"), chunkSettings.local(), clock), clock)));
         }
         MemberFacts facts = new MemberFacts(id, Set.of(founder.isEmpty() ? MemberFacts.STORAGE : MemberFacts.COMPUTE),
@@ -83,6 +86,7 @@ public final class StorageStack implements AutoCloseable {
         kit = ActorTestKit.create(
                 "lazuli", CONFIG.withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(facts.toClusterRoles())));
         started.push(kit::shutdownTestKit);
+        FormatLevels.of(kit.system()).learn(LEVEL);
         stores = own(Stores.start(kit.system(), storeSettings, replicas, Map::of));
         chunks = own(Chunks.start(kit.system(), chunkSettings, "test", id, stores.leaderBoard(), chunkNode, clock));
         services = Partitions.start(

@@ -63,7 +63,7 @@ class MeteringTest {
     private static final String ENTITY = "{\"PartitionKey\":\"p\",\"RowKey\":\"r\"}";
     private static final String TYPE = "x-ms-blob-type";
     private static final AtomicInteger ACCOUNTS = new AtomicInteger();
-    private static final RequestCounts COUNTS = new RequestCounts();
+    private static final RequestCounts COUNTS = new RequestCounts(FormatLevel.at(Counters.FORMAT_LEVEL));
     private static final Semaphore FINISHED = new Semaphore(0);
     private static final ManualClock CLOCK = new ManualClock(System.currentTimeMillis());
 
@@ -83,7 +83,6 @@ class MeteringTest {
 
     @BeforeAll
     static void start() throws IOException {
-        FormatLevel.learn(Counters.FORMAT_LEVEL);
         Clock clock = Clock.system();
         stack = new StorageStack(directory.resolve("node"), clock, Optional.empty());
         store = stack.stores.rowStore();

@@ -1,5 +1,6 @@
 package io.lazuli.storage.journal;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.Claim;
@@ -64,6 +65,11 @@ public final class MemoryRowStore implements RowStore, AutoCloseable {
     List<Row> rowsOf(PartitionId partition) {
         return call(() -> partition(partition).rows.entrySet().stream().map(e -> new Row(e.getKey(), e.getValue())).toList())
                 .toCompletableFuture().join();
+    }
+
+    @Override
+    public FormatLevel formatLevel() {
+        return FormatLevel.at(FormatLevel.UNDERSTOOD.highest());
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.lazuli.storage.partition;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,6 +15,7 @@ public abstract class ActorTest {
     @BeforeAll
     static void startActors() {
         kit = ActorTestKit.create(ConfigFactory.parseString("pekko.loglevel = ERROR").withFallback(ConfigFactory.load()));
+        FormatLevels.of(kit.system()).learn(FormatLevel.UNDERSTOOD.highest());
     }
 
     @AfterAll

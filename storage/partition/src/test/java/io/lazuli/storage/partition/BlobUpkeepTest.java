@@ -353,7 +353,6 @@ class BlobUpkeepTest {
     void pageBlobFromOutsideIsAPageBlobOnceAllNodesCanMakeOne() {
         SourceKind pages = new SourceKind(BlobKind.PAGE, 7);
         assertEquals(SourceKind.BLOCK, pages.atLevel(FormatLevel.WEB_ROLES));
-        FormatLevel.learn(FormatLevel.UPDATES);
         container("copied");
         for (String path : List.of("ranges", "whole", "untagged")) {
             String blob = "disk-" + path;

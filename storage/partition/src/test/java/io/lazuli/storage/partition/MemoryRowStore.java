@@ -1,5 +1,6 @@
 package io.lazuli.storage.partition;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.Claim;
@@ -142,6 +143,11 @@ public class MemoryRowStore implements RowStore {
 
     public synchronized long epoch(PartitionId partition) {
         return epochs.getOrDefault(partition, 0L);
+    }
+
+    @Override
+    public FormatLevel formatLevel() {
+        return FormatLevel.at(FormatLevel.UNDERSTOOD.highest());
     }
 
     @Override

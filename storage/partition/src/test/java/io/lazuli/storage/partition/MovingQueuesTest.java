@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.directory.queues.AccountCommand;
@@ -31,7 +30,6 @@ import io.lazuli.storage.partition.queue.service.QueueExport;
 import io.lazuli.storage.partition.queue.service.QueueImport;
 import io.lazuli.storage.partition.routing.PartitionCaller;
 import io.lazuli.storage.partition.routing.StorageNodes;
-import io.lazuli.storage.partition.writer.Calls;
 import io.lazuli.storage.partition.writer.PartitionRequest;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +57,6 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -91,11 +88,6 @@ class MovingQueuesTest extends ActorTest {
     private volatile SortedSet<Integer> groups = new TreeSet<>(Set.of(0));
     private ActorRef<AccountRequest> accounts;
     private PartitionedQueueService queues;
-
-    @BeforeAll
-    static void reachTheLevelThatMovesQueues() {
-        FormatLevel.learn(Calls.FORMAT_LEVEL);
-    }
 
     @BeforeEach
     void start() {

@@ -3,6 +3,8 @@ package io.lazuli.storage.partition;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.storage.chunk.ChunkStore;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
@@ -35,6 +37,7 @@ final class OneNodeCluster {
                   table-directory.range-timeout = 30s, container-directory.range-timeout = 30s }
                 """)).withFallback(ConfigFactory.load());
         kit = ActorTestKit.create("lazuli", config);
+        FormatLevels.of(kit.system()).learn(FormatLevel.UNDERSTOOD.highest());
         settings = PartitionSettings.of(config);
         Cluster cluster = Cluster.get(kit.system());
         cluster.manager().tell(Join.create(cluster.selfMember().address()));

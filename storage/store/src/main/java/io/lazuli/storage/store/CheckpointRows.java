@@ -1,5 +1,6 @@
 package io.lazuli.storage.store;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import java.util.List;
@@ -16,6 +17,11 @@ final class CheckpointRows implements RowStore {
 
     CheckpointRows(CloudCheckpoint checkpoint) {
         this.checkpoint = checkpoint;
+    }
+
+    @Override
+    public FormatLevel formatLevel() {
+        return checkpoint.formatLevel();
     }
 
     @Override

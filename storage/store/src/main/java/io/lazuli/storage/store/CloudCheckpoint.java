@@ -1,6 +1,7 @@
 package io.lazuli.storage.store;
 
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -120,5 +121,9 @@ final class CloudCheckpoint implements RowCheckpoint {
                         throw Failures.unchecked(failure);
                     }
                 });
+    }
+
+    FormatLevel formatLevel() {
+        return store.formatLevel();
     }
 }

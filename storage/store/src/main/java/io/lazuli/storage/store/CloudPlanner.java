@@ -20,13 +20,15 @@ final class CloudPlanner {
     private static final long READ_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final LiveLeaderBoard board;
+    private final FormatLevel level;
     private final Retirements retirements;
     private final MovePace movePace = new MovePace();
     /** While this node leads group 0 and has read them. */
     private Optional<List<Retirement>> retired = Optional.empty();
     private Optional<Long> askedAtNanos = Optional.empty();
 
-    CloudPlanner(LiveLeaderBoard board, Retirements retirements) {
+    CloudPlanner(LiveLeaderBoard board, Retirements retirements, FormatLevel level) {
+        this.level = level;
         this.board = board;
         this.retirements = retirements;
     }
@@ -42,7 +44,7 @@ final class CloudPlanner {
      * @return a reading of these nodes that was begun because it was time; what it finds is to be told to {@link #learn}
      */
     Optional<CompletionStage<List<Retirement>>> plan(GroupTable table, KeeperPlan.View view, long nowNanos) {
-        if (table.known().isEmpty() || FormatLevel.current() < FormatLevel.SELF_HEALING) {
+        if (table.known().isEmpty() || !level.hasReached(FormatLevel.SELF_HEALING)) {
             movePace.reset();
             retired = Optional.empty();
             return Optional.empty();

@@ -134,7 +134,7 @@ final class FormatKeeper extends AbstractBehavior<FormatKeeper.Command> {
     private CompletionStage<Held> read(long term) {
         return store.claim(FormatRow.PARTITION).thenCompose(claim -> store
                 .get(FormatRow.PARTITION, FormatRow.KEY, claim.at())
-                .thenApply(value -> value.map(FormatRow::decode).orElse(new FormatRow(FormatLevel.current(), Map.of())))
+                .thenApply(value -> value.map(FormatRow::decode).orElse(new FormatRow(store.formatLevel().current(), Map.of())))
                 .thenApply(row -> new Held(term, claim.epoch(), row)));
     }
 

@@ -3,6 +3,7 @@ package io.lazuli.storage.store;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.storage.store.raft.RaftGroup;
 import java.time.Duration;
 import java.util.HashMap;
@@ -162,7 +163,7 @@ final class IntegrityKeeper extends AbstractBehavior<IntegrityKeeper.Command> {
 
     /** The entry that asks for a digest also lets an idle group replace a damaged snapshot. */
     private boolean isDigestWanted(Schedule schedule, RaftGroup raft) {
-        return FormatLevel.current() >= FormatLevel.INTEGRITY && raft.isConfirmed()
+        return FormatLevels.of(getContext().getSystem()).hasReached(FormatLevel.INTEGRITY) && raft.isConfirmed()
                 && (isPast(schedule.digestNanos) && raft.status().peers().size() > 1
                         || raft.integrity().lacksSnapshot() && node.room().level() != StoreRoom.Level.FULL);
     }

@@ -2,6 +2,7 @@ package io.lazuli.storage.store;
 
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.store.StoreKeeper.Command;
 import io.lazuli.storage.store.StoreKeeper.Describe;
@@ -57,8 +58,9 @@ final class OtherKeepers {
     }
 
     /** Before this level there were versions that take every voter for one without an incarnation. */
-    private static int newIncarnation() {
-        return FormatLevel.current() >= FormatLevel.SELF_HEALING ? 1 + ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) : 0;
+    private int newIncarnation() {
+        return FormatLevels.of(system).hasReached(FormatLevel.SELF_HEALING)
+                ? 1 + ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) : 0;
     }
 
     private CompletionStage<Opened> open(NodeId target, int group, List<String> initialPeers, int incarnation) {

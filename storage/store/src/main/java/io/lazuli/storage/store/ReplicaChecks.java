@@ -121,7 +121,7 @@ final class ReplicaChecks {
     /** A digest reads all rows with their checksums. A joiner without room knows its leader, but perhaps no other voter. */
     private boolean areTwoCopiesVerified(RaftGroup raft) {
         RaftPeer leader = raft.status().leader();
-        if (leader == null || FormatLevel.current() < FormatLevel.INTEGRITY) {
+        if (leader == null || !store.formatLevel().hasReached(FormatLevel.INTEGRITY)) {
             return false;
         }
         List<RaftPeer> voters = raft.integrity().votersOf(leader).toCompletableFuture().join();

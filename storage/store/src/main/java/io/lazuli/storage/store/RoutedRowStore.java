@@ -1,6 +1,7 @@
 package io.lazuli.storage.store;
 
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
@@ -45,6 +46,7 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
     }
 
     private final Routes routes;
+    private final FormatLevel level;
     private final long requestTimeoutMillis;
     private final long maxPendingBytes;
     private final AtomicLong pendingBytes = new AtomicLong();
@@ -53,7 +55,8 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
     private final WriterSession.Surroundings surroundings = new Surroundings();
     private volatile boolean closed;
 
-    RoutedRowStore(Routes routes, StoreSettings settings) {
+    RoutedRowStore(Routes routes, StoreSettings settings, FormatLevel level) {
+        this.level = level;
         this.routes = routes;
         this.requestTimeoutMillis = settings.requestTimeoutMillis();
         this.maxPendingBytes = settings.maxPendingBytes();
@@ -63,6 +66,11 @@ final class RoutedRowStore implements RowStore, AutoCloseable {
             return thread;
         });
         timer.scheduleWithFixedDelay(this::sweep, SWEEP_INTERVAL_MILLIS, SWEEP_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public FormatLevel formatLevel() {
+        return level;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lazuli.storage.store;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import java.util.List;
@@ -21,6 +22,9 @@ import java.util.concurrent.CompletionStage;
  * pending bytes are at their limit (for a commit the outcome is then unknown unless {@code definitelyNotApplied}).
  */
 public interface RowStore {
+
+    /** The cloud's level as this node knows it, which says what forms of rows may be written. */
+    FormatLevel formatLevel();
 
     /** Makes the caller the partition's only writer. The claim is durable before it is returned. */
     CompletionStage<Claim> claim(PartitionId partition);

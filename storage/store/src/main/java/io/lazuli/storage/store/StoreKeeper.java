@@ -3,9 +3,9 @@ package io.lazuli.storage.store;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
-import io.lazuli.storage.store.raft.RaftGroup;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
 import io.lazuli.storage.store.raft.RaftGroup.RaftStatus;
 import java.time.Duration;
@@ -122,7 +122,7 @@ final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
         this.keepers = new OtherKeepers(board, context.getSystem());
         this.replicas = new OwnReplicas(node, board, context.getSystem().dispatchers().lookup(DispatcherSelector.blocking()));
         this.table = new GroupTable(store, board);
-        this.planner = new CloudPlanner(board, new Retirements(store));
+        this.planner = new CloudPlanner(board, new Retirements(store), store.formatLevel());
         this.leadershipPace = new LeadershipPace(clock.nanos());
         // A keeper before this one may have failed amid a change.
         board.changeHere(changing);
@@ -156,7 +156,7 @@ final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
     }
 
     private Behavior<Command> onTick(Tick tick) {
-        if (FormatLevel.current() >= FormatLevel.SELF_HEALING) {
+        if (FormatLevels.of(getContext().getSystem()).hasReached(FormatLevel.SELF_HEALING)) {
             replicas.doubtful(clock.nanos()).forEach(this::askLeader);
         }
         List<RaftStatus> led = replicas.led();

@@ -2,6 +2,7 @@ package io.lazuli.storage.store;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DamagedFileException;
 import io.lazuli.kernel.files.DurableFiles;
@@ -185,7 +186,7 @@ public final class StoreNode implements AutoCloseable {
      * @param room of the disk that {@code directory} lies on
      * @param alone see {@link #start}. Else damage to the file of starts sets all replicas aside: they may be an older copy
      */
-    public static Starts countStart(Path directory, StoreRoom room, boolean alone) throws IOException {
+    public static Starts countStart(Path directory, StoreRoom room, FormatLevel level, boolean alone) throws IOException {
         RoomKeeper.makeRoom(room, ballast(directory, room));
         Path file = directory.resolve(Starts.FILE);
         SetAsideReplicas aside = new SetAsideReplicas(directory, new StoreDamage());
@@ -194,25 +195,20 @@ public final class StoreNode implements AutoCloseable {
             if (Files.notExists(file) && DurableFiles.list(directory).stream().anyMatch(StoreNode::isMarkedReplica)) {
                 throw new DamagedFileException(file, "it is missing");
             }
-            starts = Starts.raise(directory);
+            starts = Starts.raise(directory, level);
         } catch (DamagedFileException damage) {
             if (alone) {
                 throw damage;
             }
             setAllAside(aside, directory, Cause.DAMAGED, damage.getMessage());
             Files.deleteIfExists(file);
-            starts = Starts.raise(directory);
+            starts = Starts.raise(directory, level);
         }
         if (starts.isOutdated()) {
             setAllAside(aside, directory, Cause.OUTDATED, OUTDATED_REASON);
             starts.renew();
         }
         return starts;
-    }
-
-    /** For a node that knows others. */
-    public static Starts countStart(Path directory, StoreRoom room) throws IOException {
-        return countStart(directory, room, false);
     }
 
     private static boolean isMarkedReplica(Path kept) {

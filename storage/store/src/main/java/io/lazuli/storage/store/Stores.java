@@ -3,6 +3,7 @@ package io.lazuli.storage.store;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import java.security.SecureRandom;
@@ -54,7 +55,7 @@ public final class Stores implements AutoCloseable {
     public static Stores start(
             ActorSystem<?> system, StoreSettings settings, Optional<StoreNode> storeNode, Supplier<Map<Integer, Set<NodeId>>> whole) {
         LiveLeaderBoard board = new LiveLeaderBoard();
-        RoutedRowStore rowStore = new RoutedRowStore(routes(board, storeNode), settings);
+        RoutedRowStore rowStore = new RoutedRowStore(routes(board, storeNode), settings, FormatLevels.of(system));
         Optional<LeaderBoardActor.Announcer> announcer = storeNode.map(node -> new LeaderBoardActor.Announcer(
                 node,
                 spawn(system, StoreGate.create(node), "lazuli-store-gate"),
@@ -99,7 +100,7 @@ public final class Stores implements AutoCloseable {
      * or has too many checkpoints, and below {@link FormatLevel#BACKUPS}.
      */
     public CompletionStage<RowCheckpoint> checkpoint() {
-        if (FormatLevel.current() < FormatLevel.BACKUPS) {
+        if (!rowStore.formatLevel().hasReached(FormatLevel.BACKUPS)) {
             return CompletableFuture.failedFuture(new StoreUnavailableException(
                     "not all nodes run this version of Lazuli yet, or the cloud has just started", true));
         }
@@ -130,7 +131,7 @@ public final class Stores implements AutoCloseable {
      * Fails with {@link RetirementRefusedException} if that would lose data or leave a group without a majority.
      */
     public CompletionStage<Void> retire(Retirement wish) {
-        if (FormatLevel.current() < FormatLevel.SELF_HEALING) {
+        if (!rowStore.formatLevel().hasReached(FormatLevel.SELF_HEALING)) {
             return refused("not all nodes run this version of Lazuli yet, or the cloud has just started. Upgrade all, then try again");
         }
         Retirements retirements = new Retirements(rowStore);

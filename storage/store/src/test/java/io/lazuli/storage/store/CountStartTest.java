@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.ChecksummedText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ class CountStartTest {
     void replicasThatAFormerStartLeftInUseThoughTheyAreOutdatedOpenNoMore() throws IOException {
         Files.createDirectory(directory.resolve("group-2"));
         Files.writeString(directory.resolve("starts"), "5 3 1 77\n");
-        assertFalse(StoreNode.countStart(directory, StoreRoom.unlimited()).isOutdated());
+        assertFalse(StoreNode.countStart(directory, StoreRoom.unlimited(), new FormatLevel(), false).isOutdated());
         assertFalse(Files.exists(directory.resolve("group-2")));
         assertTrue(Files.exists(directory.resolve("outdated-2")));
         assertNotEquals("5", own()[0], "to its peers it is another store now");
@@ -36,7 +37,7 @@ class CountStartTest {
     @Test
     void aDiskWithoutAnyRoomGetsThatOfTheBallastFirst() throws IOException {
         Path ballast = Files.write(directory.resolve(Ballast.FILE), new byte[1]);
-        StoreNode.countStart(directory, new StoreRoom(() -> 0, 1 << 20));
+        StoreNode.countStart(directory, new StoreRoom(() -> 0, 1 << 20), new FormatLevel(), false);
         assertFalse(Files.exists(ballast));
     }
 
@@ -44,7 +45,7 @@ class CountStartTest {
     void otherReplicasStay() throws IOException {
         Files.createDirectory(directory.resolve("group-2"));
         Files.writeString(directory.resolve("starts"), "5 3 0 77\n");
-        StoreNode.countStart(directory, StoreRoom.unlimited());
+        StoreNode.countStart(directory, StoreRoom.unlimited(), new FormatLevel(), false);
         assertTrue(Files.exists(directory.resolve("group-2")));
         assertEquals("5", own()[0]);
         assertEquals("4", own()[1]);

@@ -60,9 +60,8 @@ class DamageTest {
     private TestCloud cloud;
 
     @BeforeEach
-    void useAllForms() {
+    void printSeed() {
         System.out.println("DamageTest: -Dlazuli.seed=" + seed);
-        FormatLevel.learn(FormatLevel.INTEGRITY);
     }
 
     @AfterEach
@@ -96,7 +95,7 @@ class DamageTest {
         StoreNode node;
         try (RaftHost host = RaftPorts.start(RaftCluster.settings(ports.get(1), ""), Starts.untold())) {
             try {
-                StoreNode.countStart(store, StoreRoom.unlimited(), true);
+                StoreNode.countStart(store, StoreRoom.unlimited(), cloud.level, true);
                 node = StoreNode.start(TestSettings.defaults(), new NodeId("node-1"), host.self().address(), store, false,
                         host::open, StoreRoom.unlimited(), true);
             } catch (DamagedFileException refusal) {
@@ -320,6 +319,7 @@ class DamageTest {
 
     private void start(int nodes, String overrides) throws IOException {
         cloud = new TestCloud(root, ONE_GROUP + overrides);
+        cloud.level.learn(FormatLevel.INTEGRITY);
         for (int number = 1; number <= nodes; number++) {
             ports.put(number, Integer.valueOf(cloud.startStorage(number).storage().self().address().split(":")[1]));
         }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FormatKeeperTest {
 
-    private static final int LEVEL = FormatLevel.current();
+    private static final int LEVEL = FormatLevel.UNDERSTOOD.lowest();
     private static final FormatRange OLD = new FormatRange(LEVEL, LEVEL);
     private static final FormatRange NEW = new FormatRange(LEVEL, LEVEL + 1);
 

@@ -35,8 +35,8 @@ class GrowingCloudTest {
 
     @BeforeEach
     void startThreeNodes() throws Exception {
-        FormatLevel.learn(FormatLevel.UNDERSTOOD.highest());
         cloud = new TestCloud(root, "lazuli.store.max-groups = " + GROUPS);
+        cloud.level.learn(FormatLevel.UNDERSTOOD.highest());
         for (int number = 1; number <= 3; number++) {
             cloud.startStorage(number);
         }

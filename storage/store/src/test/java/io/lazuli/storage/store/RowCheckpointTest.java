@@ -83,8 +83,8 @@ class RowCheckpointTest {
     }
 
     private void start() throws Exception {
-        FormatLevel.learn(FormatLevel.BACKUPS);
         cloud = new TestCloud(root, "");
+        cloud.level.learn(FormatLevel.BACKUPS);
         for (int number = 1; number <= 3; number++) {
             cloud.startStorage(number);
         }

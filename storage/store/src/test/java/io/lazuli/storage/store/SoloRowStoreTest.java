@@ -3,6 +3,7 @@ package io.lazuli.storage.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ class SoloRowStoreTest extends RowStoreContract {
                         return node.replica(group);
                     }
                 },
-                settings);
+                settings, new FormatLevel());
     }
 
     @AfterEach

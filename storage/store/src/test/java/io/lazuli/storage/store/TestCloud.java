@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
@@ -27,6 +28,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.BootstrapSetup;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.MemberStatus;
@@ -48,6 +51,8 @@ final class TestCloud implements AutoCloseable {
     private final Config raftConfig;
     private final List<Node> nodes = new ArrayList<>();
     private final Map<NodeId, Address> stopped = new HashMap<>();
+    /** One for all nodes, which do not watch the level here. */
+    final FormatLevel level = new FormatLevel();
     private FormatRange announced = FormatLevel.UNDERSTOOD;
 
     /** One node, alive or stopped. */
@@ -176,7 +181,7 @@ final class TestCloud implements AutoCloseable {
         Optional<StoreNode> storeNode = Optional.empty();
         if (storage) {
             DurableFiles.ensureDirectory(directory(number));
-            Starts starts = StoreNode.countStart(directory(number), StoreRoom.unlimited());
+            Starts starts = StoreNode.countStart(directory(number), StoreRoom.unlimited(), level, false);
             RaftHost host = RaftPorts.start(RaftSettings.of(raftConfig, "test", "127.0.0.1", raftPort), starts);
             raft = Optional.of(host);
             storeNode = Optional.of(StoreNode.start(settings, id, host.self().address(), directory(number), nodes.isEmpty(), host::open));
@@ -212,7 +217,8 @@ final class TestCloud implements AutoCloseable {
                 }""")
                 .withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(roles))
                 .withFallback(ConfigFactory.load());
-        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "test", config);
+        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "test",
+                ActorSystemSetup.create(BootstrapSetup.create(config), FormatLevels.setup(level)));
         Optional<StoreNode> replicas = storeNode;
         Stores stores = Stores.start(system, settings, replicas, () -> replicas.map(TestCloud::allBytes).orElse(Map.of()));
         Node node = new Node(id, raft, storeNode, system, stores);

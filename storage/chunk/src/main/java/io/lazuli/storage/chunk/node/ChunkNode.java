@@ -1,6 +1,7 @@
 package io.lazuli.storage.chunk.node;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.ChunkNodeStatus;
@@ -40,14 +41,14 @@ public final class ChunkNode implements AutoCloseable {
      * @param port 0 for any free one
      * @param chunks given away; closed with this, or if the port cannot be opened
      */
-    public static ChunkNode start(ChunkSettings settings, String cloudName, NodeId node, String host, int port, LocalChunks chunks,
-            Clock clock) throws IOException {
+    public static ChunkNode start(ChunkSettings settings, String cloudName, FormatLevel level, NodeId node, String host, int port,
+            LocalChunks chunks, Clock clock) throws IOException {
         LocalNode local = new LocalNode(node, chunks, settings.replication().clockLimits(), clock);
         PooledBuffers served = new PooledBuffers(
                 settings.transport().maxServedBytes(), settings.maxWaitingForBuffers(), settings.bufferTimeoutMillis());
         CallTimer timer = new CallTimer();
         try {
-            ChunkServer server = ChunkServer.start(host, port, cloudName, local, served, settings.transport(), timer);
+            ChunkServer server = ChunkServer.start(host, port, cloudName, level, local, served, settings.transport(), timer);
             return new ChunkNode(local, chunks, served, timer, server);
         } catch (IOException | RuntimeException e) {
             timer.close();

@@ -1,6 +1,8 @@
 package io.lazuli.storage.chunk.node;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.ChunkStore;
 import io.lazuli.storage.chunk.ChunkUpkeep;
@@ -38,12 +40,13 @@ public final class Chunks implements AutoCloseable {
     private final Supplier<StorageNodes> look;
 
     Chunks(
-            ChunkSettings settings, String cloudName, NodeId self, Optional<ChunkNode> chunkNode, Supplier<StorageNodes> look, Clock clock) {
+            ChunkSettings settings, String cloudName, FormatLevel level, NodeId self, Optional<ChunkNode> chunkNode,
+            Supplier<StorageNodes> look, Clock clock) {
         this.look = look;
         buffers = settings.buffers();
         Optional<LocalNode> own = chunkNode.map(ChunkNode::local);
         peers = new Peers(own.map(local -> local), (node, address) ->
-                new RemoteNode(node, address, cloudName, self, settings.transport(), timer, clock));
+                new RemoteNode(node, address, cloudName, level, self, settings.transport(), timer, clock));
         custody = chunkNode.map(node -> new Custody(
                 node.local(), peers, node.served(), settings.replication(), settings.transport().upkeepTimeoutMillis(), clock));
         store = new ReplicatedChunkStore(
@@ -59,7 +62,8 @@ public final class Chunks implements AutoCloseable {
     public static Chunks start(
             ActorSystem<?> system, ChunkSettings settings, String cloudName, NodeId self, LeaderBoard board, Optional<ChunkNode> chunkNode,
             Clock clock) {
-        return new Chunks(settings, cloudName, self, chunkNode, () -> ClusterNodes.look(system, board), clock);
+        return new Chunks(
+                settings, cloudName, FormatLevels.of(system), self, chunkNode, () -> ClusterNodes.look(system, board), clock);
     }
 
     public ChunkStore store() {

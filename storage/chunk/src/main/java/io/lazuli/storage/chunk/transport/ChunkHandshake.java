@@ -1,5 +1,6 @@
 package io.lazuli.storage.chunk.transport;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.Greeting;
 import io.lazuli.kernel.NodeId;
 import java.io.ByteArrayOutputStream;
@@ -13,8 +14,8 @@ final class ChunkHandshake {
 
     private ChunkHandshake() {}
 
-    static byte[] encode(String cloudName, NodeId self) {
-        return Greeting.encode(PROTOCOL, cloudName, self.value());
+    static byte[] encode(String cloudName, FormatLevel level, NodeId self) {
+        return Greeting.encode(PROTOCOL, cloudName, level, self.value());
     }
 
     /** Takes no byte more than the handshake has, and stops at the first that is wrong. */
@@ -33,8 +34,8 @@ final class ChunkHandshake {
     }
 
     /** Refuses a node of a version that cannot work beside this one. */
-    static void requireTogether(Greeting other) throws ProtocolViolation {
-        Optional<String> refusal = other.refusal();
+    static void requireTogether(Greeting other, FormatLevel level) throws ProtocolViolation {
+        Optional<String> refusal = other.refusal(level);
         if (refusal.isPresent()) {
             throw new ProtocolViolation(refusal.get());
         }

@@ -1,5 +1,6 @@
 package io.lazuli.storage.chunk.transport;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.NodeChunks;
@@ -39,7 +40,8 @@ public final class ChunkServer implements AutoCloseable {
      * @param sweeps one at a time on a node, because of the memory that its filter takes
      */
     record ServerContext(
-            String cloudName, NodeChunks chunks, ChunkBuffers buffers, TransportSettings settings, CallTimer timer, Semaphore sweeps) {
+            String cloudName, FormatLevel level, NodeChunks chunks, ChunkBuffers buffers, TransportSettings settings,
+            CallTimer timer, Semaphore sweeps) {
 
         NodeId self() {
             return chunks.node();
@@ -58,8 +60,8 @@ public final class ChunkServer implements AutoCloseable {
      * @param buffers for chunks that are received or sent; none of whose holders waits for another node
      */
     public static ChunkServer start(
-            String host, int port, String cloudName, NodeChunks chunks, ChunkBuffers buffers, TransportSettings settings, CallTimer timer)
-            throws IOException {
+            String host, int port, String cloudName, FormatLevel level, NodeChunks chunks, ChunkBuffers buffers,
+            TransportSettings settings, CallTimer timer) throws IOException {
         ServerSocketChannel channel = ServerSocketChannel.open();
         try {
             channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
@@ -69,7 +71,7 @@ public final class ChunkServer implements AutoCloseable {
             throw e;
         }
         ChunkServer started = new ChunkServer(
-                channel, new ServerContext(cloudName, chunks, buffers, settings, timer, new Semaphore(1)));
+                channel, new ServerContext(cloudName, level, chunks, buffers, settings, timer, new Semaphore(1)));
         Thread.ofVirtual().name("lazuli-chunk-port").start(started::accept);
         timer.every(WATCH_INTERVAL_MILLIS, () -> started.connections.forEach(InboundConnection::endIfStalled));
         return started;

@@ -84,8 +84,8 @@ final class InboundConnection {
             onHandshake.run();
             FrameOutput output = new FrameOutput(channel);
             // Also to a node that is refused, which then knows why.
-            output.writeRaw(ChunkHandshake.encode(context.cloudName(), context.self()));
-            ChunkHandshake.requireTogether(caller);
+            output.writeRaw(ChunkHandshake.encode(context.cloudName(), context.level(), context.self()));
+            ChunkHandshake.requireTogether(caller, context.level());
             Thread.ofVirtual().name("lazuli-chunk-replies").start(() -> writeReplies(output));
             while (true) {
                 readRequest();

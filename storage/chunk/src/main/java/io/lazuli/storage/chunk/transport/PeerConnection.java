@@ -147,11 +147,11 @@ final class PeerConnection {
                     context.settings().connectTimeoutMillis(), () -> end(new PeerUnreachableException(node, "no connection in time")));
             opened.connect(new InetSocketAddress(address.getHostString(), address.getPort()));
             FrameOutput output = new FrameOutput(opened);
-            output.writeRaw(ChunkHandshake.encode(context.cloudName(), context.self()));
+            output.writeRaw(ChunkHandshake.encode(context.cloudName(), context.level(), context.self()));
             FrameInput received = new FrameInput(opened);
             Greeting there = ChunkHandshake.read(received, context.cloudName());
             deadline.cancel(false);
-            ChunkHandshake.requireTogether(there);
+            ChunkHandshake.requireTogether(there, context.level());
             if (!there.sender().equals(node.value())) {
                 throw new ProtocolViolation("node " + there.sender() + " answers at the address of node " + node);
             }

@@ -1,6 +1,7 @@
 package io.lazuli.storage.chunk.transport;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.chunk.Lane;
@@ -42,7 +43,8 @@ final class PeerLink implements AutoCloseable {
     private boolean closed;
 
     /** What all links of a node share. */
-    record LinkContext(String cloudName, NodeId self, TransportSettings settings, CallTimer timer, Clock clock) {}
+    record LinkContext(
+            String cloudName, FormatLevel level, NodeId self, TransportSettings settings, CallTimer timer, Clock clock) {}
 
     PeerLink(NodeId node, InetSocketAddress address, Lane lane, LinkContext context) {
         this.node = node;

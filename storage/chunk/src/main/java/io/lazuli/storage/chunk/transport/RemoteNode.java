@@ -1,6 +1,7 @@
 package io.lazuli.storage.chunk.transport;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkBuffer;
@@ -34,11 +35,12 @@ public final class RemoteNode implements NodeChunks, AutoCloseable {
     }
 
     public RemoteNode(
-            NodeId node, InetSocketAddress address, String cloudName, NodeId self, TransportSettings settings, CallTimer timer, Clock clock) {
+            NodeId node, InetSocketAddress address, String cloudName, FormatLevel level, NodeId self, TransportSettings settings,
+            CallTimer timer, Clock clock) {
         this.node = node;
         this.address = address;
         this.settings = settings;
-        PeerLink.LinkContext context = new PeerLink.LinkContext(cloudName, self, settings, timer, clock);
+        PeerLink.LinkContext context = new PeerLink.LinkContext(cloudName, level, self, settings, timer, clock);
         for (Lane lane : Lane.values()) {
             links.put(lane, new PeerLink(node, address, lane, context));
         }

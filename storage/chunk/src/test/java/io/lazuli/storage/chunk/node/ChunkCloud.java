@@ -3,6 +3,7 @@ package io.lazuli.storage.chunk.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.chunk.ChunkId;
@@ -132,7 +133,7 @@ final class ChunkCloud implements AutoCloseable {
         while (true) {
             LocalChunks local = opening.open();
             try {
-                return new Opened(ChunkNode.start(settings, NAME, id, "127.0.0.1", port, local, clock), local);
+                return new Opened(ChunkNode.start(settings, NAME, new FormatLevel(), id, "127.0.0.1", port, local, clock), local);
             } catch (IOException taken) {
                 if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS)) {
                     throw taken;
@@ -252,7 +253,7 @@ final class ChunkCloud implements AutoCloseable {
     }
 
     private Chunks start(NodeId id, Optional<ChunkNode> chunkNode, Clock clock) {
-        return new Chunks(settings, NAME, id, chunkNode, () -> known, clock);
+        return new Chunks(settings, NAME, new FormatLevel(), id, chunkNode, () -> known, clock);
     }
 
     /** From now on the node's clock is so much ahead of the others'. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.storage.chunk.BucketDigest;
@@ -54,6 +55,7 @@ import org.junit.jupiter.api.Test;
 class ChunkStrangersTest {
 
     private static final NodeId SERVER = new NodeId("server");
+    private static final FormatLevel LEVEL = new FormatLevel();
     private static final NodeId CLIENT = new NodeId("client");
 
     private final CallTimer timer = new CallTimer();
@@ -125,7 +127,7 @@ class ChunkStrangersTest {
                 lazuli.chunk.transport { max-connections = 8, max-in-flight-bytes = 4 MiB, write-timeout = 60 s, read-timeout = 60 s,
                   upkeep-timeout = 60 s, connect-timeout = 20 s }
                 """).withFallback(ConfigFactory.parseResources("reference.conf")).resolve()).under("lazuli.chunk.transport"));
-        server = ChunkServer.start("127.0.0.1", 0, "ours", chunks, buffers, settings, timer);
+        server = ChunkServer.start("127.0.0.1", 0, "ours", LEVEL, chunks, buffers, settings, timer);
         client = client(SERVER, "ours", server.port());
     }
 
@@ -139,7 +141,8 @@ class ChunkStrangersTest {
 
     private RemoteNode client(NodeId expected, String cloud, int port) {
         return new RemoteNode(
-                expected, InetSocketAddress.createUnresolved("127.0.0.1", port), cloud, CLIENT, settings, timer, Clock.system());
+                expected, InetSocketAddress.createUnresolved("127.0.0.1", port), cloud, LEVEL, CLIENT, settings,
+                timer, Clock.system());
     }
 
     private static <T> T await(CompletionStage<T> stage) throws Exception {
@@ -171,7 +174,7 @@ class ChunkStrangersTest {
 
     private static byte[] afterHandshake(byte[] rest) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.writeBytes(ChunkHandshake.encode("ours", CLIENT));
+        bytes.writeBytes(ChunkHandshake.encode("ours", LEVEL, CLIENT));
         bytes.writeBytes(rest);
         return bytes.toByteArray();
     }
@@ -201,7 +204,7 @@ class ChunkStrangersTest {
 
     /** As of a version that can take part in clouds of the next level only, and is in one. */
     private static byte[] greetingOfNextLevel(NodeId sender) {
-        byte[] greeting = ChunkHandshake.encode("ours", sender);
+        byte[] greeting = ChunkHandshake.encode("ours", LEVEL, sender);
         for (int field = 0; field < 3; field++) {
             greeting[8 + 2 * field]++;
         }
@@ -213,7 +216,7 @@ class ChunkStrangersTest {
         try (Socket socket = new Socket("127.0.0.1", server.port())) {
             socket.setSoTimeout(60_000);
             socket.getOutputStream().write(greetingOfNextLevel(CLIENT));
-            assertArrayEquals(ChunkHandshake.encode("ours", SERVER), socket.getInputStream().readAllBytes());
+            assertArrayEquals(ChunkHandshake.encode("ours", LEVEL, SERVER), socket.getInputStream().readAllBytes());
         }
         assertServes();
     }
@@ -238,9 +241,9 @@ class ChunkStrangersTest {
 
     @Test
     void aNodeOfAnotherCloudOrVersionIsDisconnected() throws Exception {
-        assertHangsUpOn(ChunkHandshake.encode("theirs", CLIENT));
-        assertHangsUpOn(ChunkHandshake.encode("our", CLIENT));
-        byte[] version = ChunkHandshake.encode("ours", CLIENT);
+        assertHangsUpOn(ChunkHandshake.encode("theirs", LEVEL, CLIENT));
+        assertHangsUpOn(ChunkHandshake.encode("our", LEVEL, CLIENT));
+        byte[] version = ChunkHandshake.encode("ours", LEVEL, CLIENT);
         version[4]++;
         assertHangsUpOn(version);
         assertHangsUpOn(new byte[] {'L', 'Z', 'C', 'H', 1, 4, 'o', 'u', 'r', 's', 1, 'x'});
@@ -286,7 +289,7 @@ class ChunkStrangersTest {
         List<Socket> sockets = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
             Socket socket = new Socket("127.0.0.1", server.port());
-            socket.getOutputStream().write(ChunkHandshake.encode("ours", CLIENT));
+            socket.getOutputStream().write(ChunkHandshake.encode("ours", LEVEL, CLIENT));
             assertEquals('L', socket.getInputStream().read());
             sockets.add(socket);
         }
@@ -368,7 +371,7 @@ class ChunkStrangersTest {
         long start = System.nanoTime();
         while (true) {
             try {
-                return ChunkServer.start("127.0.0.1", port, "ours", chunks, buffers, settings, timer);
+                return ChunkServer.start("127.0.0.1", port, "ours", LEVEL, chunks, buffers, settings, timer);
             } catch (BindException taken) {
                 if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(60)) {
                     throw taken;
@@ -396,13 +399,13 @@ class ChunkStrangersTest {
             CompletionStage<ChunkPart> reading = there.read(new ChunkId(0, 1, 2, 3), 0, 100, buffers, Lane.READS, timeoutMillis);
             try (Socket socket = stopping.accept()) {
                 socket.setSoTimeout((int) timeoutMillis);
-                byte[] handshake = ChunkHandshake.encode("ours", CLIENT);
+                byte[] handshake = ChunkHandshake.encode("ours", LEVEL, CLIENT);
                 byte[] hello = socket.getInputStream().readNBytes(handshake.length);
                 if (hello.length < handshake.length) {
                     return false;
                 }
                 assertArrayEquals(handshake, hello);
-                socket.getOutputStream().write(ChunkHandshake.encode("ours", SERVER));
+                socket.getOutputStream().write(ChunkHandshake.encode("ours", LEVEL, SERVER));
                 byte[] question = socket.getInputStream().readNBytes(9 + Bodies.CHUNK_ID_BYTES + 8);
                 if (question.length < 9 + Bodies.CHUNK_ID_BYTES + 8 || reading.toCompletableFuture().isDone()) {
                     return false;

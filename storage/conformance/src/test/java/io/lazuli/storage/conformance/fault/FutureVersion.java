@@ -44,7 +44,9 @@ final class FutureVersion {
         int lowest = FormatLevel.UNDERSTOOD.lowest();
         change(checkout, sources, LEVELS,
                 "FormatRange(" + lowest + ", " + FormatLevel.UNDERSTOOD.highest() + ")",
-                "FormatRange(" + lowest + ", " + LEVEL + ")");
+                "FormatRange(" + lowest + ", " + LEVEL + ")",
+                "public void learn(int level) {",
+                "public static volatile int learned; public void learn(int level) { learned = Math.max(learned, level);");
         change(checkout, sources, STORE + "LeaderBoardActor.java",
                 "record Leadership(int group, long term, int voters, List<String> nodes)",
                 "record Leadership(int group, long term, int voters, List<String> nodes, String added)",
@@ -52,7 +54,7 @@ final class FutureVersion {
                 "new Leadership(group, term, voters.size(), nodes, \"by the future\")");
         change(checkout, sources, STORE + "EntryFormat.java",
                 "target.put(BATCH)",
-                "target.put(io.lazuli.kernel.FormatLevel.current() >= " + LEVEL + " ? (byte) 99 : BATCH)",
+                "target.put(io.lazuli.kernel.FormatLevel.learned >= " + LEVEL + " ? (byte) 99 : BATCH)",
                 "case BATCH ->", "case BATCH, 99 ->");
         addClasses(distribution, compile(distribution.resolve("lib"), sources, directory.resolve("classes")));
         return distribution.resolve("bin/lazuli");

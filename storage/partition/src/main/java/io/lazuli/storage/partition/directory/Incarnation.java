@@ -33,7 +33,7 @@ final class Incarnation {
         this.partition = partition;
         this.needs = needs;
         this.epoch = opened.claim().epoch();
-        this.transactions = new TransactionCount(partition, needs.clock());
+        this.transactions = new TransactionCount(partition, needs.store().formatLevel(), needs.clock());
         this.beganNanos = needs.clock().nanos();
         this.durableAt = opened.claim().at();
         this.nextNumber = opened.nextNumber();

@@ -90,7 +90,7 @@ final class ServingQueue {
         this.state = new QueueState(settings.limits(), needs.random(), opened.header(), opened.progress());
         this.calls = new Calls<>(new QueueAnswers(), QueueRows.CALLS, opened.calls(), needs.clock()::nanos);
         this.turns = new Turns<>(QueuePartitionSettings.MAX_TURNS_IN_FLIGHT, settings.maxTurnRequests(), ENDING, TIMED_OUT, calls);
-        this.transactions = new TransactionCount(partition, needs.clock());
+        this.transactions = new TransactionCount(partition, needs.store().formatLevel(), needs.clock());
         this.lastRequestNanos = needs.clock().nanos();
     }
 

@@ -86,7 +86,7 @@ final class ServingRange {
         this.calls = new Calls<>(
                 new RangeAnswers(needs.logic()), RangeRows.calls(partition.name()), opened.calls(), needs.clock()::nanos);
         this.turns = new Turns<>(RangeSettings.MAX_TURNS_IN_FLIGHT, settings.maxTurnRequests(), ENDING, TIMED_OUT, calls);
-        this.transactions = new TransactionCount(partition, needs.clock());
+        this.transactions = new TransactionCount(partition, needs.store().formatLevel(), needs.clock());
         this.lastRequestNanos = needs.clock().nanos();
         this.reports = new LoadReports(partition.toString(), needs.reports(), settings.reportIntervalMillis(), lastRequestNanos);
     }

@@ -1,6 +1,7 @@
 package io.lazuli.storage.partition.routing;
 
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.Claim;
@@ -64,6 +65,11 @@ public final class FrontEndReads implements RowStore {
                     || unavailable.isDamaged();
             silent.ended(group, answered, System.nanoTime());
         });
+    }
+
+    @Override
+    public FormatLevel formatLevel() {
+        return store.formatLevel();
     }
 
     @Override

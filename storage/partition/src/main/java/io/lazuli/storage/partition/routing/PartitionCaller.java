@@ -2,6 +2,7 @@ package io.lazuli.storage.partition.routing;
 
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.writer.Calls;
@@ -44,6 +45,7 @@ public final class PartitionCaller {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionCaller.class);
 
     private final ActorSystem<?> system;
+    private final FormatLevel level;
     private final Places places = new Places();
     private final AtomicLong nextCall;
     private final Set<Asked<?, ?>> underWay = ConcurrentHashMap.newKeySet();
@@ -60,6 +62,7 @@ public final class PartitionCaller {
     public PartitionCaller(ActorSystem<?> system, Supplier<Map<Integer, UniqueAddress>> leaders,
             Supplier<StorageNodes> storageNodes, long firstCall) {
         this.system = system;
+        this.level = FormatLevels.of(system);
         this.nextCall = new AtomicLong(firstCall);
         // The front ends have stopped by then. A request in a region without a successor would delay the node's end by 9 s.
         CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseBeforeClusterShutdown(), "partition-calls", () -> {
@@ -90,7 +93,7 @@ public final class PartitionCaller {
 
     /** The name of a change, for all requests that are to make it. 0 as long as there are nodes that do not recognise it. */
     public long newCall() {
-        if (FormatLevel.current() < Calls.FORMAT_LEVEL) {
+        if (!level.hasReached(Calls.FORMAT_LEVEL)) {
             return 0;
         }
         long call = nextCall.getAndIncrement();

@@ -1,6 +1,7 @@
 package io.lazuli.storage.partition.writer;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.Increment;
@@ -16,16 +17,18 @@ public final class TransactionCount {
     private final String owner;
     private final String service;
     private final boolean metered;
+    private final FormatLevel level;
     private final Clock clock;
     private int writes;
     private int deletes;
 
-    public TransactionCount(PartitionId partition, Clock clock) {
+    public TransactionCount(PartitionId partition, FormatLevel level, Clock clock) {
         String name = partition.name();
         int numberAt = partition.kind() == PartitionKind.QUEUE || partition.kind().isRange() ? name.lastIndexOf('-') : -1;
         String account = numberAt < 0 ? name : name.substring(0, numberAt);
         this.owner = "account/" + account;
         this.metered = UsageCounter.isMetered(account);
+        this.level = level;
         this.clock = clock;
         this.service = switch (partition.kind()) {
             case ACCOUNT, QUEUE -> "queue";
@@ -36,7 +39,7 @@ public final class TransactionCount {
     }
 
     public void add(Transaction transaction) {
-        if (metered && UsageCounter.isCounting()) {
+        if (metered && UsageCounter.isCounting(level)) {
             switch (transaction) {
                 case WRITE -> writes++;
                 case DELETE -> deletes++;

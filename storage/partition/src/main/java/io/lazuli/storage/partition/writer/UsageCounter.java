@@ -22,8 +22,8 @@ public record UsageCounter(int hour, String owner, String meter, String resource
     private static final String SEPARATOR = "\0";
 
     /** Whether the cloud counts usage: not before all its nodes can. */
-    public static boolean isCounting() {
-        return FormatLevel.current() >= Counters.FORMAT_LEVEL;
+    public static boolean isCounting(FormatLevel level) {
+        return level.hasReached(Counters.FORMAT_LEVEL);
     }
 
     /** The cloud's own accounts are not metered. Only their names have a hyphen. */

@@ -3,7 +3,6 @@ package io.lazuli.storage.partition.directory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.directory.TableEntry.State;
@@ -11,7 +10,6 @@ import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.range.RangeReply;
 import io.lazuli.storage.partition.range.RangeReport;
 import io.lazuli.storage.partition.range.RangeRequest;
-import io.lazuli.storage.partition.writer.Calls;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +75,6 @@ class TableDirectoryTest extends DirectoryTest {
 
     @Test
     void aCallThatIsRepeatedToTheNextOwnerGetsItsFirstAnswerOnceItIsFinished() {
-        FormatLevel.learn(Calls.FORMAT_LEVEL);
         directory.tell(new TableDirectoryRequest.CreateTable(ENTITY, "orders", probe.ref(), 1));
         ranges.expectMessageClass(RangeRequest.Initialize.class);
         respawn();

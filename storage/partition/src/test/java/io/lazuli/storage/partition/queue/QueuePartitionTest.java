@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.storage.model.PartitionId;
@@ -15,7 +14,6 @@ import io.lazuli.storage.partition.ActorTest;
 import io.lazuli.storage.partition.MemoryRowStore;
 import io.lazuli.storage.partition.queue.QueueService.MessageDraft;
 import io.lazuli.storage.partition.queue.QueueService.QueueMessage;
-import io.lazuli.storage.store.Counters;
 import io.lazuli.storage.store.Increment;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +25,6 @@ import java.util.Random;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,11 +37,6 @@ class QueuePartitionTest extends ActorTest {
     private final MemoryRowStore store = new MemoryRowStore();
     private final ManualClock clock = new ManualClock(1_000_000);
     private TestProbe<QueueReply> probe;
-
-    @BeforeAll
-    static void reachTheLevelThatKeepsAnswers() {
-        FormatLevel.learn(Counters.FORMAT_LEVEL);
-    }
 
     @BeforeEach
     void newProbe() {

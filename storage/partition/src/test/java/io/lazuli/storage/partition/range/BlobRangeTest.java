@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.ActorTest;
@@ -20,7 +19,6 @@ import io.lazuli.storage.partition.blob.BlobRows;
 import io.lazuli.storage.partition.blob.BlockRef;
 import io.lazuli.storage.partition.blob.NewContent;
 import io.lazuli.storage.partition.range.RangeHeader.State;
-import io.lazuli.storage.partition.writer.Calls;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowRange;
 import java.nio.ByteBuffer;
@@ -111,7 +109,6 @@ class BlobRangeTest extends ActorTest {
 
     @Test
     void aChangeThatIsRepeatedToTheSuccessorOfItsWriterGetsItsFirstAnswer() {
-        FormatLevel.learn(Calls.FORMAT_LEVEL);
         RangeRequest.Change call = new RangeRequest.Change(FIRST.toString(), new BlobCommand.PutBlockBlob("once", DRAFT,
                 new NewContent.Inline(new byte[3]), BlobConditions.NONE, AccountRules.NONE), ranges.probe.ref(), 1);
         RangeReply first = ask(live(), call);

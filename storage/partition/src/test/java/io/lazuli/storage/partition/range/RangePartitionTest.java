@@ -13,14 +13,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.ActorTest;
 import io.lazuli.storage.partition.format.Ticks;
 import io.lazuli.storage.partition.table.EntityLimits;
 import io.lazuli.storage.partition.table.EntityWrite;
 import io.lazuli.storage.partition.table.EntityWrite.Kind;
-import io.lazuli.storage.partition.writer.Calls;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +56,6 @@ class RangePartitionTest extends ActorTest {
 
     @Test
     void aCallThatIsRepeatedToTheSuccessorOfItsWriterGetsItsFirstAnswer() {
-        FormatLevel.learn(Calls.FORMAT_LEVEL);
         RangeRequest.Write call = new RangeRequest.Write(
                 FIRST.toString(), List.of(insert("p", "a", "1"), insert("p", "b", "1")), ranges.probe.ref(), 1);
         RangeReply first = ranges.ask(ranges.live(""), call);

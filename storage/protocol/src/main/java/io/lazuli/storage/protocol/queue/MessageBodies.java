@@ -1,6 +1,5 @@
 package io.lazuli.storage.protocol.queue;
 
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.HttpDates;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
@@ -39,10 +38,10 @@ final class MessageBodies {
         return new MessageDraft(text, timeToLiveMillis, visibilityTimeoutMillis, error(message));
     }
 
-    /** Ours, for poison messages. It is ignored while a node might be unable to read it. */
+    /** Ours, for poison messages. */
     private static String error(XmlElement message) {
         XmlElement error = message.child("LazuliError");
-        if (error == null || FormatLevel.current() < FormatLevel.ROLE_STATE) {
+        if (error == null) {
             return "";
         }
         if (error.textLengthBytes() > MAX_ERROR_BYTES) {

@@ -55,6 +55,7 @@ final class GroupMachine implements StateMachine {
 
     private final int group;
     private final RaftStateMachine machine;
+    private final FormatLevel level;
     private final ReplicaStorage storage;
     private final TermHistory terms = new TermHistory();
     private final Events events;
@@ -62,7 +63,8 @@ final class GroupMachine implements StateMachine {
     private volatile long term;
     private volatile long bytesSinceSnapshot;
 
-    GroupMachine(int group, RaftStateMachine machine, ReplicaStorage storage, Events events) {
+    GroupMachine(int group, RaftStateMachine machine, ReplicaStorage storage, FormatLevel level, Events events) {
+        this.level = level;
         this.group = group;
         this.machine = machine;
         this.storage = storage;
@@ -150,7 +152,7 @@ final class GroupMachine implements StateMachine {
             DurableFiles.replace(root.resolve(APPLIED_INDEX_FILE), Long.toString(machine.appliedIndex()));
             List<String> files = new ArrayList<>(filesBelow(root, state));
             files.add(APPLIED_INDEX_FILE);
-            if (FormatLevel.current() >= FormatLevel.INTEGRITY) {
+            if (level.hasReached(FormatLevel.INTEGRITY)) {
                 SnapshotSeal.write(root, writer.getCurrentMeta(), machine.appliedIndex(), terms.positions());
                 files.add(SnapshotSeal.FILE);
             }

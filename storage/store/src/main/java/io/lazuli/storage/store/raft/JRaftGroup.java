@@ -75,7 +75,7 @@ final class JRaftGroup implements RaftGroup {
         this.onClosed = onClosed;
         this.options = GroupOptions.of(settings, transport, initialPeers, dir);
         this.storage = new ReplicaStorage(dir, options, transport.self(), stateMachine, mark);
-        this.machine = new GroupMachine(group, stateMachine, storage, new Events());
+        this.machine = new GroupMachine(group, stateMachine, storage, transport.formatLevel(), new Events());
         options.setServiceFactory(storage);
         options.setFsm(machine);
         this.node = new NodeImpl(groupId(group), new PeerId(transport.self(), incarnation));

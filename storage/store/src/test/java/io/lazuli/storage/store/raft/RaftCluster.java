@@ -1,6 +1,7 @@
 package io.lazuli.storage.store.raft;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.Greeting;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
 import io.lazuli.storage.store.raft.RaftGroup.RaftStatus;
@@ -274,7 +275,7 @@ public final class RaftCluster implements AutoCloseable {
         /** A newer connection that says to be of the same peer makes this replica end the older one. */
         void breakConnectionFrom(Replica other) throws IOException {
             try (Socket socket = new Socket("127.0.0.1", port)) {
-                socket.getOutputStream().write(Greeting.encode("LZRF", "test", other.peer().address()));
+                socket.getOutputStream().write(Greeting.encode("LZRF", "test", new FormatLevel(), other.peer().address()));
                 if (socket.getInputStream().read() != 'L') {
                     throw new AssertionError("no handshake");
                 }

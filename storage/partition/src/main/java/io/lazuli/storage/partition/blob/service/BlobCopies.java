@@ -2,7 +2,6 @@ package io.lazuli.storage.partition.blob.service;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
@@ -28,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,6 +74,7 @@ final class BlobCopies {
     private final SharedContents shared;
     private final OutsideSources outside;
     private final BlobServiceSettings settings;
+    private final IntSupplier formatLevel;
     private final Executor working;
     private final Clock clock;
     private final Set<String> known = new HashSet<>();
@@ -82,7 +83,8 @@ final class BlobCopies {
     private int smallUnderWay;
 
     BlobCopies(PartitionedBlobService service, SharedContents shared, OutsideSources outside, BlobServiceSettings settings,
-            Executor working, Clock clock) {
+            IntSupplier formatLevel, Executor working, Clock clock) {
+        this.formatLevel = formatLevel;
         this.service = service;
         this.shared = shared;
         this.outside = outside;
@@ -116,7 +118,7 @@ final class BlobCopies {
     /** From outside of this cloud. */
     CompletionStage<BlobReply.Done> begin(String account, String container, String blob, BlobDraft draft, CopyOrigin.Elsewhere source,
             SourceKind told, String sourceUrl, BlobConditions conditions, AccountRules rules) {
-        SourceKind made = told.atLevel(FormatLevel.current());
+        SourceKind made = told.atLevel(formatLevel.getAsInt());
         BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, source.lengthBytes(), source, made.sequenceNumber());
         return begin(account, container, new BlobCommand.BeginCopy(blob, draft, made.kind(), copied, conditions, rules));
     }

@@ -82,7 +82,8 @@ public final class PartitionedBlobService implements BlobService {
         this.rules = new AccountRulesCache(needs.directory::properties, settings.rulesMaxAgeMillis(), needs.clock);
         this.garbageGraceMillis = settings.garbageGraceMillis();
         SharedContents shared = new SharedContents(states, needs.ranges, settings.maxUnnamedMillis(), needs.clock);
-        this.copies = new BlobCopies(this, shared, needs.outside, settings, needs.working, needs.clock);
+        this.copies = new BlobCopies(
+                this, shared, needs.outside, settings, () -> needs.store.formatLevel().current(), needs.working, needs.clock);
     }
 
     /** The job that looks after all blobs, to run once in the cloud. */

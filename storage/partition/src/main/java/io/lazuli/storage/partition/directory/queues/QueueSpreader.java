@@ -138,7 +138,8 @@ public final class QueueSpreader {
     }
 
     private Behavior<Command> look() {
-        boolean may = FormatLevel.current() >= FormatLevel.SELF_HEALING && needs.mayMove().getAsBoolean();
+        boolean may = needs.store().formatLevel().hasReached(FormatLevel.SELF_HEALING)
+                && needs.mayMove().getAsBoolean();
         if (!passing && may && isDue()) {
             passing = true;
             even = true;

@@ -107,7 +107,7 @@ final class ServingAccount {
         this.durableAt = opened.claim().at();
         this.nextNumber = opened.nextNumber();
         this.calls = new Calls<>(new AccountAnswers(), DirectoryRows.CALLS, opened.calls(), System::nanoTime);
-        this.transactions = new TransactionCount(partition, needs.clock());
+        this.transactions = new TransactionCount(partition, needs.store().formatLevel(), needs.clock());
         this.lines = new OperationLines<>(
                 needs.settings().maxPendingRequests(), AccountPartitionSettings.MAX_UNFINISHED,
                 (request, error) -> calls.answer(request.call(), request.replyTo(), new AccountReply.Refused(error, true)));
@@ -225,7 +225,7 @@ final class ServingAccount {
             case AccountRequest.DeleteQueue delete -> ImportPlans.delete(rows.getLast().map(ImportRow::of), entry, queue);
             case AccountRequest.SetMetadata set -> DirectoryPlan.change(entry.map(e -> e.withMetadata(set.metadata())), queue);
             case AccountRequest.SetAccessPolicies set -> DirectoryPlan.change(entry.map(e -> e.withPolicies(set.policies())), queue);
-            case AccountRequest.MoveQueue move -> FormatLevel.current() < FormatLevel.SELF_HEALING
+            case AccountRequest.MoveQueue move -> !needs.store().formatLevel().hasReached(FormatLevel.SELF_HEALING)
                     ? DirectoryPlan.nothing()
                     : DirectoryPlan.move(entry, queue, PartitionId.parse(move.from()), nextNumber,
                             number -> newPartition(number, move.group()));

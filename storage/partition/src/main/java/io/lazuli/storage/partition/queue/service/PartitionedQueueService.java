@@ -1,5 +1,6 @@
 package io.lazuli.storage.partition.queue.service;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.model.StorageErrorCode;
@@ -56,10 +57,12 @@ public final class PartitionedQueueService implements QueueService {
     private final ActorRef<AccountRequest> accounts;
     private final Duration requestTimeout;
     private final PartitionCaller partitions;
+    private final FormatLevel level;
 
     /** @param maxRoutes queues whose partition is remembered */
     public PartitionedQueueService(RowStore store, ActorRef<QueueRequest> queues, ActorRef<AccountRequest> accounts,
             PartitionCaller partitions, Duration requestTimeout, int maxRoutes) {
+        this.level = store.formatLevel();
         this.directory = new Directory(store, this::resume);
         this.routes = new RouteCache(maxRoutes);
         this.queues = queues;
@@ -133,7 +136,10 @@ public final class PartitionedQueueService implements QueueService {
     @Override
     public CompletionStage<EnqueuedMessage> put(String account, String queue, MessageDraft draft) {
         long call = partitions.newCall();
-        return askQueue(account, queue, (id, replyTo) -> new QueueRequest.Put(id, draft, replyTo, call))
+        // The error of a poison message is dropped while a node might be unable to read it.
+        MessageDraft readable = level.hasReached(FormatLevel.ROLE_STATE) ? draft
+                : new MessageDraft(draft.text(), draft.timeToLiveMillis(), draft.visibilityTimeoutMillis());
+        return askQueue(account, queue, (id, replyTo) -> new QueueRequest.Put(id, readable, replyTo, call))
                 .thenApply(reply -> ((QueueReply.Enqueued) reply).message());
     }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.ActorTest;
@@ -17,7 +16,6 @@ import io.lazuli.storage.partition.queue.QueueReply;
 import io.lazuli.storage.partition.queue.QueueRequest;
 import io.lazuli.storage.partition.queue.QueueService.QueueEntry;
 import io.lazuli.storage.partition.queue.QueueService.QueueListing;
-import io.lazuli.storage.partition.writer.Calls;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +118,6 @@ class AccountPartitionTest extends ActorTest {
 
     @Test
     void aCallThatIsRepeatedToTheNextOwnerGetsItsFirstAnswerOnceItIsFinished() {
-        FormatLevel.learn(Calls.FORMAT_LEVEL);
         account.tell(new AccountRequest.CreateQueue(ENTITY, "orders", Map.of(), probe.ref(), 1));
         queues.expectMessageClass(QueueRequest.Initialize.class);
         for (int i = 0; i < 2; i++) {

@@ -1,5 +1,6 @@
 package io.lazuli.storage.store.raft.transport;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.Greeting;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
@@ -20,15 +21,15 @@ final class Handshake {
     private Handshake() {}
 
     /** @param outdated whether the receiver's start is older than one that the sender knows */
-    static Buffer encode(String cloudName, String selfAddress, StoreStart start, boolean outdated) {
+    static Buffer encode(String cloudName, FormatLevel level, String selfAddress, StoreStart start, boolean outdated) {
         ByteBuffer added = ByteBuffer.allocate(START_BYTES + 1 + start.formerLives().size() * Long.BYTES)
                 .putLong(start.store()).putLong(start.number()).putLong(start.life()).put((byte) (outdated ? 1 : 0));
         start.formerLives().forEach(added::putLong);
-        return Buffer.buffer(Greeting.encode(PROTOCOL, cloudName, selfAddress, added.array()));
+        return Buffer.buffer(Greeting.encode(PROTOCOL, cloudName, level, selfAddress, added.array()));
     }
 
     static Buffer encode(String cloudName, String selfAddress) {
-        return encode(cloudName, selfAddress, StoreStart.UNTOLD, false);
+        return encode(cloudName, new FormatLevel(), selfAddress, StoreStart.UNTOLD, false);
     }
 
     /**
@@ -69,8 +70,8 @@ final class Handshake {
     }
 
     /** Refuses a peer of a version that cannot work beside this one. */
-    static void requireTogether(Greeting peer) throws ProtocolViolation {
-        Optional<String> refusal = peer.refusal();
+    static void requireTogether(Greeting peer, FormatLevel level) throws ProtocolViolation {
+        Optional<String> refusal = peer.refusal(level);
         if (refusal.isPresent()) {
             throw new ProtocolViolation(refusal.get());
         }

@@ -265,7 +265,7 @@ final class PeerLink {
             socket.handler(this::received);
             socket.closeHandler(closed -> end("closed by the peer"));
             socket.exceptionHandler(failure -> end(failure.toString()));
-            socket.write(Handshake.encode(settings.cloudName(), selfAddress, told, false));
+            socket.write(Handshake.encode(settings.cloudName(), starts.formatLevel(), selfAddress, told, false));
             // The peer may never answer: a stopped process still accepts connections.
             attempt.orTimeout(settings.connectTimeoutMillis(), TimeUnit.MILLISECONDS).whenComplete((connected, failure) -> {
                 if (failure != null) {
@@ -286,7 +286,7 @@ final class PeerLink {
                 handshake.appendBuffer(chunk);
                 Optional<Greeting> greeting = Handshake.decode(handshake, settings.cloudName());
                 if (greeting.isPresent()) {
-                    Handshake.requireTogether(greeting.get());
+                    Handshake.requireTogether(greeting.get(), starts.formatLevel());
                     meet(greeting.get());
                 }
             } catch (ProtocolViolation e) {

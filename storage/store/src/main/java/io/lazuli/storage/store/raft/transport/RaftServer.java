@@ -281,8 +281,8 @@ final class RaftServer {
             handshake = null;
             boolean outdated = verdict == Starts.Verdict.OUTDATED;
             // Also to a peer that is refused, which then knows why.
-            socket.write(Handshake.encode(settings.cloudName(), selfAddress, starts.own(), outdated));
-            Handshake.requireTogether(peer);
+            socket.write(Handshake.encode(settings.cloudName(), starts.formatLevel(), selfAddress, starts.own(), outdated));
+            Handshake.requireTogether(peer, starts.formatLevel());
             if (outdated) {
                 throw new ProtocolViolation(peer.sender() + " runs on an older copy of its store");
             }

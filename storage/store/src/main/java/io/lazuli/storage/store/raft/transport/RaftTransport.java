@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NameCache;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -163,6 +164,11 @@ public final class RaftTransport implements AutoCloseable {
             log.warn("that this store is an older copy cannot be written down", e);
             return true;
         }
+    }
+
+    /** The cloud's level, as this node knows it. */
+    public FormatLevel formatLevel() {
+        return starts.formatLevel();
     }
 
     /** Whether this node's disk has room for entries and snapshots. */

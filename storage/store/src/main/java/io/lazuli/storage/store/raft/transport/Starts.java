@@ -44,14 +44,17 @@ public final class Starts {
     private record Peer(String address, long store) {}
 
     private final Path file;
+    private final FormatLevel level;
     private final LongSupplier random;
     /** Replaced whole, once it is on disk. */
     private volatile Map<Peer, StoreStart> peers;
     private volatile StoreStart own;
     private volatile boolean outdated;
 
-    private Starts(Path file, LongSupplier random, StoreStart own, boolean outdated, Map<Peer, StoreStart> peers) {
+    private Starts(
+            Path file, FormatLevel level, LongSupplier random, StoreStart own, boolean outdated, Map<Peer, StoreStart> peers) {
         this.file = file;
+        this.level = level;
         this.random = random;
         this.own = own;
         this.outdated = outdated;
@@ -60,7 +63,7 @@ public final class Starts {
 
     /** For a host that tells of no start and keeps nothing. */
     public static Starts untold() {
-        return new Starts(null, () -> 0, StoreStart.UNTOLD, false, Map.of());
+        return new Starts(null, new FormatLevel(), () -> 0, StoreStart.UNTOLD, false, Map.of());
     }
 
     /**
@@ -69,15 +72,15 @@ public final class Starts {
      * @param directory of the store, which exists
      * @throws DamagedFileException if the file is not what was written; it is not changed then
      */
-    public static Starts raise(Path directory) throws IOException {
+    public static Starts raise(Path directory, FormatLevel level) throws IOException {
         try {
-            return raise(directory, () -> ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
+            return raise(directory, level, () -> ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
         } catch (NumberFormatException e) {
             throw new DamagedFileException(directory.resolve(FILE), "it has a number that is too large");
         }
     }
 
-    static Starts raise(Path directory, LongSupplier random) throws IOException {
+    static Starts raise(Path directory, FormatLevel level, LongSupplier random) throws IOException {
         Path file = directory.resolve(FILE);
         StoreStart own = new StoreStart(random.getAsLong(), 1, random.getAsLong());
         boolean outdated = false;
@@ -94,7 +97,7 @@ public final class Starts {
                 peers.put(new Peer(peer[0], store), new StoreStart(store, Long.parseLong(peer[2]), Long.parseLong(peer[3])));
             }
         }
-        Starts starts = new Starts(file, random, own, outdated, peers);
+        Starts starts = new Starts(file, level, random, own, outdated, peers);
         starts.write(own, outdated, peers);
         return starts;
     }
@@ -126,6 +129,11 @@ public final class Starts {
     /** Whether a peer of this name was ever met. */
     public boolean hasMet(String address) {
         return peers.keySet().stream().anyMatch(peer -> peer.address().equals(address));
+    }
+
+    /** The level at which this store is written. Peers are told of it together with the start. */
+    public FormatLevel formatLevel() {
+        return level;
     }
 
     StoreStart own() {
@@ -199,6 +207,6 @@ public final class Starts {
         known.forEach((peer, start) ->
                 lines.add(peer.address() + " " + peer.store() + " " + start.number() + " " + start.life()));
         String text = String.join("\n", lines) + "\n";
-        DurableFiles.replace(file, FormatLevel.current() >= FormatLevel.INTEGRITY ? ChecksummedText.wrap(text) : text);
+        DurableFiles.replace(file, level.hasReached(FormatLevel.INTEGRITY) ? ChecksummedText.wrap(text) : text);
     }
 }

@@ -3,6 +3,7 @@ package io.lazuli.storage.store.raft.transport;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.kernel.FormatLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
@@ -21,8 +22,8 @@ class OutdatedStoreTest {
 
     @Test
     void itIsTakenOutOfUseAtTheNextOccasionIfThatFailed(@TempDir Path copy, @TempDir Path other) throws Exception {
-        Starts starts = Starts.raise(copy);
-        Starts peerStarts = Starts.raise(other);
+        Starts starts = Starts.raise(copy, new FormatLevel());
+        Starts peerStarts = Starts.raise(other, new FormatLevel());
         try (RaftTransport node = start(starts); RaftTransport peer = start(peerStarts)) {
             StoreStart own = starts.own();
             peerStarts.learn(node.self().toString(), new StoreStart(own.store(), own.number() + 1, own.life() + 1));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.Greeting;
 import io.lazuli.storage.store.raft.transport.Starts.Verdict;
 import java.io.IOException;
@@ -25,7 +26,7 @@ class StartsTest {
     private final AtomicLong random = new AtomicLong(100);
 
     private Starts start() throws IOException {
-        return Starts.raise(directory, random::incrementAndGet);
+        return Starts.raise(directory, new FormatLevel(), random::incrementAndGet);
     }
 
     @Test
@@ -54,7 +55,8 @@ class StartsTest {
     /** As its peers read it from its greeting. */
     private static StoreStart told(Starts starts) throws ProtocolViolation {
         String longest = "c".repeat(Greeting.MAX_TEXT_BYTES);
-        return Handshake.start(Handshake.decode(Handshake.encode(longest, longest, starts.own(), false), longest).orElseThrow());
+        return Handshake.start(Handshake.decode(Handshake.encode(longest, new FormatLevel(), longest, starts.own(), false),
+                longest).orElseThrow());
     }
 
     @Test
@@ -62,10 +64,11 @@ class StartsTest {
         start();
         start();
         Files.copy(directory.resolve(Starts.FILE), copy.resolve(Starts.FILE));
-        Starts peer = Starts.raise(peersDirectory, random::incrementAndGet);
+        Starts peer = Starts.raise(peersDirectory, new FormatLevel(), random::incrementAndGet);
         assertEquals(Verdict.KNOWN, peer.learn(PEER, told(start())));
         for (int starts = 0; starts < StoreStart.MAX_FORMER_LIVES; starts++) {
-            assertEquals(Verdict.OUTDATED, peer.judge(PEER, told(Starts.raise(copy, random::incrementAndGet))));
+            assertEquals(Verdict.OUTDATED,
+                peer.judge(PEER, told(Starts.raise(copy, new FormatLevel(), random::incrementAndGet))));
         }
         for (int starts = 0; starts < 2 * StoreStart.MAX_FORMER_LIVES; starts++) {
             assertEquals(Verdict.NEW, peer.judge(PEER, told(start())), "the store itself, however late");
