@@ -1,24 +1,13 @@
 package io.lazuli.node;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigValueFactory;
-import io.lazuli.host.RoleEnvironment;
+import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NameCache;
+import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
-import io.lazuli.kernel.config.ConfigFile;
-import io.lazuli.kernel.config.ConfigWarnings;
-import io.lazuli.kernel.files.DataDirectory;
-import io.lazuli.kernel.files.DurableFiles;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -26,8 +15,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * One node process. It runs until it is told to end (SIGTERM, SIGINT), then leaves the cloud in order. A node that the
- * others have given up for dead while it was paused or cut off starts again in the same process, as a new member.
+ * One node process. It runs until it is told to end (SIGTERM, SIGINT), then leaves the cloud in order. Only what belongs
+ * to the process is here: arguments, signals, the log and the exit code. {@link NodeRunner} runs the node.
  *
  * <p>Exit codes: 0 ended in order, 1 cannot start (the reason is on standard error in one line), 2 wrong arguments,
  * 3 could not end in order.
@@ -40,7 +29,7 @@ import picocli.CommandLine.Option;
         sortOptions = false)
 public final class Main implements Callable<Integer> {
 
-    private static final String DATA_DIRECTORY = "lazuli.node.data-dir";
+    private static final int STUCK_EXIT_CODE = 3;
 
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "The node's configuration (HOCON).")
     private Path configFile;
@@ -85,153 +74,43 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try {
-            Config config = read(configFile, ConfigFactory.empty());
-            List<String> warnings = warnings(configFile, config);
-            warnings.forEach(warning -> System.err.println("lazuli node: warning: " + warning));
-            NodeSettings settings = NodeSettings.of(config);
-            Path data = settings.dataDirectory();
-            create(data);
-            System.setProperty("lazuli.log.dir", data.resolve("log").toString());
-            System.setProperty("lazuli.log.format", new SettingsReader(config).oneOf("lazuli.log.format", "text", "json"));
-            try (NodeDirectory directory = NodeDirectory.open(data, settings.configuredId())) {
-                warnings.forEach(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
-                directory.requireCloud(settings.cloudName());
-                directory.forgetMembersIfMoved(settings.voterName());
-                Joining joining = joining(settings, directory);
-                directory.mendMembers(joining.founds() && !found);
-                noteDisk(directory);
-                if (isCrowded(settings, directory)) {
-                    LoggerFactory.getLogger(Main.class).info("many nodes share this machine; this one uses longer time-outs");
-                    config = read(configFile, ConfigFactory.parseResources(CrowdedMachine.DEFAULTS));
-                    settings = NodeSettings.of(config);
-                }
-                return run(config, settings, directory, joining);
-            }
+            NodeSurroundings machine = new NodeSurroundings(Clock.system(), PeerRoutes.DIRECT, system -> { }, Main::halt);
+            NodeRunner node = new NodeRunner(configFile, machine, order(), join);
+            System.setProperty("lazuli.log.dir", node.dataDirectory().resolve("log").toString());
+            System.setProperty("lazuli.log.format", new SettingsReader(node.config()).oneOf("lazuli.log.format", "text", "json"));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "node-end"));
+            node.run();
+            return 0;
         } catch (NodeStartException | SettingsException e) {
             System.err.println("lazuli node: " + e.getMessage());
             return 1;
         }
     }
 
-    /** Before the log is opened, which would create the directory for all users to read. */
-    private static void create(Path data) {
-        try {
-            DurableFiles.createPrivateDirectory(data);
-        } catch (IOException e) {
-            throw new NodeStartException("cannot use the data directory " + data + ": " + e.getMessage());
-        }
-    }
-
-    /** In development mode nodes bind to loopback addresses, so all are on this machine. */
-    private static boolean isCrowded(NodeSettings settings, NodeDirectory directory) {
-        return CrowdedMachine.isCrowded(
-                settings.clusterAddress(), directory.members(), settings.development() ? settings.expectedNodes() : 0,
-                Runtime.getRuntime().availableProcessors());
-    }
-
-    private Joining joining(NodeSettings settings, NodeDirectory directory) {
+    private Joining.Order order() {
         if (form && found) {
             throw new NodeStartException("--form and --found cannot be given together");
         }
-        boolean hasData = directory.hasReplicas();
-        if (found && hasData) {
-            throw new NodeStartException("--found begins a new cloud, but " + directory.root()
-                    + " has data of an existing one: leave out --found, or move them away (nothing was changed)");
-        }
-        Joining.Order order = found ? Joining.Order.FOUND
-                : form || directory.hasOrderToForm() ? Joining.Order.FORM : Joining.Order.NONE;
-        Joining joining = Joining.decide(
-                settings.clusterAddress(), order, hasData, addresses(join), settings.join(), directory.members());
-        if (joining.founds() && settings.isStorage() && !found && DataDirectory.wasUsed(configFile, directory.root())) {
-            throw new NodeStartException("the data of this node were in " + directory.root() + " and are not there: mount the disk; "
-                    + "if they are lost, --found begins a new, empty cloud");
-        }
-        return joining;
+        return found ? Joining.Order.FOUND : form ? Joining.Order.FORM : Joining.Order.NONE;
     }
 
-    /** Only where there are data to miss: else a first start that failed would stand in the way of the next. */
-    private void noteDisk(NodeDirectory directory) {
-        if (directory.hasReplicas()) {
-            DataDirectory.remember(configFile, directory.root());
-        }
-    }
-
-    private static List<HostPort> addresses(List<JoinTarget> targets) {
-        return targets.stream().map(JoinTarget::address).toList();
-    }
-
-    private int run(Config config, NodeSettings settings, NodeDirectory directory, Joining first) throws InterruptedException {
-        NodeEnd end = new NodeEnd();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            end.requestAndAwait();
-            NodeLog.finish();
-        }, "node-end"));
-        Joining joining = first;
+    /** If the node has not left in time, the process ends as it is, which is as safe as a crash. */
+    private static void stop(NodeRunner node) {
         try {
-            while (!end.requested()) {
-                Node node = Node.start(config, settings, directory, joining, join);
-                end.watch(node);
-                directory.removeOrderToForm();
-                noteDisk(directory);
-                node.awaitTermination();
-                noteDisk(directory);
-                node.refusal().ifPresent(refusal -> {
-                    throw new NodeStartException(refusal);
-                });
-                if (!end.requested()) {
-                    LoggerFactory.getLogger(Main.class).warn("this node left the cluster without being told to; it joins again");
-                    joining = Joining.again(
-                            settings.clusterAddress(), addresses(join), settings.join(), directory.members());
-                }
+            if (!node.stop()) {
+                System.err.println(
+                        "lazuli node: stopped before it had left the cloud; the other nodes will notice by themselves");
             }
-            return 0;
-        } catch (NodeStartException e) {
-            LoggerFactory.getLogger(Main.class).error("{}", e.getMessage());
-            throw e;
-        } finally {
-            end.completed();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
+        NodeLog.finish();
     }
 
-    /** What the file says in vain. That never stops a start. */
-    static List<String> warnings(Path file, Config config) {
-        try {
-            Config reference = ConfigFactory.systemProperties().withFallback(defaults(file, ConfigFactory.empty())).resolve();
-            return ConfigWarnings.of(ConfigFile.parse(file), config, reference);
-        } catch (ConfigException e) {
-            return List.of("the keys of " + file + " could not be checked: " + e.getMessage());
-        }
-    }
-
-    private static Config defaults(Path file, Config machineDefaults) {
-        return ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(file).toString()))
-                .withFallback(machineDefaults)
-                .withFallback(ConfigFactory.parseResources("lazuli-pekko.conf"))
-                .withFallback(ConfigFactory.defaultReferenceUnresolved());
-    }
-
-    static Config read(Path file, Config machineDefaults) {
-        if (!Files.isRegularFile(file)) {
-            throw new NodeStartException("there is no configuration file " + file);
-        }
-        try {
-            Config config = RoleEnvironment.resolve(ConfigFactory.systemProperties()
-                    .withFallback(ConfigFile.parse(file))
-                    .withFallback(defaults(file, machineDefaults)));
-            String data = config.getString(DATA_DIRECTORY);
-            if (data.isBlank() && Files.readString(file, StandardCharsets.ISO_8859_1).replace('\0', ' ').isBlank()) {
-                throw new NodeStartException(file
-                        + " is empty: write it again; 'lazuli up' restores it for a node that it has made");
-            }
-            return data.isBlank()
-                    ? config
-                    : config.withValue(DATA_DIRECTORY, ConfigValueFactory.fromAnyRef(DataDirectory.locate(file, data).toString()));
-        } catch (ConfigException e) {
-            throw new NodeStartException("cannot read " + file + ": " + e.getMessage());
-        } catch (DataDirectory.MissingDiskException e) {
-            throw new NodeStartException(e.getMessage());
-        } catch (IOException e) {
-            throw new NodeStartException("cannot find the data directory of " + file + ": " + e);
-        }
+    /** Whatever holds on, perhaps a role's code, would hold on to the data as well: end like a crash, which loses nothing. */
+    private static void halt() {
+        LoggerFactory.getLogger(Main.class).error("the actor system does not end; the process ends without it");
+        NodeLog.finish();
+        Runtime.getRuntime().halt(STUCK_EXIT_CODE);
     }
 }

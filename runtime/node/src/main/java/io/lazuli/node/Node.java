@@ -1,7 +1,5 @@
 package io.lazuli.node;
 
-import com.typesafe.config.Config;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -9,8 +7,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One life of a node as a member of the cluster, from its start until it has left or has been downed by the others.
@@ -18,10 +14,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Node {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
-    /** All phases of the end together, with room; below {@link NodeEnd}'s patience. */
+    /** All phases of the end together, with room; below {@link NodeRunner}'s patience. */
     private static final long END_TIMEOUT_MILLIS = 120_000;
-    private static final int STUCK_EXIT_CODE = 3;
 
     private final ActorSystem<?> system;
     private final Runnable closeRest;
@@ -38,17 +32,14 @@ final class Node {
         });
     }
 
-    /**
-     * @param named the nodes to join that have a name for people
-     * @throws NodeStartException if a port is in use or the node's data cannot be opened
-     */
-    static Node start(Config config, NodeSettings settings, NodeDirectory directory, Joining joining, List<JoinTarget> named) {
-        return new NodeStart(config, settings, directory, joining, named).run();
-    }
-
     /** Begins to leave in order; does nothing if the end has begun already. */
     void leave() {
         CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.jvmExitReason());
+    }
+
+    /** See {@link NodeRunner#abort}. */
+    void abort() {
+        system.terminate();
     }
 
     /** Why the cloud did not take this node, if that is what ended it; in one sentence. */
@@ -57,24 +48,23 @@ final class Node {
     }
 
     /** Returns when all parts of the node have ended, whoever ended them. */
-    void awaitTermination() throws InterruptedException {
+    void awaitTermination(Runnable onStuck) throws InterruptedException {
         try {
             CompletableFuture.anyOf(terminated(), overdue).get();
         } catch (ExecutionException e) {
             throw new IllegalStateException("the actor system ended with a failure", e.getCause());
         }
         if (!terminated().isDone()) {
-            // Whatever holds on, perhaps a role's code, would hold on to the data as well: end like a crash, which loses nothing.
-            LOG.error("the actor system does not end; the process ends without it");
-            NodeLog.finish();
-            Runtime.getRuntime().halt(STUCK_EXIT_CODE);
+            onStuck.run();
         }
         closeRest.run();
     }
 
     /** Ends an actor system that is still running, for a start that failed on the way. */
     void leaveAndAwait() throws Exception {
-        leave();
+        if (!terminated().isDone()) {
+            leave();
+        }
         terminated().get(END_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 

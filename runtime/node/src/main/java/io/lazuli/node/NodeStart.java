@@ -118,6 +118,7 @@ final class NodeStart {
 
     private final Config config;
     private final NodeSettings settings;
+    private final NodeSurroundings surroundings;
     private final NodeDirectory directory;
     private Joining joining;
     private FormatLevel level;
@@ -132,7 +133,9 @@ final class NodeStart {
     private Optional<RaftHost> raftHost = Optional.empty();
     private Optional<VoterWatch> voters = Optional.empty();
 
-    NodeStart(Config config, NodeSettings settings, NodeDirectory directory, Joining joining, List<JoinTarget> named) {
+    NodeStart(Config config, NodeSettings settings, NodeSurroundings surroundings, NodeDirectory directory, Joining joining,
+            List<JoinTarget> named) {
+        this.surroundings = surroundings;
         this.config = config;
         this.settings = settings;
         this.directory = directory;
@@ -147,12 +150,12 @@ final class NodeStart {
                 settings.isStorage() ? Optional.of(new HostPort(settings.host(), settings.ports().chunk()).toString()) : Optional.empty(),
                 settings.configuredFaultDomain().isEmpty() ? directory.id().value() : settings.configuredFaultDomain());
         this.accounts = ConfiguredAccounts.of(config);
-        this.clock = new CloudClock(Clock.system(), directory.time().orElseGet(this::firstMemory));
+        this.clock = new CloudClock(surroundings.clock(), directory.time().orElseGet(this::firstMemory));
     }
 
     /** Who founds a cloud knows that nothing in it has ended yet. Who comes to one, or has data of a version without such a memory, knows nothing. */
     private TimeMemory firstMemory() {
-        long nowMillis = Clock.system().epochMillis();
+        long nowMillis = surroundings.clock().epochMillis();
         boolean founds = joining.seeds().equals(List.of(settings.clusterAddress())) && !Files.exists(directory.store());
         return founds ? TimeMemory.ofFounder(nowMillis) : TimeMemory.unknown(nowMillis);
     }
@@ -179,6 +182,7 @@ final class NodeStart {
         life = Optional.of(node);
         JoinCheck.joins(system);
         started.push(node::leaveAndAwait);
+        surroundings.onActorSystem().accept(system);
         Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
 
         ActorRef<Roster.Command> roster = spawn(system, Roster.create(card(), warnings), "roster", DispatcherSelector.defaultDispatcher());
@@ -195,7 +199,8 @@ final class NodeStart {
                 system, storeSettings, storeNode, () -> chunkNode.map(ChunkNode::wholeGroups).orElse(Map.of()));
         followMembership(system, stores, storeNode);
         JournalStore.get(system).provide(stores.rowStore());
-        Chunks chunks = Chunks.start(system, chunkSettings, settings.cloudName(), facts.node(), stores.leaderBoard(), chunkNode, clock);
+        Chunks chunks = Chunks.start(system, chunkSettings, settings.cloudName(), facts.node(), stores.leaderBoard(), chunkNode,
+                surroundings.routes(), clock);
         Web web = Web.start(config, settings, clock);
         started.push(web);
         Partitions.Services services = Partitions.start(
@@ -234,7 +239,7 @@ final class NodeStart {
         }
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
         if (settings.isCompute()) {
-            NodeExits.watch(facts.node(), directory.host().resolve("exits"), fabric::noteExit, Clock.system());
+            NodeExits.watch(facts.node(), directory.host().resolve("exits"), fabric::noteExit, surroundings.clock());
             ActorRef<NodeAgentProtocol.Command> agent =
                     spawn(system, agent(packages, entities, usage.runs(), fabric), "agent", DispatcherSelector.defaultDispatcher());
             InstanceShutdown.register(system, agent);
@@ -300,7 +305,7 @@ final class NodeStart {
             ActorSystem<NodeGuardian.Spawn<?>> system, ActorRef<Roster.Command> roster, Monitoring monitoring) {
         String node = facts.node().value();
         NodeReport report = new NodeReport(
-                config, directory.root(), Clock.system(), new PeerPorts(system, roster, this::others), monitoring::scrape,
+                config, directory.root(), surroundings.clock(), new PeerPorts(system, roster, this::others), monitoring::scrape,
                 monitoring::load);
         return new Informants(
                 system, node, spawn(system, Informant.create(node, report), "informant", DispatcherSelector.defaultDispatcher()));
@@ -391,6 +396,7 @@ final class NodeStart {
             Starts starts = StoreNode.countStart(directory.store(), room, level, others().isEmpty());
             RaftHost raft = RaftHost.start(raftSettings, room::hasRoomFor, starts);
             started.push(raft);
+            raft.routeBy(surroundings.routes());
             raftHost = Optional.of(raft);
             StoreNode replicas = StoreNode.start(
                     storeSettings, directory.id(), settings.voterName().name(), directory.store(), joining.founds(), raft::open,
@@ -494,7 +500,7 @@ final class NodeStart {
             endpoints.put("gateway", "http://" + new HostPort(settings.host(), settings.ports().gateway()));
         }
         return new Roster.NodeCard(
-                facts.node(), ProcessHandle.current().pid(), System.currentTimeMillis(), settings.clusterAddress().toString(),
+                facts.node(), ProcessHandle.current().pid(), surroundings.clock().epochMillis(), settings.clusterAddress().toString(),
                 Set.copyOf(settings.roles()), facts.faultDomain(), endpoints, List.of());
     }
 

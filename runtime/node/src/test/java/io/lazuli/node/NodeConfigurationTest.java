@@ -72,6 +72,6 @@ class NodeConfigurationTest {
 
     private List<String> warnings(String text, Charset encoding) throws IOException {
         Path file = Files.writeString(directory.resolve("node.conf"), text, encoding);
-        return Main.warnings(file, Main.read(file, ConfigFactory.empty()));
+        return NodeConfigFile.warnings(file, NodeConfigFile.read(file, ConfigFactory.empty()));
     }
 }

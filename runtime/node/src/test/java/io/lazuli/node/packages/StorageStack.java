@@ -10,6 +10,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.storage.chunk.local.DiskChunks;
 import io.lazuli.storage.chunk.node.ChunkNode;
 import io.lazuli.storage.chunk.node.ChunkSettings;
@@ -88,7 +89,8 @@ public final class StorageStack implements AutoCloseable {
         started.push(kit::shutdownTestKit);
         FormatLevels.of(kit.system()).learn(LEVEL);
         stores = own(Stores.start(kit.system(), storeSettings, replicas, Map::of));
-        chunks = own(Chunks.start(kit.system(), chunkSettings, "test", id, stores.leaderBoard(), chunkNode, clock));
+        chunks = own(Chunks.start(
+                kit.system(), chunkSettings, "test", id, stores.leaderBoard(), chunkNode, PeerRoutes.DIRECT, clock));
         services = Partitions.start(
                 kit.system(), stores.rowStore(), stores.leaderBoard(), chunks.store(),
                 (url, etag, offset) -> CompletableFuture.failedStage(new UnsupportedOperationException()),

@@ -4,6 +4,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.storage.chunk.ChunkStore;
 import io.lazuli.storage.chunk.ChunkUpkeep;
 import io.lazuli.storage.chunk.PooledBuffers;
@@ -41,12 +42,12 @@ public final class Chunks implements AutoCloseable {
 
     Chunks(
             ChunkSettings settings, String cloudName, FormatLevel level, NodeId self, Optional<ChunkNode> chunkNode,
-            Supplier<StorageNodes> look, Clock clock) {
+            Supplier<StorageNodes> look, PeerRoutes routes, Clock clock) {
         this.look = look;
         buffers = settings.buffers();
         Optional<LocalNode> own = chunkNode.map(ChunkNode::local);
         peers = new Peers(own.map(local -> local), (node, address) ->
-                new RemoteNode(node, address, cloudName, level, self, settings.transport(), timer, clock));
+                new RemoteNode(node, address, cloudName, level, self, settings.transport(), routes, timer, clock));
         custody = chunkNode.map(node -> new Custody(
                 node.local(), peers, node.served(), settings.replication(), settings.transport().upkeepTimeoutMillis(), clock));
         store = new ReplicatedChunkStore(
@@ -61,9 +62,10 @@ public final class Chunks implements AutoCloseable {
     /** @param chunkNode this node's own chunks, empty on a node that is not a storage node */
     public static Chunks start(
             ActorSystem<?> system, ChunkSettings settings, String cloudName, NodeId self, LeaderBoard board, Optional<ChunkNode> chunkNode,
-            Clock clock) {
+            PeerRoutes routes, Clock clock) {
         return new Chunks(
-                settings, cloudName, FormatLevels.of(system), self, chunkNode, () -> ClusterNodes.look(system, board), clock);
+                settings, cloudName, FormatLevels.of(system), self, chunkNode, () -> ClusterNodes.look(system, board),
+                routes, clock);
     }
 
     public ChunkStore store() {

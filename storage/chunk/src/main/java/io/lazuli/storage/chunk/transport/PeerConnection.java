@@ -145,7 +145,8 @@ final class PeerConnection {
             opened.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
             Future<?> deadline = context.timer().after(
                     context.settings().connectTimeoutMillis(), () -> end(new PeerUnreachableException(node, "no connection in time")));
-            opened.connect(new InetSocketAddress(address.getHostString(), address.getPort()));
+            InetSocketAddress route = context.routes().to(address);
+            opened.connect(new InetSocketAddress(route.getHostString(), route.getPort()));
             FrameOutput output = new FrameOutput(opened);
             output.writeRaw(ChunkHandshake.encode(context.cloudName(), context.level(), context.self()));
             FrameInput received = new FrameInput(opened);

@@ -3,6 +3,7 @@ package io.lazuli.storage.chunk.transport;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.chunk.Lane;
 import io.lazuli.storage.chunk.PeerUnreachableException;
@@ -44,7 +45,8 @@ final class PeerLink implements AutoCloseable {
 
     /** What all links of a node share. */
     record LinkContext(
-            String cloudName, FormatLevel level, NodeId self, TransportSettings settings, CallTimer timer, Clock clock) {}
+            String cloudName, FormatLevel level, NodeId self, TransportSettings settings, PeerRoutes routes, CallTimer timer,
+            Clock clock) {}
 
     PeerLink(NodeId node, InetSocketAddress address, Lane lane, LinkContext context) {
         this.node = node;

@@ -3,6 +3,7 @@ package io.lazuli.storage.chunk.transport;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.chunk.ChunkBuffers;
@@ -36,11 +37,11 @@ public final class RemoteNode implements NodeChunks, AutoCloseable {
 
     public RemoteNode(
             NodeId node, InetSocketAddress address, String cloudName, FormatLevel level, NodeId self, TransportSettings settings,
-            CallTimer timer, Clock clock) {
+            PeerRoutes routes, CallTimer timer, Clock clock) {
         this.node = node;
         this.address = address;
         this.settings = settings;
-        PeerLink.LinkContext context = new PeerLink.LinkContext(cloudName, level, self, settings, timer, clock);
+        PeerLink.LinkContext context = new PeerLink.LinkContext(cloudName, level, self, settings, routes, timer, clock);
         for (Lane lane : Lane.values()) {
             links.put(lane, new PeerLink(node, address, lane, context));
         }

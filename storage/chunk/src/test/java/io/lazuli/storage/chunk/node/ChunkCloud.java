@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.ChunkStore;
@@ -253,7 +254,7 @@ final class ChunkCloud implements AutoCloseable {
     }
 
     private Chunks start(NodeId id, Optional<ChunkNode> chunkNode, Clock clock) {
-        return new Chunks(settings, NAME, new FormatLevel(), id, chunkNode, () -> known, clock);
+        return new Chunks(settings, NAME, new FormatLevel(), id, chunkNode, () -> known, PeerRoutes.DIRECT, clock);
     }
 
     /** From now on the node's clock is so much ahead of the others'. */

@@ -11,6 +11,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.MemoryChunks;
 import io.lazuli.storage.chunk.replication.StorageNodes;
@@ -86,8 +87,10 @@ class ChunksInClusterTest {
         ActorSystem<Void> storage = member(new MemberFacts(
                 STORAGE, Set.of(MemberFacts.STORAGE), Optional.empty(), Optional.of("127.0.0.1:" + chunkNode.port()), "one"));
         ActorSystem<Void> edge = member(new MemberFacts(EDGE, Set.of(MemberFacts.EDGE), Optional.empty(), Optional.empty(), "two"));
-        try (Chunks own = Chunks.start(storage, settings, ChunkCloud.NAME, STORAGE, board, Optional.of(chunkNode), Clock.system());
-                Chunks elsewhere = Chunks.start(edge, settings, ChunkCloud.NAME, EDGE, board, Optional.empty(), Clock.system())) {
+        try (Chunks own = Chunks.start(storage, settings, ChunkCloud.NAME, STORAGE, board, Optional.of(chunkNode),
+                        PeerRoutes.DIRECT, Clock.system());
+                Chunks elsewhere = Chunks.start(edge, settings, ChunkCloud.NAME, EDGE, board, Optional.empty(),
+                        PeerRoutes.DIRECT, Clock.system())) {
             Cluster first = Cluster.get(storage);
             first.manager().tell(Join.create(first.selfMember().address()));
             Cluster.get(edge).manager().tell(Join.create(first.selfMember().address()));

@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkBuffer;
@@ -142,7 +143,7 @@ class ChunkStrangersTest {
     private RemoteNode client(NodeId expected, String cloud, int port) {
         return new RemoteNode(
                 expected, InetSocketAddress.createUnresolved("127.0.0.1", port), cloud, LEVEL, CLIENT, settings,
-                timer, Clock.system());
+                PeerRoutes.DIRECT, timer, Clock.system());
     }
 
     private static <T> T await(CompletionStage<T> stage) throws Exception {

@@ -1,6 +1,7 @@
 package io.lazuli.storage.store.raft;
 
 import com.alipay.sofa.jraft.NodeManager;
+import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
 import io.lazuli.storage.store.raft.transport.LogRoom;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
@@ -78,6 +79,11 @@ public final class RaftHost implements AutoCloseable {
     /** Calls {@code listener}, on a thread of this host, whenever a peer's port refuses connections: its process has ended. Its end is heard of again and again. */
     public void onEnded(Consumer<RaftPeer> listener) {
         transport.onEnded(peer -> listener.accept(new RaftPeer(peer.toString())));
+    }
+
+    /** Holds for the connections that are made from now on, so call it before a group is opened. */
+    public void routeBy(PeerRoutes routes) {
+        transport.routeBy(routes);
     }
 
     /** See {@link RaftTransport#onOutdated}. */

@@ -7,9 +7,9 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import io.lazuli.kernel.Greeting;
 import io.netty.channel.ConnectTimeoutException;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import java.net.ConnectException;
 import java.util.ArrayList;
@@ -22,6 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,7 +69,7 @@ final class PeerLink {
     private final String selfAddress;
     private final RaftSettings settings;
     private final Vertx vertx;
-    private final NetClient client;
+    private final Function<Endpoint, Future<NetSocket>> connector;
     private final Starts starts;
     /** Where callbacks run that name no executor of their own or whose executor has stopped. */
     private final Executor fallback;
@@ -85,13 +86,14 @@ final class PeerLink {
     private long complainedNanos;
 
     PeerLink(
-            Endpoint peer, String selfAddress, RaftSettings settings, Vertx vertx, NetClient client, Starts starts, Executor fallback, Events events) {
+            Endpoint peer, String selfAddress, RaftSettings settings, Vertx vertx, Function<Endpoint, Future<NetSocket>> connector,
+            Starts starts, Executor fallback, Events events) {
         this.peer = peer;
         this.address = RaftTransport.endpoint(settings.moved().addressOf(peer.toString()));
         this.selfAddress = selfAddress;
         this.settings = settings;
         this.vertx = vertx;
-        this.client = client;
+        this.connector = connector;
         this.starts = starts;
         this.fallback = fallback;
         this.events = events;
@@ -124,7 +126,7 @@ final class PeerLink {
             attempt = new CompletableFuture<>();
             connecting = attempt;
         }
-        client.connect(address.getPort(), address.getIp()).onComplete(connected -> {
+        connector.apply(address).onComplete(connected -> {
             if (connected.failed()) {
                 boolean refused = isRefusal(connected.cause());
                 silent = !refused;

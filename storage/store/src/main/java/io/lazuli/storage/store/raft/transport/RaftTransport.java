@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFac
 import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NameCache;
+import io.lazuli.kernel.PeerRoutes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -15,7 +16,9 @@ import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -74,6 +77,7 @@ public final class RaftTransport implements AutoCloseable {
     private final Endpoint self;
     private volatile boolean closing;
     private final AtomicBoolean mendingOutdated = new AtomicBoolean();
+    private volatile PeerRoutes routes = PeerRoutes.DIRECT;
     private volatile Runnable onOutdated = () -> {};
 
     private RaftTransport(RaftSettings settings, LogRoom room, Starts starts) throws IOException {
@@ -166,6 +170,11 @@ public final class RaftTransport implements AutoCloseable {
         }
     }
 
+    /** Holds for the connections that are made from now on. */
+    public void routeBy(PeerRoutes chosen) {
+        routes = chosen;
+    }
+
     /** The cloud's level, as this node knows it. */
     public FormatLevel formatLevel() {
         return starts.formatLevel();
@@ -179,6 +188,11 @@ public final class RaftTransport implements AutoCloseable {
     /** This node's name as a voter: the address of its Raft port, with the port that is bound, unless it has moved. */
     public Endpoint self() {
         return self;
+    }
+
+    private Future<NetSocket> connect(Endpoint address) {
+        InetSocketAddress route = routes.to(InetSocketAddress.createUnresolved(address.getIp(), address.getPort()));
+        return client.connect(route.getPort(), route.getHostString());
     }
 
     /** Admits requests of a group; until then peers are told that it is not here. */
@@ -257,7 +271,7 @@ public final class RaftTransport implements AutoCloseable {
     PeerLink link(Endpoint peer) {
         PeerLink link = links.get(peer);
         return link != null ? link : links.computeIfAbsent(peer,
-                p -> new PeerLink(p, self.toString(), settings, vertx, client, starts, workers, new PeerLink.Events() {
+                p -> new PeerLink(p, self.toString(), settings, vertx, this::connect, starts, workers, new PeerLink.Events() {
                     @Override
                     public void live() {
                         connected(p);

@@ -1,0 +1,67 @@
+package io.lazuli.node;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
+import io.lazuli.host.RoleEnvironment;
+import io.lazuli.kernel.config.ConfigFile;
+import io.lazuli.kernel.config.ConfigWarnings;
+import io.lazuli.kernel.files.DataDirectory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Reads a node's configuration file over the defaults of all modules. */
+final class NodeConfigFile {
+
+    private static final String DATA_DIRECTORY = "lazuli.node.data-dir";
+
+    private NodeConfigFile() {}
+
+    /** What the file says in vain. That never stops a start. */
+    static List<String> warnings(Path file, Config config) {
+        try {
+            Config reference = ConfigFactory.systemProperties().withFallback(defaults(file, ConfigFactory.empty())).resolve();
+            return ConfigWarnings.of(ConfigFile.parse(file), config, reference);
+        } catch (ConfigException e) {
+            return List.of("the keys of " + file + " could not be checked: " + e.getMessage());
+        }
+    }
+
+    private static Config defaults(Path file, Config machineDefaults) {
+        return ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(file).toString()))
+                .withFallback(machineDefaults)
+                .withFallback(ConfigFactory.parseResources("lazuli-pekko.conf"))
+                .withFallback(ConfigFactory.defaultReferenceUnresolved());
+    }
+
+    static Config read(Path file, Config machineDefaults) {
+        if (!Files.isRegularFile(file)) {
+            throw new NodeStartException("there is no configuration file " + file);
+        }
+        try {
+            Config config = RoleEnvironment.resolve(ConfigFactory.systemProperties()
+                    .withFallback(ConfigFile.parse(file))
+                    .withFallback(defaults(file, machineDefaults)));
+            String data = config.getString(DATA_DIRECTORY);
+            if (data.isBlank() && Files.readString(file, StandardCharsets.ISO_8859_1).replace('\0', ' ').isBlank()) {
+                throw new NodeStartException(file
+                        + " is empty: write it again; 'lazuli up' restores it for a node that it has made");
+            }
+            return data.isBlank()
+                    ? config
+                    : config.withValue(
+                            DATA_DIRECTORY, ConfigValueFactory.fromAnyRef(DataDirectory.locate(file, data).toString()));
+        } catch (ConfigException e) {
+            throw new NodeStartException("cannot read " + file + ": " + e.getMessage());
+        } catch (DataDirectory.MissingDiskException e) {
+            throw new NodeStartException(e.getMessage());
+        } catch (IOException e) {
+            throw new NodeStartException("cannot find the data directory of " + file + ": " + e);
+        }
+    }
+}

@@ -1,0 +1,195 @@
+package io.lazuli.node;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.kernel.files.DataDirectory;
+import io.lazuli.kernel.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs one node in this JVM, for {@link Main} or for a test. Several may run side by side. A node that the others have given up
+ * for dead while it was paused or cut off starts again, as a new member.
+ */
+public final class NodeRunner {
+
+    /** Longer than all phases of an orderly leave together. */
+    private static final long STOP_TIMEOUT_MILLIS = 130_000;
+
+    private final Path configFile;
+    private final NodeSurroundings surroundings;
+    private final Joining.Order given;
+    private final List<JoinTarget> join;
+    private final Config config;
+    private final NodeSettings settings;
+    private final List<String> warnings;
+    private final CountDownLatch ended = new CountDownLatch(1);
+    /** Once set it holds for every life that is still started, so that an end during a restart is not missed. */
+    private Optional<Consumer<Node>> ending = Optional.empty();
+    private Optional<Node> life = Optional.empty();
+
+    /**
+     * Reads the configuration and makes the data directory. The node founds a cloud unless {@code lazuli.join} names others.
+     *
+     * @throws RuntimeException if the node cannot start; its message says why, in one line
+     */
+    public NodeRunner(Path configFile, NodeSurroundings surroundings) {
+        this(configFile, surroundings, Joining.Order.NONE, List.of());
+    }
+
+    /** Logs nothing, because the place of the log follows from what is read here. */
+    NodeRunner(Path configFile, NodeSurroundings surroundings, Joining.Order given, List<JoinTarget> join) {
+        this.configFile = configFile;
+        this.surroundings = surroundings;
+        this.given = given;
+        this.join = join;
+        this.config = NodeConfigFile.read(configFile, ConfigFactory.empty());
+        this.warnings = NodeConfigFile.warnings(configFile, config);
+        warnings.forEach(warning -> System.err.println("lazuli node: warning: " + warning));
+        this.settings = NodeSettings.of(config);
+        create(settings.dataDirectory());
+    }
+
+    Config config() {
+        return config;
+    }
+
+    Path dataDirectory() {
+        return settings.dataDirectory();
+    }
+
+    /**
+     * Runs the node, once, and returns when {@link #stop} or {@link #abort} has ended it.
+     *
+     * @throws RuntimeException if the node cannot start or the cloud refuses it; its message says why, in one line
+     */
+    public void run() throws InterruptedException {
+        try (NodeDirectory directory = NodeDirectory.open(settings.dataDirectory(), settings.configuredId())) {
+            warnings.forEach(warning -> log().warn("{}", warning));
+            directory.requireCloud(settings.cloudName());
+            directory.forgetMembersIfMoved(settings.voterName());
+            Joining joining = joining(settings, directory);
+            directory.mendMembers(joining.founds() && given != Joining.Order.FOUND);
+            noteDisk(directory);
+            if (isCrowded(settings, directory)) {
+                log().info("many nodes share this machine; this one uses longer time-outs");
+                live(NodeConfigFile.read(configFile, ConfigFactory.parseResources(CrowdedMachine.DEFAULTS)), directory, joining);
+            } else {
+                live(config, directory, joining);
+            }
+        } finally {
+            ended.countDown();
+        }
+    }
+
+    /** Lets the node leave the cloud in order. Returns false if it has not ended after about two minutes. */
+    public boolean stop() throws InterruptedException {
+        return end(Node::leave);
+    }
+
+    /**
+     * Ends the node without the phases of an orderly leave: it hands nothing over and stays a member until the others notice.
+     * This needs {@code pekko.coordinated-shutdown.run-by-actor-system-terminate = off}. Returns as {@link #stop} does.
+     */
+    public boolean abort() throws InterruptedException {
+        return end(Node::abort);
+    }
+
+    private boolean end(Consumer<Node> way) throws InterruptedException {
+        synchronized (this) {
+            ending = Optional.of(way);
+            life.ifPresent(way);
+        }
+        return ended.await(STOP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private synchronized boolean isEnding() {
+        return ending.isPresent();
+    }
+
+    private synchronized void watch(Node started) {
+        life = Optional.of(started);
+        ending.ifPresent(way -> way.accept(started));
+    }
+
+    private void live(Config chosen, NodeDirectory directory, Joining first) throws InterruptedException {
+        NodeSettings chosenSettings = NodeSettings.of(chosen);
+        Joining joining = first;
+        try {
+            while (!isEnding()) {
+                Node node = new NodeStart(chosen, chosenSettings, surroundings, directory, joining, join).run();
+                watch(node);
+                directory.removeOrderToForm();
+                noteDisk(directory);
+                node.awaitTermination(surroundings.onStuck());
+                noteDisk(directory);
+                node.refusal().ifPresent(refusal -> {
+                    throw new NodeStartException(refusal);
+                });
+                if (!isEnding()) {
+                    log().warn("this node left the cluster without being told to; it joins again");
+                    joining = Joining.again(settings.clusterAddress(), joinAddresses(), settings.join(), directory.members());
+                }
+            }
+        } catch (NodeStartException e) {
+            log().error("{}", e.getMessage());
+            throw e;
+        }
+    }
+
+    /** Before the log is opened, which would create the directory for all users to read. */
+    private static void create(Path data) {
+        try {
+            DurableFiles.createPrivateDirectory(data);
+        } catch (IOException e) {
+            throw new NodeStartException("cannot use the data directory " + data + ": " + e.getMessage());
+        }
+    }
+
+    /** In development mode nodes bind to loopback addresses, so all are on this machine. */
+    private static boolean isCrowded(NodeSettings settings, NodeDirectory directory) {
+        return CrowdedMachine.isCrowded(
+                settings.clusterAddress(), directory.members(), settings.development() ? settings.expectedNodes() : 0,
+                Runtime.getRuntime().availableProcessors());
+    }
+
+    private Joining joining(NodeSettings settings, NodeDirectory directory) {
+        boolean found = given == Joining.Order.FOUND;
+        boolean hasData = directory.hasReplicas();
+        if (found && hasData) {
+            throw new NodeStartException("--found begins a new cloud, but " + directory.root()
+                    + " has data of an existing one: leave out --found, or move them away (nothing was changed)");
+        }
+        Joining.Order order = given == Joining.Order.NONE && directory.hasOrderToForm() ? Joining.Order.FORM : given;
+        Joining joining = Joining.decide(
+                settings.clusterAddress(), order, hasData, joinAddresses(), settings.join(), directory.members());
+        if (joining.founds() && settings.isStorage() && !found && DataDirectory.wasUsed(configFile, directory.root())) {
+            throw new NodeStartException("the data of this node were in " + directory.root() + " and are not there: "
+                    + "mount the disk; if they are lost, --found begins a new, empty cloud");
+        }
+        return joining;
+    }
+
+    /** Only where there are data to miss: else a first start that failed would stand in the way of the next. */
+    private void noteDisk(NodeDirectory directory) {
+        if (directory.hasReplicas()) {
+            DataDirectory.remember(configFile, directory.root());
+        }
+    }
+
+    private List<HostPort> joinAddresses() {
+        return join.stream().map(JoinTarget::address).toList();
+    }
+
+    /** Not a constant: the first logger opens the log. */
+    private static Logger log() {
+        return LoggerFactory.getLogger(NodeRunner.class);
+    }
+}
