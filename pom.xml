@@ -14,6 +14,7 @@
     <module>runtime/role-testkit</module>
     <module>runtime/kernel</module>
     <module>runtime/security</module>
+    <module>runtime/api</module>
     <module>storage/model</module>
     <module>storage/store</module>
     <module>storage/chunk</module>
@@ -76,6 +77,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-chunk</artifactId><version>${project.version}</version></dependency>

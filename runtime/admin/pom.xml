@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fabric</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId></dependency>

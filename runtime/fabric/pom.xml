@@ -15,6 +15,7 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-sharding-typed_${scala.binary.version}</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-model</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-store</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-journal</artifactId></dependency>

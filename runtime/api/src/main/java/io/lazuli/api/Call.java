@@ -1,0 +1,28 @@
+package io.lazuli.api;
+
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** What a handler can know of a request beside its record. Its methods are for the thread that calls the handler. */
+public interface Call {
+
+    /** After so long the server answers 503, which clients repeat. */
+    long timeoutMillis();
+
+    /** The host by which the client has reached this node; empty behind a proxy. An IPv6 address has its brackets. */
+    Optional<String> directHost();
+
+    /**
+     * Receives the body of an {@link Endpoint.Transport#UPLOAD}.
+     *
+     * @param use gets the body as a file, which is removed when its stage completes
+     * @throws ApiException if the body is no package or too large, or if too many uploads are under way
+     */
+    <T> CompletionStage<T> upload(Function<Path, CompletionStage<T>> use);
+
+    /** The body of an {@link Endpoint.Transport#STREAM}, for one thread that may block. The handler must close it. */
+    InputStream stream();
+}

@@ -1,0 +1,106 @@
+package io.lazuli.api;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * One method at one path of the management API. The server routes by it, clients call by it, and the OpenAPI document is made
+ * from it.
+ *
+ * @param path from the root of the server; {@code {name}} stands for the request's component of that name
+ * @param request a record whose components are {@link InPath}, {@link InQuery} or {@link InBody}
+ * @param reply a record or {@code JsonNode}, which is sent as JSON; or {@code byte[]}
+ * @param statuses of the answers that carry a reply, the usual one first; errors have an {@link ErrorReply}
+ */
+public record Endpoint<Q extends Record, R>(
+        String method, String path, String summary, Permission permission, Reveals reveals, Class<Q> request, Class<R> reply,
+        List<Integer> statuses, Transport transport) {
+
+    /** The path below which all endpoints are, except those {@link #atRoot}. */
+    public static final String BASE = "/api/v1";
+
+    /** How the bodies of a request and of its answer travel. */
+    public enum Transport {
+        /** Both are small and held in memory. */
+        BUFFERED,
+        /** The request brings a role package, which the handler takes with {@link Call#upload}. */
+        UPLOAD,
+        /** The request brings bytes without a limit, which the handler reads from {@link Call#stream}. */
+        STREAM,
+        /** The answer is a stream of server-sent events, of all {@link Feed}s. */
+        EVENTS,
+        /** The server passes on what is not JSON: pages, metrics, the storage protocol. */
+        OPAQUE
+    }
+
+    public Endpoint {
+        Objects.requireNonNull(permission, "permission");
+        Objects.requireNonNull(reveals, "reveals");
+        statuses = List.copyOf(statuses);
+    }
+
+    public static <Q extends Record, R> Endpoint<Q, R> get(
+            String path, Permission permission, Class<Q> request, Class<R> reply, String summary) {
+        return of("GET", path, permission, request, reply, summary);
+    }
+
+    public static <Q extends Record, R> Endpoint<Q, R> post(
+            String path, Permission permission, Class<Q> request, Class<R> reply, String summary) {
+        return of("POST", path, permission, request, reply, summary);
+    }
+
+    public static <Q extends Record, R> Endpoint<Q, R> put(
+            String path, Permission permission, Class<Q> request, Class<R> reply, String summary) {
+        return of("PUT", path, permission, request, reply, summary);
+    }
+
+    public static <Q extends Record, R> Endpoint<Q, R> delete(
+            String path, Permission permission, Class<Q> request, Class<R> reply, String summary) {
+        return of("DELETE", path, permission, request, reply, summary);
+    }
+
+    /** An endpoint at {@code path} below {@link #BASE} that answers 200 and reveals nothing. */
+    public static <Q extends Record, R> Endpoint<Q, R> of(
+            String method, String path, Permission permission, Class<Q> request, Class<R> reply, String summary) {
+        return new Endpoint<>(
+                method, BASE + path, summary, permission, Reveals.NOTHING, request, reply, List.of(200), Transport.BUFFERED);
+    }
+
+    public Endpoint<Q, R> answering(Integer... others) {
+        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, List.of(others), transport);
+    }
+
+    public Endpoint<Q, R> revealing(Reveals what) {
+        return new Endpoint<>(method, path, summary, permission, what, request, reply, statuses, transport);
+    }
+
+    public Endpoint<Q, R> by(Transport other) {
+        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, other);
+    }
+
+    /** The same, not below {@link #BASE}. */
+    public Endpoint<Q, R> atRoot() {
+        return at(path.substring(BASE.length()));
+    }
+
+    /** The same at another path from the root of the server. */
+    public Endpoint<Q, R> at(String other) {
+        return new Endpoint<>(method, other, summary, permission, reveals, request, reply, statuses, transport);
+    }
+
+    /** The path and the query that a client sends, escaped. Components that are null are left out of the query. */
+    public String uri(Q values) {
+        return RequestWriter.uri(path, values);
+    }
+
+    /** The body that a client sends; empty if the request has none, or if it is an upload or a stream. */
+    public Optional<byte[]> body(Q values) {
+        return RequestWriter.body(values);
+    }
+
+    @Override
+    public String toString() {
+        return method + " " + path;
+    }
+}

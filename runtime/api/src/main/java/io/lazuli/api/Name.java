@@ -1,0 +1,40 @@
+package io.lazuli.api;
+
+/** The kinds of names in requests, with their rules. */
+public enum Name {
+    DEPLOYMENT("a deployment", Name.LABEL, Name.LABEL_RULE),
+    ROLE("a role", Name.LABEL, Name.LABEL_RULE),
+    ACCOUNT("an account", "[a-z0-9]{3,24}", "3 to 24 characters: a-z and 0-9"),
+    QUEUE("a queue", "(?=.{3,63}$)[a-z0-9]+(-[a-z0-9]+)*",
+            "3 to 63 characters: a-z, 0-9 and single hyphens, none at its start or end");
+
+    private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
+    private static final String LABEL_RULE = "1 to 63 characters: a-z, 0-9 and hyphens, none at its start or end";
+
+    private final String what;
+    private final String pattern;
+    private final String rule;
+
+    Name(String what, String pattern, String rule) {
+        this.what = what;
+        this.pattern = pattern;
+        this.rule = rule;
+    }
+
+    /** A regular expression for the whole name. */
+    public String pattern() {
+        return pattern;
+    }
+
+    /**
+     * Returns the name.
+     *
+     * @throws ApiException 400 if it breaks the rule
+     */
+    public String checked(String name) {
+        if (name == null || !name.matches(pattern)) {
+            throw new ApiException(400, "InvalidName", "the name of " + what + " must have " + rule);
+        }
+        return name;
+    }
+}

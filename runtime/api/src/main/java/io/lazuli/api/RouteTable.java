@@ -1,0 +1,85 @@
+package io.lazuli.api;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The routes of one node. Services fill it while they start. Then the server reads it. */
+public final class RouteTable implements Routes {
+
+    /** An endpoint with its handler. */
+    public record Route<Q extends Record, R>(Endpoint<Q, R> endpoint, BiFunction<Q, Call, CompletionStage<Answer<R>>> handler) {
+
+        /** Reads the request and calls the handler. What either throws fails the stage. */
+        public CompletionStage<Answer<R>> handle(RawRequest raw, Call call) {
+            try {
+                return handler.apply(RequestReader.read(endpoint.request(), raw), call);
+            } catch (RuntimeException e) {
+                return CompletableFuture.failedStage(e);
+            }
+        }
+    }
+
+    /** A feed with what samples it. */
+    public record Source<T extends Record>(Feed<T> feed, Supplier<CompletionStage<T>> sample) {}
+
+    private final List<Route<?, ?>> routes = new CopyOnWriteArrayList<>();
+    private final Set<String> taken = ConcurrentHashMap.newKeySet();
+    private final List<Source<?>> sources = new CopyOnWriteArrayList<>();
+    private final Map<Class<?>, Function<Throwable, ApiException>> explanations = new ConcurrentHashMap<>();
+
+    @Override
+    public <Q extends Record, R> void answer(Endpoint<Q, R> endpoint, BiFunction<Q, Call, CompletionStage<Answer<R>>> handler) {
+        if (!taken.add(endpoint.toString().replaceAll("\\{\\w+}", "{}"))) {
+            throw new IllegalArgumentException(endpoint + " is served twice");
+        }
+        routes.add(new Route<>(endpoint, handler));
+    }
+
+    @Override
+    public <T extends Record> void publish(Feed<T> feed, Supplier<CompletionStage<T>> sample) {
+        sources.add(new Source<>(feed, sample));
+    }
+
+    @Override
+    public <X extends Throwable> void explain(Class<X> failure, Function<X, ApiException> error) {
+        explanations.put(failure, thrown -> error.apply(failure.cast(thrown)));
+    }
+
+    /** In the order in which they were added. */
+    public List<Route<?, ?>> routes() {
+        return List.copyOf(routes);
+    }
+
+    public List<Endpoint<?, ?>> endpoints() {
+        return routes.stream().<Endpoint<?, ?>>map(Route::endpoint).toList();
+    }
+
+    public List<Source<?>> sources() {
+        return List.copyOf(sources);
+    }
+
+    /** The error that a handler's failure stands for; empty if it is a fault of the node. */
+    public Optional<ApiException> errorOf(Throwable failure) {
+        return switch (failure) {
+            case CompletionException wrapped when wrapped.getCause() != null -> errorOf(wrapped.getCause());
+            case ApiException known -> Optional.of(known);
+            case TimeoutException late ->
+                    Optional.of(new ApiException(503, "Unavailable", "the cloud did not answer in time; try again"));
+            default -> Stream.<Class<?>>iterate(failure.getClass(), Objects::nonNull, Class::getSuperclass)
+                    .map(explanations::get).filter(Objects::nonNull).findFirst().map(error -> error.apply(failure));
+        };
+    }
+}

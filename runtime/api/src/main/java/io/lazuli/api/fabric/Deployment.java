@@ -1,0 +1,13 @@
+package io.lazuli.api.fabric;
+
+import io.lazuli.api.Omittable;
+import java.util.List;
+
+/** A package with a name and numbers of instances. Only a stopped one has {@code stopped} and {@code missingSettings}. */
+public record Deployment(
+        String name, String packageDigest, long createdAtMillis, boolean removing, List<Role> roles, @Omittable Boolean stopped,
+        @Omittable List<String> missingSettings) implements Deployed {
+
+    /** @param urls where clients reach it, its default address first; null if it serves no requests */
+    public record Role(String name, String kind, int instances, int ready, @Omittable List<String> urls) {}
+}

@@ -1,0 +1,108 @@
+package io.lazuli.api.fabric;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Empty;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.InBody;
+import io.lazuli.api.InPath;
+import io.lazuli.api.InQuery;
+import io.lazuli.api.Name;
+import io.lazuli.api.Named;
+import io.lazuli.api.Nullable;
+import io.lazuli.api.Omittable;
+import io.lazuli.api.Permission;
+import io.lazuli.api.Range;
+import io.lazuli.api.Reveals;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Deployments and their instances. */
+public final class DeploymentApi {
+
+    public static final Endpoint<Empty, Deployments> LIST = Endpoint.get(
+            "/deployments", Permission.READ, Empty.class, Deployments.class, "Lists the deployments");
+    public static final Endpoint<OfDeployment, Deployment> SHOW = Endpoint.get(
+            "/deployments/{name}", Permission.READ, OfDeployment.class, Deployment.class, "Shows a deployment");
+    public static final Endpoint<Remove, Removal> REMOVE = Endpoint.delete(
+            "/deployments/{name}", Permission.OPERATE, Remove.class, Removal.class, "Removes a deployment").answering(202);
+    public static final Endpoint<OfDeployment, Empty> START = Endpoint.post(
+            "/deployments/{name}/start", Permission.OPERATE, OfDeployment.class, Empty.class,
+            "Starts a stopped deployment").answering(202);
+    public static final Endpoint<OfDeployment, Empty> STOP = Endpoint.post(
+            "/deployments/{name}/stop", Permission.OPERATE, OfDeployment.class, Empty.class,
+            "Stops all instances of a deployment, and keeps it").answering(202);
+    public static final Endpoint<Scale, Deployment> SCALE = Endpoint.post(
+            "/deployments/{name}/scale", Permission.OPERATE, Scale.class, Deployment.class, "Sets the numbers of instances");
+    public static final Endpoint<OfInstance, Empty> RESTART = Endpoint.post(
+            "/deployments/{name}/instances/{role}/{index}/restart", Permission.OPERATE, OfInstance.class, Empty.class,
+            "Restarts an instance").answering(202);
+    public static final Endpoint<ReadLog, Log> LOG = Endpoint.get(
+            "/deployments/{name}/logs", Permission.READ, ReadLog.class, Log.class,
+            "Reads a part of an instance's log").revealing(Reveals.DATA);
+    public static final Endpoint<ListInstances, Instances> INSTANCES = Endpoint.get(
+            "/instances", Permission.READ, ListInstances.class, Instances.class, "Lists instances");
+
+    private DeploymentApi() {}
+
+    public record Deployments(List<Deployment> deployments) {}
+
+    public record Remove(
+            @InPath @Named(Name.DEPLOYMENT) String name,
+            @InQuery(value = "What becomes of the stored state of its actors: keep, delete or delete-all", fallback = "keep")
+            String state) {}
+
+    /** @param state {@code kept}, {@code deleted} or {@code adopted-kept}; null if the deployment has stored none */
+    public record Removal(@Omittable String state) {}
+
+    public record Scale(@InPath @Named(Name.DEPLOYMENT) String name, @InBody("Numbers by role") Counts counts) {}
+
+    /** Travels as {@code {"web": 3}}. */
+    public record Counts(@JsonValue Map<String, Integer> byRole) {
+
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        static Counts read(JsonNode body) {
+            Map<String, Integer> counts = new LinkedHashMap<>();
+            for (Map.Entry<String, JsonNode> count : body.properties()) {
+                if (!count.getValue().isInt()) {
+                    throw ApiException.invalid("'" + count.getKey() + "' must be a whole number of instances");
+                }
+                counts.put(Name.ROLE.checked(count.getKey()), count.getValue().intValue());
+            }
+            if (counts.isEmpty()) {
+                throw ApiException.invalid("no role is named; the body should be {\"role\": number}");
+            }
+            return new Counts(counts);
+        }
+    }
+
+    public record OfInstance(
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath @Range int index) {}
+
+    public record ReadLog(
+            @InPath @Named(Name.DEPLOYMENT) String name,
+            @InQuery(value = "role/index", fallback = "") String instance,
+            @InQuery(value = "In bytes; a negative one counts from the end", fallback = "-65536") @Range(min = Long.MIN_VALUE)
+            Long offset,
+            @InQuery(fallback = "65536") @Range(min = 1, max = 1 << 20) Integer maxBytes) {}
+
+    /** @param instance {@code deployment/role/index} */
+    public record Log(String instance, long nextOffset, String text) {}
+
+    public record ListInstances(
+            @InQuery("All if it is not given") @Named(Name.DEPLOYMENT) String deployment,
+            @InQuery(value = "Lists those of staged versions instead", fallback = "false") Boolean staged) {}
+
+    public record Instances(List<Instance> instances) {}
+
+    /**
+     * @param version null for an instance that only stops
+     * @param state such as {@code Pending}, {@code Ready} or {@code Cycling}
+     */
+    public record Instance(
+            @Omittable Integer version, String deployment, String role, int index, @Nullable String node, @Nullable Long pid,
+            String state, int restartCount, long sinceMillis, String lastError) {}
+}

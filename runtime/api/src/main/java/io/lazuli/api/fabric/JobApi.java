@@ -1,0 +1,102 @@
+package io.lazuli.api.fabric;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.InBody;
+import io.lazuli.api.InPath;
+import io.lazuli.api.InQuery;
+import io.lazuli.api.Name;
+import io.lazuli.api.Named;
+import io.lazuli.api.Nullable;
+import io.lazuli.api.Omittable;
+import io.lazuli.api.Permission;
+import io.lazuli.api.Range;
+import io.lazuli.api.Reveals;
+import java.util.List;
+import java.util.Set;
+
+/** Jobs and their runs. */
+public final class JobApi {
+
+    public static final Endpoint<OfDeployment, Jobs> LIST = Endpoint.get(
+            "/deployments/{name}/jobs", Permission.READ, OfDeployment.class, Jobs.class,
+            "Lists the jobs of a deployment and their latest runs");
+    public static final Endpoint<StartRun, Run> START = Endpoint.post(
+            "/deployments/{name}/jobs/{role}/runs", Permission.OPERATE, StartRun.class, Run.class,
+            "Starts a run").answering(201);
+    public static final Endpoint<ReadRun, Run> READ = Endpoint.get(
+            "/deployments/{name}/jobs/{role}/runs/{number}", Permission.READ, ReadRun.class, Run.class,
+            "Shows a run with a part of its log").revealing(Reveals.DATA);
+    public static final Endpoint<OfRun, Run> STOP = Endpoint.post(
+            "/deployments/{name}/jobs/{role}/runs/{number}/stop", Permission.OPERATE, OfRun.class, Run.class, "Stops a run");
+
+    private JobApi() {}
+
+    public record Jobs(List<Job> jobs, List<Run> runs) {}
+
+    public record Job(
+            String deployment, String role, @Nullable String schedule, String timeZone, @Nullable Long nextMillis,
+            boolean overdue, int retries, boolean overlap, @Nullable Long timeoutMillis, boolean beforeUpdate) {}
+
+    /**
+     * @param state such as {@code Running} or {@code Succeeded}
+     * @param trigger {@code Manual}, {@code Schedule} or {@code Update}
+     * @param log only in the reply of {@link #READ}
+     */
+    public record Run(
+            String deployment, String role, int number, String state, @Nullable Integer exitCode, @Nullable String error,
+            String trigger, List<String> arguments, int version, long dueMillis, int missed, int attempt,
+            @Nullable Integer retriedAs, @Nullable String node, @Nullable Long startedAtMillis, @Nullable Long endedAtMillis,
+            @Omittable RunLog log) {}
+
+    /** @param skipped whether a part before the text is no longer kept */
+    public record RunLog(String text, long nextOffset, boolean skipped) {}
+
+    public record StartRun(
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role,
+            @InBody(optional = true) RunOptions options) {}
+
+    /** @param requestId makes it safe to repeat the request */
+    public record RunOptions(@Omittable String requestId, @Omittable List<String> arguments) {
+
+        public static final int MAX_ARGUMENTS = 256;
+        public static final int MAX_ARGUMENT_CHARS = 4 << 10;
+        private static final int MAX_REQUEST_ID_CHARS = 128;
+
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        static RunOptions read(JsonNode body) {
+            if (!body.propertyStream().allMatch(field -> Set.of("requestId", "arguments").contains(field.getKey()))) {
+                throw ApiException.invalid("the body can have 'arguments' and 'requestId', and nothing else");
+            }
+            JsonNode id = body.path("requestId");
+            int length = id.isTextual() ? id.asText().length() : 0;
+            if (!id.isMissingNode() && (length == 0 || length > MAX_REQUEST_ID_CHARS)) {
+                throw ApiException.invalid("'requestId' must be a string of 1 to " + MAX_REQUEST_ID_CHARS + " characters");
+            }
+            return new RunOptions(id.textValue(), body.has("arguments") ? readArguments(body.get("arguments")) : List.of());
+        }
+
+        private static List<String> readArguments(JsonNode list) {
+            if (!list.isArray() || !list.valueStream().allMatch(value -> value.isTextual() && !value.asText().contains("\0"))) {
+                throw ApiException.invalid("'arguments' must be a list of strings without the character NUL");
+            }
+            List<String> arguments = list.valueStream().map(JsonNode::asText).toList();
+            if (arguments.size() > MAX_ARGUMENTS || arguments.stream().mapToInt(String::length).sum() > MAX_ARGUMENT_CHARS) {
+                throw ApiException.invalid("a run can have at most " + MAX_ARGUMENTS + " arguments of " + MAX_ARGUMENT_CHARS
+                        + " characters together");
+            }
+            return arguments;
+        }
+    }
+
+    public record OfRun(
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role,
+            @InPath @Range(min = 1, label = "run") int number) {}
+
+    public record ReadRun(
+            @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role,
+            @InPath @Range(min = 1, label = "run") int number,
+            @InQuery(value = "Of the log, in bytes", fallback = "0") @Range Long offset) {}
+}

@@ -1,0 +1,75 @@
+package io.lazuli.api.monitor;
+
+import io.lazuli.api.Empty;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.Feed;
+import io.lazuli.api.Nullable;
+import io.lazuli.api.Omittable;
+import io.lazuli.api.Permission;
+import java.util.List;
+import java.util.Map;
+
+/** The state of the cloud as a whole. */
+public final class StatusApi {
+
+    public static final Endpoint<Empty, Readiness> READY = Endpoint.get(
+            "/ready", Permission.READ, Empty.class, Readiness.class,
+            "Tells whether storage, fabric and front ends can serve").answering(200, 503);
+    public static final Endpoint<Empty, Status> STATUS = Endpoint.get(
+            "/status", Permission.READ, Empty.class, Status.class, "Shows the nodes and the Raft groups");
+
+    public static final Feed<Status> STATUS_FEED = new Feed<>("status", Status.class, true);
+    public static final Feed<Load> LOAD_FEED = new Feed<>("load", Load.class, false);
+
+    private StatusApi() {}
+
+    /**
+     * @param serves true where only copies of the data are missing
+     * @param reasons what is missing, one line each; null if ready
+     */
+    public record Readiness(boolean ready, @Omittable Boolean serves, @Omittable List<String> reasons) {
+
+        public static Readiness of(boolean ready, boolean serves, List<String> reasons) {
+            return ready ? new Readiness(true, null, null) : new Readiness(false, serves ? true : null, reasons);
+        }
+    }
+
+    /**
+     * @param mode {@code development} or {@code production}
+     * @param problems what is wrong with the copies of the data and what to do, a sentence each
+     */
+    public record Status(String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems) {}
+
+    /**
+     * @param pid 0 if unknown, so also {@code startedAtMillis}
+     * @param state {@code up, joining, leaving, unreachable, down}; {@code waiting} for the asked node while it is no member
+     * @param endpoints URL or {@code host:port} by {@code blob, queue, table, admin, console, gateway, cluster, raft}
+     */
+    public record Node(
+            String id, long pid, String state, List<String> roles, String faultDomain, long startedAtMillis,
+            Map<String, String> endpoints, List<String> warnings) {}
+
+    /** One Raft group of the store. */
+    public record Group(int group, @Nullable String leader, long term, long appliedIndex, List<Replica> replicas) {}
+
+    /** @param lagEntries entries behind the leader, -1 if unknown */
+    public record Replica(String node, String address, boolean alive, long lagEntries) {}
+
+    /**
+     * Rates need two samples, so the first event has none.
+     *
+     * @param instances their number by state
+     */
+    public record Load(
+            List<NodeLoad> nodes, @Omittable Traffic storage, @Omittable Traffic web,
+            @Omittable Map<String, Integer> instances) {}
+
+    /** @param cpu the share of all cores, from 0 to 1 */
+    public record NodeLoad(
+            String id, int cores, long heapBytes, long maxHeapBytes, long diskFreeBytes, long diskTotalBytes,
+            @Omittable Double cpu, @Omittable Traffic storage, @Omittable Traffic web) {}
+
+    /** Without requests there are no percentiles. */
+    public record Traffic(
+            double requestsPerSecond, double errorsPerSecond, @Omittable Double p50Millis, @Omittable Double p99Millis) {}
+}

@@ -1,0 +1,77 @@
+package io.lazuli.api.server;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Empty;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.InBody;
+import io.lazuli.api.InPath;
+import io.lazuli.api.Name;
+import io.lazuli.api.Named;
+import io.lazuli.api.Permission;
+import io.lazuli.api.Reveals;
+
+/** The endpoints of the server itself: sign-in, the console, and what it passes on. */
+public final class ServerApi {
+
+    public static final Endpoint<Empty, Session> SESSION = Endpoint.get(
+            "/session", Permission.NONE, Empty.class, Session.class, "Tells whether the caller must sign in, and has");
+    public static final Endpoint<SignIn, Session> SIGN_IN = Endpoint.post(
+            "/session", Permission.NONE, SignIn.class, Session.class, "Takes the token, and sets the cookie of a session");
+    public static final Endpoint<Empty, Session> SIGN_OUT = Endpoint.delete(
+            "/session", Permission.NONE, Empty.class, Session.class, "Removes the cookie of a session");
+    public static final Endpoint<Empty, byte[]> LIVE = Endpoint.get(
+            "/live", Permission.READ, Empty.class, byte[].class,
+            "Sends the state of the cloud every two seconds, as server-sent events").by(Endpoint.Transport.EVENTS);
+    public static final Endpoint<Empty, JsonNode> OPENAPI = Endpoint.get(
+            "/openapi.json", Permission.READ, Empty.class, JsonNode.class, "Describes this API in OpenAPI 3.1");
+    /** {@code lazuli.metrics.token} opens it too, and nothing else. */
+    public static final Endpoint<Empty, byte[]> METRICS = Endpoint.get(
+            "/metrics", Permission.READ, Empty.class, byte[].class,
+            "Shows this node's metrics in the text format of Prometheus").by(Endpoint.Transport.OPAQUE).atRoot();
+    public static final Endpoint<Empty, byte[]> HOME = Endpoint.get(
+            "/", Permission.NONE, Empty.class, byte[].class, "Leads a browser to the console")
+            .answering(302).by(Endpoint.Transport.OPAQUE).atRoot();
+    public static final Endpoint<OfFile, byte[]> CONSOLE = Endpoint.get(
+            "/console/{file}", Permission.NONE, OfFile.class, byte[].class, "Serves a file of the console or the manual")
+            .by(Endpoint.Transport.OPAQUE).atRoot();
+    public static final Endpoint<OfStorage, byte[]> READ_STORAGE = storage("GET", Permission.READ);
+    public static final Endpoint<OfStorage, byte[]> WRITE_STORAGE = storage("PUT", Permission.OPERATE);
+
+    private ServerApi() {}
+
+    private static Endpoint<OfStorage, byte[]> storage(String method, Permission permission) {
+        return Endpoint.of(method, "/storage/{account}/{service}/{rest}", permission, OfStorage.class, byte[].class,
+                        "Signs a request of the Azure Storage protocol with the account's key, and passes it on")
+                .revealing(Reveals.DATA).by(Endpoint.Transport.OPAQUE);
+    }
+
+    public record Session(boolean signInRequired, boolean signedIn) {}
+
+    public record SignIn(@InBody Token token) {}
+
+    public record Token(String token) {
+
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        public static Token read(JsonNode body) {
+            if (!body.path("token").isTextual()) {
+                throw ApiException.invalid("the body should be {\"token\": \"the admin token\"}");
+            }
+            return new Token(body.get("token").textValue());
+        }
+
+        /** Without the token. */
+        @Override
+        public String toString() {
+            return "Token[]";
+        }
+    }
+
+    public record OfFile(@InPath("May have slashes") String file) {}
+
+    public record OfStorage(
+            @InPath @Named(Name.ACCOUNT) String account,
+            @InPath("blob, queue or table") String service,
+            @InPath("The path below the account; may have slashes") String rest) {}
+}
