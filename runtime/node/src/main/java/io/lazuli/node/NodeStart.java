@@ -60,6 +60,7 @@ import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.protocol.analytics.AnalyticsLogs;
 import io.lazuli.storage.protocol.analytics.LogContainers;
+import io.lazuli.storage.store.StoreDirectory;
 import io.lazuli.storage.store.StoreNode;
 import io.lazuli.storage.store.StoreRoom;
 import io.lazuli.storage.store.StoreSettings;
@@ -393,7 +394,7 @@ final class NodeStart {
                     RaftSettings.of(config, settings.cloudName(), settings.host(), settings.bindHost(), settings.ports().raft());
             StoreSettings storeSettings = StoreSettings.of(config);
             StoreRoom room = StoreRoom.of(directory.store(), storeSettings);
-            Starts starts = StoreNode.countStart(directory.store(), room, level, others().isEmpty());
+            Starts starts = new StoreDirectory(directory.store()).countStart(room, level, others().isEmpty());
             RaftHost raft = RaftHost.start(raftSettings, room::hasRoomFor, starts);
             started.push(raft);
             raft.routeBy(surroundings.routes());

@@ -48,7 +48,7 @@ final class CloudCheckpoint implements RowCheckpoint {
         return checkpoint.holds.add(number)
                 .thenCompose(held -> checkpoint.freeze(0))
                 .thenCompose(frozen -> checkpoint.rows.scan(
-                        GroupRow.PARTITION, RowRange.ascending(new byte[0], null, GroupTable.MAX_ROWS), ReadPoint.latest()))
+                        GroupRow.PARTITION, RowRange.ascending(new byte[0], null, GroupRow.MAX_ROWS), ReadPoint.latest()))
                 .thenCompose(page -> all(page.rows().stream()
                         .map(GroupRow::decode)
                         .filter(row -> row.open() || heardOf.get().contains(row.group()))

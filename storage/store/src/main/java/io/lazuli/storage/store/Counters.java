@@ -17,8 +17,6 @@ public final class Counters {
     /** Below this level a batch must have no increments: older replicas would stop. */
     public static final int FORMAT_LEVEL = FormatLevel.ROLE_STATE;
 
-    static final PartitionPrefix PREFIX = PartitionPrefix.of(partition(0));
-
     private static final byte VERSION = 1;
     private static final int VALUE_BYTES = 1 + Long.BYTES;
 
@@ -30,7 +28,7 @@ public final class Counters {
 
     /** Of all groups. Linearizable, whereas a node's {@link LeaderBoard} may not know all groups yet. */
     public static CompletionStage<List<PartitionId>> partitions(RowStore store) {
-        RowRange all = RowRange.ascending(new byte[0], null, GroupTable.MAX_ROWS);
+        RowRange all = RowRange.ascending(new byte[0], null, GroupRow.MAX_ROWS);
         return store.scan(GroupRow.PARTITION, all, ReadPoint.latest()).thenApply(page -> Stream
                 .concat(Stream.of(0), page.rows().stream().map(GroupRow::decode).filter(GroupRow::open).map(GroupRow::group))
                 .map(Counters::partition).toList());

@@ -170,7 +170,7 @@ final class EntryFormat {
     private static void readOp(ByteBuffer source, PartitionPrefix partition, Visitor visitor) {
         need(source, 1);
         byte type = source.get();
-        byte[] key = rowKey(source, type == ADD ? Counters.PREFIX : partition, length16(source));
+        byte[] key = rowKey(source, type == ADD ? PartitionPrefix.COUNTERS : partition, length16(source));
         switch (type) {
             case PUT -> {
                 need(source, Integer.BYTES);

@@ -153,7 +153,7 @@ final class FormatKeeper extends AbstractBehavior<FormatKeeper.Command> {
 
     /** Of all groups that are written down, and of group 0; empty if one of them has no leader that answers. */
     private CompletionStage<Optional<Set<String>>> voters() {
-        RowRange table = RowRange.ascending(new byte[0], null, GroupTable.MAX_ROWS);
+        RowRange table = RowRange.ascending(new byte[0], null, GroupRow.MAX_ROWS);
         CompletionStage<Set<Integer>> groups =
                 store.scan(GroupRow.PARTITION, table, ReadPoint.latest()).thenApply(page -> {
                     Set<Integer> all = new HashSet<>(Set.of(0));

@@ -102,7 +102,7 @@ final class GappedReplay implements EntryFormat.Visitor, AutoCloseable {
             hit.add(new KeyRange(partition.rowKey(new byte[0]), partition.end()));
         }
         writers.put(partition, new Writer(new WriterRow(epoch, sequence), holes, false));
-        ofCounters = partition.equals(Counters.PREFIX);
+        ofCounters = partition.equals(PartitionPrefix.COUNTERS);
         return true;
     }
 

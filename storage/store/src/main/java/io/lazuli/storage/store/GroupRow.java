@@ -18,6 +18,7 @@ import java.util.List;
 record GroupRow(int group, boolean open, List<RaftPeer> initialPeers) {
 
     static final PartitionId PARTITION = new PartitionId(0, PartitionKind.MAP, "groups");
+    static final int MAX_ROWS = 64;
 
     private static final byte VERSION = 1;
     private static final byte CREATING = 1;

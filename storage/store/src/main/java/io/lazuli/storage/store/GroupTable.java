@@ -18,8 +18,6 @@ import java.util.stream.Collectors;
  */
 final class GroupTable {
 
-    static final int MAX_ROWS = 64;
-
     /** As read and written under one claim while this node led group 0 in one term. */
     record Known(long term, long epoch, Map<Integer, GroupRow> groups) {}
 
@@ -57,7 +55,7 @@ final class GroupTable {
 
     private CompletionStage<Known> read(long term) {
         return store.claim(GroupRow.PARTITION).thenCompose(claim -> store
-                .scan(GroupRow.PARTITION, RowRange.ascending(new byte[0], null, MAX_ROWS), claim.at())
+                .scan(GroupRow.PARTITION, RowRange.ascending(new byte[0], null, GroupRow.MAX_ROWS), claim.at())
                 .thenApply(page -> new Known(term, claim.epoch(), page.rows().stream()
                         .map(GroupRow::decode)
                         .collect(Collectors.toMap(GroupRow::group, row -> row, (a, b) -> b, TreeMap::new)))));

@@ -19,6 +19,9 @@ final class PartitionPrefix {
     private static final byte AFTER_NUL = 1;
     private static final byte SLASH = '/';
 
+    /** Of the {@link Counters} of any group. */
+    static final PartitionPrefix COUNTERS = of(Counters.partition(0));
+
     private final byte[] bytes;
     private final byte[] rows;
     private final int hash;

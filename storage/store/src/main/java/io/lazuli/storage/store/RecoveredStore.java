@@ -3,7 +3,6 @@ package io.lazuli.storage.store;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
-import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
 import io.lazuli.storage.store.raft.StoredSnapshot;
 import io.lazuli.storage.store.salvage.KeyRange;
 import java.io.IOException;
@@ -25,20 +24,18 @@ import org.rocksdb.WriteBatch;
  */
 public final class RecoveredStore implements AutoCloseable {
 
-    /** There until the first start, which knows the node's address. */
-    private static final String MARK = "recovered";
     private static final int PAGE_ROWS = 1_000;
 
     private record Group(RowDatabase database, RowStateMachine machine, Optional<GroupHistory> history, List<KeyRange> hit) {}
 
-    private final Path directory;
+    private final StoreDirectory directory;
     private final boolean trial;
     private final RocksResources resources;
     /** By number. */
     private final List<Group> groups = new ArrayList<>();
 
     private RecoveredStore(Path directory, StoreSettings settings, boolean trial) {
-        this.directory = directory;
+        this.directory = new StoreDirectory(directory);
         this.trial = trial;
         this.resources = new RocksResources(settings, 0);
     }
@@ -68,31 +65,17 @@ public final class RecoveredStore implements AutoCloseable {
         }
     }
 
-    /** Makes the node that starts a finished store the only voter of each group. Does nothing to any other store. */
-    static void adopt(Path directory, RaftPeer self) throws IOException {
-        Path mark = directory.resolve(MARK);
-        if (!Files.exists(mark)) {
-            return;
-        }
-        for (Path home : DurableFiles.list(directory)) {
-            if (home.getFileName().toString().startsWith(StoreNode.GROUP_DIRECTORY)) {
-                StoredSnapshot.nameVoter(home.resolve("raft"), self);
-            }
-        }
-        Files.delete(mark);
-        io.lazuli.kernel.files.DurableFiles.sync(directory);
-    }
-
     private void addGroup(List<SurvivingReplica> replicas) throws IOException {
         int number = groups.size();
         Optional<GroupHistory> history = GroupHistory.of(replicas.stream().filter(one -> one.group() == number).toList());
         Path rows = home(number).resolve("rows");
-        io.lazuli.kernel.files.DurableFiles.createDirectories(rows);
+        DurableFiles.createDirectories(rows);
         Optional<SurvivingRows> sound =
                 history.flatMap(GroupHistory::base).map(GroupHistory.Base::rows).filter(SurvivingRows::sound);
         if (sound.isPresent()) {
-            copy(sound.get().database(), rows.resolve("rows-1"));
-            DurableFiles.replace(rows.resolve("current"), "rows-1");
+            RowDirectory copied = new RowDirectory(rows);
+            copy(sound.get().database(), copied.generation(RowDirectory.FIRST_GENERATION));
+            copied.makeCurrent(RowDirectory.FIRST_GENERATION);
         }
         RowDatabase database = RowDatabase.open(rows, resources);
         List<KeyRange> hit = List.of();
@@ -120,7 +103,7 @@ public final class RecoveredStore implements AutoCloseable {
             } else if (Files.isRegularFile(file)) {
                 Files.copy(file, copy);
                 copy.toFile().setWritable(true);
-                io.lazuli.kernel.files.DurableFiles.sync(copy);
+                DurableFiles.sync(copy);
             }
         }
     }
@@ -218,7 +201,7 @@ public final class RecoveredStore implements AutoCloseable {
         for (int number = 0; number < groups(); number++) {
             finish(groups.get(number), home(number));
         }
-        DurableFiles.replace(directory.resolve(MARK), "");
+        directory.markRecovered();
     }
 
     private static void finish(Group group, Path home) throws IOException {
@@ -232,7 +215,7 @@ public final class RecoveredStore implements AutoCloseable {
         try (RowStateMachine finished = machineOf(group.database)) {
             StoredSnapshot.writeFirst(home.resolve("raft"), finished);
         }
-        DurableFiles.replace(home.resolve(StoreNode.INITIAL_PEERS), "");
+        DurableFiles.replace(home.resolve(ReplicaHome.INITIAL_PEERS), "");
     }
 
     private static RowStateMachine machineOf(RowDatabase database) {
@@ -240,7 +223,7 @@ public final class RecoveredStore implements AutoCloseable {
     }
 
     private Path home(int group) {
-        return directory.resolve(StoreNode.GROUP_DIRECTORY + group);
+        return directory.home(group).directory();
     }
 
     @Override

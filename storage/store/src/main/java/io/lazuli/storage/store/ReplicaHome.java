@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 record ReplicaHome(Path directory) {
 
+    static final String INITIAL_PEERS = "initial-peers";
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaHome.class);
     private static final String INCARNATION = "incarnation";
     private static final String MARKED = "marked";
@@ -38,7 +39,7 @@ record ReplicaHome(Path directory) {
 
     /** False for what a crash has left of a replica that was being created. */
     boolean exists() {
-        return Files.exists(directory.resolve(StoreNode.INITIAL_PEERS)) || Files.exists(raft());
+        return Files.exists(directory.resolve(INITIAL_PEERS)) || Files.exists(raft());
     }
 
     boolean isMarked() {
@@ -60,7 +61,7 @@ record ReplicaHome(Path directory) {
         if (incarnation != 0) {
             DurableFiles.replace(directory.resolve(INCARNATION), Integer.toString(incarnation));
         }
-        DurableFiles.replace(directory.resolve(StoreNode.INITIAL_PEERS),
+        DurableFiles.replace(directory.resolve(INITIAL_PEERS),
                 String.join("\n", initialPeers.stream().map(RaftPeer::address).toList()));
     }
 
@@ -71,7 +72,7 @@ record ReplicaHome(Path directory) {
 
     /** They count only while the log is empty. */
     List<RaftPeer> initialPeers() throws IOException {
-        Path file = directory.resolve(StoreNode.INITIAL_PEERS);
+        Path file = directory.resolve(INITIAL_PEERS);
         List<String> lines = StoredFiles.readText(file).lines().filter(line -> !line.isBlank()).toList();
         if (!lines.stream().allMatch(line -> line.matches("[\\p{Graph}&&[^:]]+:[0-9]{1,5}"))) {
             throw new DamagedFileException(file, "it does not hold addresses");
@@ -109,7 +110,7 @@ record ReplicaHome(Path directory) {
             return new Rows(Optional.empty(), Optional.of(damage + "; " + problem.get()), false);
         }
         LOG.warn("{}; the rows are rebuilt from the snapshot and the log", damage);
-        RowDatabase.discard(rows);
+        new RowDirectory(rows).discard();
         return new Rows(Optional.of(RowDatabase.open(rows, resources)), Optional.empty(), true);
     }
 

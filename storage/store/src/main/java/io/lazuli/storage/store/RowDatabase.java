@@ -4,7 +4,6 @@ import io.lazuli.kernel.files.DamagedFileException;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.files.StoredFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -41,13 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One group's ordered rows on this node: a RocksDB whose content can be replaced whole. It owns {@code directory}:
- *
- * <pre>
- * current      the name of the generation that counts
- * damaged      what is wrong with that generation, if something is; it is not compacted then
- * rows-N/      a RocksDB; generations other than the current one are leftovers of a crash and deleted on opening
- * </pre>
+ * One group's ordered rows on this node: a RocksDB whose content can be replaced whole. It owns a {@link RowDirectory}.
  *
  * <p>RocksDB's write-ahead log is off: after a crash the content is that of some earlier moment, whole up to the batch,
  * because everything is in one column family. Reads, writes and closing may come from any threads: a read-write lock keeps a
@@ -58,18 +51,15 @@ final class RowDatabase implements AutoCloseable {
     /** Each keeps on the disk what has been deleted or replaced since. */
     static final int MAX_CHECKPOINTS = 8;
 
-    private static final String CURRENT = "current";
     private static final Logger LOG = LoggerFactory.getLogger(RowDatabase.class);
-    private static final String DAMAGED = "damaged";
     private static final String BACKGROUND_ERRORS_PROPERTY = "rocksdb.background-errors";
-    private static final String GENERATION = "rows-";
     private static final String CHECKPOINT = "checkpoint";
     private static final String FILE_BYTES_PROPERTY = "rocksdb.total-sst-files-size";
     /** To rewrite a database of this size takes seconds. */
     private static final long SMALL_BYTES = 1L << 30;
     private static final Executor NEXT_SWEEP = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
-    private final Path directory;
+    private final RowDirectory directory;
     private final RocksResources resources;
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
     private final ReadOptions pointReads = new ReadOptions();
@@ -94,7 +84,7 @@ final class RowDatabase implements AutoCloseable {
     private final AtomicBoolean sweepPlanned = new AtomicBoolean();
     private long firstSnapshotId = newFirstSnapshotId();
 
-    private RowDatabase(Path directory, RocksResources resources, RocksDB rocks, int generation) {
+    private RowDatabase(RowDirectory directory, RocksResources resources, RocksDB rocks, int generation) {
         this.directory = directory;
         this.resources = resources;
         this.rocks = rocks;
@@ -109,38 +99,24 @@ final class RowDatabase implements AutoCloseable {
      * @param mustExist whether the database was opened before
      * @throws DamagedFileException if damage keeps it from opening
      */
-    static RowDatabase open(Path directory, RocksResources resources, boolean mustExist) throws IOException {
-        DurableFiles.ensureDirectory(directory);
-        Path pointer = directory.resolve(CURRENT);
-        boolean exists = mustExist || Files.exists(pointer);
-        String name = exists ? StoredFiles.readText(pointer).strip() : GENERATION + 1;
-        if (!name.matches(GENERATION + "[1-9][0-9]{0,8}") || exists && !Files.isDirectory(directory.resolve(name))) {
-            throw new DamagedFileException(pointer, "it names no directory of rows");
-        }
+    static RowDatabase open(Path path, RocksResources resources, boolean mustExist) throws IOException {
+        DurableFiles.ensureDirectory(path);
+        RowDirectory directory = new RowDirectory(path);
+        boolean exists = mustExist || directory.hasCurrent();
+        int generation = exists ? directory.current() : RowDirectory.FIRST_GENERATION;
+        Path files = directory.generation(generation);
         // RocksDB would make an empty database in the place of one that lacks a file.
-        long appliedIndex = exists ? RowFiles.appliedIndex(directory.resolve(name)) : 0;
-        for (Path leftover : DurableFiles.list(directory)) {
-            if (Files.isDirectory(leftover) && !(exists && leftover.getFileName().toString().equals(name))) {
-                DurableFiles.deleteTree(leftover);
-            }
-        }
-        Path note = directory.resolve(DAMAGED);
-        String damage = Files.exists(note) ? StoredFiles.readText(note) : null;
-        RocksDB rocks = openRocks(directory.resolve(name), damage == null ? resources.options() : resources.uncompacted());
+        long appliedIndex = exists ? RowFiles.appliedIndex(files) : 0;
+        directory.deleteLeftovers(exists ? Optional.of(files) : Optional.empty());
+        String damage = directory.damage().orElse(null);
+        RocksDB rocks = openRocks(files, damage == null ? resources.options() : resources.uncompacted());
         if (!exists) {
-            DurableFiles.replace(pointer, name);
+            directory.makeCurrent(generation);
         }
-        RowDatabase opened = new RowDatabase(directory, resources, rocks, Integer.parseInt(name.substring(GENERATION.length())));
+        RowDatabase opened = new RowDatabase(directory, resources, rocks, generation);
         opened.damage.set(damage);
         opened.appliedIndexAtOpening = appliedIndex;
         return opened;
-    }
-
-    /** Deletes a database that is not open. What a crash leaves of it does not open. */
-    static void discard(Path directory) throws IOException {
-        Files.deleteIfExists(directory.resolve(CURRENT));
-        io.lazuli.kernel.files.DurableFiles.sync(directory);
-        DurableFiles.deleteTree(directory);
     }
 
     long appliedIndexAtOpening() {
@@ -214,7 +190,7 @@ final class RowDatabase implements AutoCloseable {
     private List<Path> liveFiles() {
         use.lock();
         try {
-            Path home = directory.resolve(GENERATION + generation);
+            Path home = directory.generation(generation);
             return rocks == null ? List.of() : rocks.getLiveFilesMetaData().stream()
                     .map(file -> home.resolve(Path.of(file.fileName()).getFileName())).toList();
         } finally {
@@ -234,7 +210,7 @@ final class RowDatabase implements AutoCloseable {
             LOG.warn("compaction of the damaged rows in {} may go on: {}", directory, e.toString());
         }
         try {
-            DurableFiles.replace(directory.resolve(DAMAGED), what);
+            directory.noteDamage(what);
         } catch (IOException e) {
             LOG.warn("the damage in {} cannot be written down, so a restart must find it again: {}", directory, e.toString());
         }
@@ -469,7 +445,7 @@ final class RowDatabase implements AutoCloseable {
 
     /** Writes a whole, durable copy of the present content into an existing empty directory. */
     void save(Path target) throws IOException {
-        Path checkpointed = directory.resolve(CHECKPOINT);
+        Path checkpointed = directory.path().resolve(CHECKPOINT);
         DurableFiles.deleteTree(checkpointed);
         use.lock();
         try (FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
@@ -514,19 +490,19 @@ final class RowDatabase implements AutoCloseable {
     /** Replaces the content by a copy that {@link #save} made. A crash at any moment leaves the old or the new. */
     void replace(Path source) throws IOException {
         int next = generation + 1;
-        Path fresh = directory.resolve(GENERATION + next);
+        Path fresh = directory.generation(next);
         DurableFiles.deleteTree(fresh);
         DurableFiles.ensureDirectory(fresh);
         RowFiles.copy(source, fresh);
         RocksDB replacement = openRocks(fresh, resources.options());
-        Path old = directory.resolve(GENERATION + generation);
+        Path old = directory.generation(generation);
         exchange.lock();
         try {
             if (rocks == null) {
                 replacement.close();
                 throw new IOException("the replica in " + directory + " is closed");
             }
-            DurableFiles.replace(directory.resolve(CURRENT), GENERATION + next);
+            directory.makeCurrent(next);
             dropSnapshots();
             firstSnapshotId = newFirstSnapshotId();
             rocks.close();
@@ -535,7 +511,7 @@ final class RowDatabase implements AutoCloseable {
             damage.set(null);
             withoutCopy = false;
             verifiedBackgroundErrors = 0;
-            Files.deleteIfExists(directory.resolve(DAMAGED));
+            directory.forgetDamage();
         } finally {
             exchange.unlock();
         }

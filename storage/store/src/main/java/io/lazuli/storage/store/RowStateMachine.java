@@ -367,7 +367,7 @@ final class RowStateMachine implements RaftStateMachine, AutoCloseable {
                 return false;
             }
             changeWriter(partition, new WriterRow(epoch, sequence));
-            ofCounters = partition.equals(Counters.PREFIX);
+            ofCounters = partition.equals(PartitionPrefix.COUNTERS);
             ItemResult.write(results, ItemResult.Kind.APPLIED, 0);
             return true;
         }

@@ -2,60 +2,38 @@ package io.lazuli.storage.store;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DamagedFileException;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.SetAsideReplicas.Cause;
 import io.lazuli.storage.store.raft.RaftGroup;
-import io.lazuli.storage.store.raft.RaftGroup.PeerLag;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
 import io.lazuli.storage.store.raft.RaftStateMachine;
 import io.lazuli.storage.store.raft.transport.Starts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicas of one storage node, and the memory and threads that they share. It owns the store's directory:
+ * The replicas of one storage node, and the memory and threads that they share. It owns the {@link StoreDirectory}.
  *
- * <pre>
- * group-K/                {@link ReplicaHome}
- * dropped-K/              what is left of a replica that is being deleted
- * outdated-K/, damaged-K/, diverged-K-N/   {@link SetAsideReplicas}
- * starts                  {@link Starts}
- * recovered               until the first start of a {@link RecoveredStore}
- * </pre>
- *
- * <p>What was acknowledged survives in these directories; everything in memory is rebuilt from them. A replica whose
+ * <p>What was acknowledged survives in that directory; everything in memory is rebuilt from it. A replica whose
  * creation a crash interrupted is opened again with the same initial peers, which count only while its log is empty.
  */
 public final class StoreNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreNode.class);
-    static final String GROUP_DIRECTORY = "group-";
-    private static final String DROPPED_DIRECTORY = "dropped-";
-    static final String INITIAL_PEERS = "initial-peers";
-    private static final String OUTDATED_REASON = "the store is an older copy than the one that other nodes know";
-    private static final long TRANSFER_TIMEOUT_MILLIS = 3_000;
 
     /** Opens a Raft replica: {@code RaftHost::open}, or a double in tests. */
     @FunctionalInterface
@@ -79,7 +57,7 @@ public final class StoreNode implements AutoCloseable {
     private final StoreSettings settings;
     private final NodeId node;
     private final RaftPeer self;
-    private final Path directory;
+    private final StoreDirectory directory;
     private final ReplicaOpener opener;
     private final StoreRoom room;
     private final DiskHealth diskHealth;
@@ -90,13 +68,11 @@ public final class StoreNode implements AutoCloseable {
     private final RocksResources resources;
     private final ReadPool readPool;
     private final Map<Integer, Replica> replicas = new ConcurrentHashMap<>();
-    private final Map<Integer, Long> ledTerms = new ConcurrentHashMap<>();
-    private final CopyOnWriteArrayList<Runnable> leadershipListeners = new CopyOnWriteArrayList<>();
+    private final Leaderships leaderships;
     private final LeadershipBan leadershipBan = new LeadershipBan();
     /** Groups whose only voter was the replica here when it was last closed to be opened again. It is never set aside. */
     private final Set<Integer> soleVoters = ConcurrentHashMap.newKeySet();
     private final Set<Integer> halfReopened = ConcurrentHashMap.newKeySet();
-    private final Map<Integer, Long> electionsWon = new ConcurrentHashMap<>();
     private volatile ReplicaFigures.CommitListener commitListener = (group, durationNanos) -> {};
     private volatile boolean leaving;
     /** While a node starts that knows no others: it sets nothing aside. */
@@ -107,12 +83,13 @@ public final class StoreNode implements AutoCloseable {
         this.settings = settings;
         this.node = node;
         this.self = self;
-        this.directory = directory;
+        this.directory = new StoreDirectory(directory);
+        this.leaderships = new Leaderships(self);
         this.opener = opener;
         this.room = room;
         this.setAside = new SetAsideReplicas(directory, damage);
         this.diskHealth = new DiskHealth(DiskHealth.fileIn(directory), room, leadershipBan, Clock.system());
-        this.roomKeeper = new RoomKeeper(this, room, ballast(directory, room));
+        this.roomKeeper = new RoomKeeper(this, room, this.directory.ballast(room));
         this.resources = new RocksResources(settings, room.reserveBytes());
         this.readPool = new ReadPool(settings.readThreads(), settings.maxPendingReads());
         leadershipBan.onChange(() -> LOG.info("this node {}", leadershipBan.isImposed()
@@ -149,14 +126,11 @@ public final class StoreNode implements AutoCloseable {
             started.roomKeeper.look();
             started.setAside.find();
             started.refusesDamage = alone;
-            RecoveredStore.adopt(directory, started.self);
-            for (Path kept : DurableFiles.list(directory)) {
-                String name = kept.getFileName().toString();
-                if (name.startsWith(DROPPED_DIRECTORY)) {
-                    DurableFiles.deleteTree(kept);
-                }
-                if (name.startsWith(GROUP_DIRECTORY) && new ReplicaHome(kept).exists()) {
-                    started.openKept(Integer.parseInt(name.substring(GROUP_DIRECTORY.length())), Opening.USUAL);
+            started.directory.adoptRecovered(started.self);
+            started.directory.finishDrops();
+            for (int group : started.directory.groups()) {
+                if (started.directory.home(group).exists()) {
+                    started.openKept(group, Opening.USUAL);
                 }
             }
             started.refusesDamage = false;
@@ -175,59 +149,10 @@ public final class StoreNode implements AutoCloseable {
         }
     }
 
-    private static Ballast ballast(Path directory, StoreRoom room) {
-        return new Ballast(directory, RoomKeeper.ballastBytes(room.reserveBytes()));
-    }
-
-    /**
-     * Counts this start of the store in {@code directory}, for which the ballast makes room on a full disk. If a former start heard that the store is an older copy, and ended before its replicas were
-     * out of use, they are now. To be called before the Raft port and {@link #start} open anything; blocks.
-     *
-     * @param room of the disk that {@code directory} lies on
-     * @param alone see {@link #start}. Else damage to the file of starts sets all replicas aside: they may be an older copy
-     */
-    public static Starts countStart(Path directory, StoreRoom room, FormatLevel level, boolean alone) throws IOException {
-        RoomKeeper.makeRoom(room, ballast(directory, room));
-        Path file = directory.resolve(Starts.FILE);
-        SetAsideReplicas aside = new SetAsideReplicas(directory, new StoreDamage());
-        Starts starts;
-        try {
-            if (Files.notExists(file) && DurableFiles.list(directory).stream().anyMatch(StoreNode::isMarkedReplica)) {
-                throw new DamagedFileException(file, "it is missing");
-            }
-            starts = Starts.raise(directory, level);
-        } catch (DamagedFileException damage) {
-            if (alone) {
-                throw damage;
-            }
-            setAllAside(aside, directory, Cause.DAMAGED, damage.getMessage());
-            Files.deleteIfExists(file);
-            starts = Starts.raise(directory, level);
-        }
-        if (starts.isOutdated()) {
-            setAllAside(aside, directory, Cause.OUTDATED, OUTDATED_REASON);
-            starts.renew();
-        }
-        return starts;
-    }
-
-    private static boolean isMarkedReplica(Path kept) {
-        return kept.getFileName().toString().startsWith(GROUP_DIRECTORY) && new ReplicaHome(kept).isMarked();
-    }
-
-    private static void setAllAside(SetAsideReplicas aside, Path directory, Cause cause, String reason) throws IOException {
-        for (Path kept : DurableFiles.list(directory)) {
-            String name = kept.getFileName().toString();
-            if (name.startsWith(GROUP_DIRECTORY)) {
-                aside.setAside(Integer.parseInt(name.substring(GROUP_DIRECTORY.length())), kept, cause, reason);
-            }
-        }
-    }
-
     /** Hands this node's leaderships to other replicas where there are any; completes when done or after a few seconds. */
     public CompletionStage<Void> prepareLeave() {
         leaving = true;
-        CompletableFuture<?>[] transfers = ledTerms.keySet().stream()
+        CompletableFuture<?>[] transfers = led().keySet().stream()
                 .flatMap(group -> replica(group).stream())
                 .map(replica -> transferAway(replica.raft()))
                 .toArray(CompletableFuture<?>[]::new);
@@ -286,17 +211,16 @@ public final class StoreNode implements AutoCloseable {
             closeReplica(group);
             halfReopened.remove(group);
         }
-        setAllAside(setAside, directory, Cause.OUTDATED, OUTDATED_REASON);
-        starts.renew();
-        leadershipListeners.forEach(Runnable::run);
+        directory.setOutdatedAside(setAside, starts);
+        leaderships.tellListeners();
     }
 
     /** Takes that replica out of use, unless it has been closed meanwhile. Blocks. */
     synchronized void setAside(RaftGroup raft, Cause cause, String reason) throws IOException {
         if (isOpen(raft)) {
             closeReplica(raft.group());
-            setAside.setAside(raft.group(), home(raft.group()).directory(), cause, reason);
-            leadershipListeners.forEach(Runnable::run);
+            setAside.setAside(raft.group(), directory.home(raft.group()).directory(), cause, reason);
+            leaderships.tellListeners();
         }
     }
 
@@ -308,7 +232,7 @@ public final class StoreNode implements AutoCloseable {
     /** Of the replicas that are open; blocks. */
     public List<ReplicaFigures> figures(Set<String> databaseProperties) {
         return replicas.entrySet().stream()
-                .map(open -> open.getValue().figures(electionsWon.getOrDefault(open.getKey(), 0L), databaseProperties)).toList();
+                .map(open -> open.getValue().figures(leaderships.electionsWon(open.getKey()), databaseProperties)).toList();
     }
 
     /** Replaces the listener before it. */
@@ -360,12 +284,12 @@ public final class StoreNode implements AutoCloseable {
 
     /** The groups that this node leads, with their terms. */
     SortedMap<Integer, Long> led() {
-        return new TreeMap<>(ledTerms);
+        return leaderships.terms();
     }
 
     /** Whether this node leads the group, as far as it knows: a leader without a majority behind it notices after an election time-out or two. */
     public boolean leads(int group) {
-        return ledTerms.containsKey(group);
+        return leaderships.leads(group);
     }
 
     /** Whether this node keeps a replica of the group that knows its leader. */
@@ -375,7 +299,7 @@ public final class StoreNode implements AutoCloseable {
 
     /** Calls {@code listener} after this node has begun or ceased to lead a group; on a Raft thread. */
     void onLeadershipChange(Runnable listener) {
-        leadershipListeners.add(listener);
+        leaderships.onChange(listener);
     }
 
     /** Opens this node's replica of the group if it is not open yet; blocks. */
@@ -395,7 +319,7 @@ public final class StoreNode implements AutoCloseable {
         if (closed) {
             throw new IOException("the store of node " + node + " is closed");
         }
-        ReplicaHome home = home(group);
+        ReplicaHome home = directory.home(group);
         if (raft(group).isEmpty()) {
             if (!home.exists()) {
                 home.create(initialPeers, newIncarnation);
@@ -408,26 +332,22 @@ public final class StoreNode implements AutoCloseable {
         return home.incarnation();
     }
 
-    private ReplicaHome home(int group) {
-        return new ReplicaHome(directory.resolve(GROUP_DIRECTORY + group));
-    }
-
     /** Sets the replica aside if it may have forgotten something. */
     private synchronized void openKept(int group, Opening opening) throws IOException {
         try {
-            openChecked(group, home(group), opening);
+            openChecked(group, directory.home(group), opening);
         } catch (DamagedFileException forgotten) {
             if (refusesDamage || soleVoters.contains(group)) {
                 damage.set("log " + group,
                         Optional.of(new StoreDamage.Finding(group, StoreDamage.Kind.LOG, forgotten.getMessage())));
                 throw forgotten;
             }
-            setAside.setAside(group, home(group).directory(), Cause.DAMAGED, forgotten.getMessage());
+            setAside.setAside(group, directory.home(group).directory(), Cause.DAMAGED, forgotten.getMessage());
         }
         damage.set("log " + group, Optional.empty());
         soleVoters.remove(group);
         halfReopened.remove(group);
-        leadershipListeners.forEach(Runnable::run);
+        leaderships.tellListeners();
     }
 
     private void openChecked(int group, ReplicaHome home, Opening opening) throws IOException {
@@ -448,7 +368,7 @@ public final class StoreNode implements AutoCloseable {
             witnesses.put(group, new Witness(raft, unusable.get()));
         } else {
             RowStateMachine machine = new RowStateMachine(
-                    rows.database().orElseThrow(), (leading, term) -> onLeadership(group, leading, term));
+                    rows.database().orElseThrow(), (leading, term) -> leaderships.changed(group, leading, term));
             try {
                 RaftGroup raft = opener.open(group, incarnation, peers, machine, home.raft());
                 replicas.put(group, new Replica(raft, machine, readPool, settings, nanos -> commitListener.committed(group, nanos)));
@@ -515,14 +435,9 @@ public final class StoreNode implements AutoCloseable {
             return;
         }
         closeReplica(group);
-        Path dropped = directory.resolve(DROPPED_DIRECTORY + group);
-        DurableFiles.deleteTree(dropped);
-        // At once, so that no part of it is ever opened again.
-        Files.move(directory.resolve(GROUP_DIRECTORY + group), dropped, StandardCopyOption.ATOMIC_MOVE);
-        io.lazuli.kernel.files.DurableFiles.sync(directory);
-        DurableFiles.deleteTree(dropped);
+        directory.drop(group);
         LOG.info("the replica of group {} is deleted: other nodes keep the group now", group);
-        leadershipListeners.forEach(Runnable::run);
+        leaderships.tellListeners();
     }
 
     /** Gives back the room of what was deleted, replica by replica; blocks. */
@@ -536,37 +451,8 @@ public final class StoreNode implements AutoCloseable {
         });
     }
 
-    private void onLeadership(int group, boolean leading, long term) {
-        if (leading) {
-            ledTerms.put(group, term);
-            electionsWon.merge(group, 1L, Long::sum);
-        } else {
-            ledTerms.remove(group);
-        }
-        LOG.info("{} group {} in term {}", leading ? "leading" : "no longer leading", group, term);
-        leadershipListeners.forEach(Runnable::run);
-    }
-
     /** Does nothing where the replica does not lead. Never fails. */
     CompletableFuture<Void> transferAway(RaftGroup raft) {
-        Iterator<RaftPeer> candidates = raft.status().peerLags().stream()
-                .filter(lag -> lag.alive() && !lag.peer().equals(self))
-                .sorted(Comparator.comparingLong(PeerLag::lagEntries))
-                .map(PeerLag::peer)
-                .iterator();
-        return transferToNext(raft, candidates)
-                .orTimeout(TRANSFER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> {
-                    LOG.warn("could not hand over the leadership of group {}: {}", raft.group(), failure.toString());
-                    return null;
-                });
-    }
-
-    private static CompletableFuture<Void> transferToNext(RaftGroup raft, Iterator<RaftPeer> candidates) {
-        if (!candidates.hasNext()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        return raft.transferLeadership(candidates.next()).toCompletableFuture().exceptionallyCompose(failure ->
-                candidates.hasNext() ? transferToNext(raft, candidates) : CompletableFuture.failedFuture(failure));
+        return leaderships.transferAway(raft);
     }
 }

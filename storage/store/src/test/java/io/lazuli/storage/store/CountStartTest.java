@@ -28,7 +28,7 @@ class CountStartTest {
     void replicasThatAFormerStartLeftInUseThoughTheyAreOutdatedOpenNoMore() throws IOException {
         Files.createDirectory(directory.resolve("group-2"));
         Files.writeString(directory.resolve("starts"), "5 3 1 77\n");
-        assertFalse(StoreNode.countStart(directory, StoreRoom.unlimited(), new FormatLevel(), false).isOutdated());
+        assertFalse(new StoreDirectory(directory).countStart(StoreRoom.unlimited(), new FormatLevel(), false).isOutdated());
         assertFalse(Files.exists(directory.resolve("group-2")));
         assertTrue(Files.exists(directory.resolve("outdated-2")));
         assertNotEquals("5", own()[0], "to its peers it is another store now");
@@ -37,7 +37,7 @@ class CountStartTest {
     @Test
     void aDiskWithoutAnyRoomGetsThatOfTheBallastFirst() throws IOException {
         Path ballast = Files.write(directory.resolve(Ballast.FILE), new byte[1]);
-        StoreNode.countStart(directory, new StoreRoom(() -> 0, 1 << 20), new FormatLevel(), false);
+        new StoreDirectory(directory).countStart(new StoreRoom(() -> 0, 1 << 20), new FormatLevel(), false);
         assertFalse(Files.exists(ballast));
     }
 
@@ -45,7 +45,7 @@ class CountStartTest {
     void otherReplicasStay() throws IOException {
         Files.createDirectory(directory.resolve("group-2"));
         Files.writeString(directory.resolve("starts"), "5 3 0 77\n");
-        StoreNode.countStart(directory, StoreRoom.unlimited(), new FormatLevel(), false);
+        new StoreDirectory(directory).countStart(StoreRoom.unlimited(), new FormatLevel(), false);
         assertTrue(Files.exists(directory.resolve("group-2")));
         assertEquals("5", own()[0]);
         assertEquals("4", own()[1]);

@@ -35,7 +35,7 @@ class CountersTest {
         resources = new RocksResources(TestSettings.of("lazuli.store.write-buffers = 8 MiB"), 0);
         machine = new RowStateMachine(RowDatabase.open(directory.resolve("rows"), resources), (leading, term) -> { });
         apply(EntryFormat.claim(QUEUE));
-        apply(EntryFormat.claim(Counters.PREFIX));
+        apply(EntryFormat.claim(PartitionPrefix.COUNTERS));
     }
 
     @AfterEach
@@ -88,7 +88,7 @@ class CountersTest {
             byte[] row = {gone};
             List<RowOp> ways = List.of(
                     new RowOp.Delete(row), new RowOp.Put(row, row), new RowOp.DeleteRange(row, new byte[] {gone, 0}));
-            apply(EntryFormat.batch(Counters.PREFIX, 1, sequence, List.of(ways.get(random.nextInt(ways.size())))));
+            apply(EntryFormat.batch(PartitionPrefix.COUNTERS, 1, sequence, List.of(ways.get(random.nextInt(ways.size())))));
             if (random.nextInt(5) == 0) {
                 assertArrayEquals(expected, IntStream.range(0, KEYS).mapToLong(this::sum).toArray());
             }
@@ -106,6 +106,6 @@ class CountersTest {
 
     private long sum(int key) {
         machine.flushApplied();
-        return Counters.sum(machine.get(Counters.PREFIX, new byte[] {(byte) key}));
+        return Counters.sum(machine.get(PartitionPrefix.COUNTERS, new byte[] {(byte) key}));
     }
 }

@@ -95,7 +95,7 @@ class DamageTest {
         StoreNode node;
         try (RaftHost host = RaftPorts.start(RaftCluster.settings(ports.get(1), ""), Starts.untold())) {
             try {
-                StoreNode.countStart(store, StoreRoom.unlimited(), cloud.level, true);
+                new StoreDirectory(store).countStart(StoreRoom.unlimited(), cloud.level, true);
                 node = StoreNode.start(TestSettings.defaults(), new NodeId("node-1"), host.self().address(), store, false,
                         host::open, StoreRoom.unlimited(), true);
             } catch (DamagedFileException refusal) {

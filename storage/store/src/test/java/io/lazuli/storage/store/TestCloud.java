@@ -181,7 +181,7 @@ final class TestCloud implements AutoCloseable {
         Optional<StoreNode> storeNode = Optional.empty();
         if (storage) {
             DurableFiles.ensureDirectory(directory(number));
-            Starts starts = StoreNode.countStart(directory(number), StoreRoom.unlimited(), level, false);
+            Starts starts = new StoreDirectory(directory(number)).countStart(StoreRoom.unlimited(), level, false);
             RaftHost host = RaftPorts.start(RaftSettings.of(raftConfig, "test", "127.0.0.1", raftPort), starts);
             raft = Optional.of(host);
             storeNode = Optional.of(StoreNode.start(settings, id, host.self().address(), directory(number), nodes.isEmpty(), host::open));
