@@ -6,7 +6,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.TimeMemory;
 import io.lazuli.kernel.wire.WireMessage;
-import io.lazuli.storage.store.LeadershipBan;
+import io.lazuli.storage.store.disk.LeadershipBan;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import io.lazuli.node.Roster.NodeCard;
 import io.lazuli.node.events.EventRecorder;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.store.StoreStatus;
-import io.lazuli.storage.store.Stores;
+import io.lazuli.storage.store.wiring.Stores;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

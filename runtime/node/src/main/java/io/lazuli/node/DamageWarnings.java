@@ -2,7 +2,7 @@ package io.lazuli.node;
 
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.files.DamagedFileException;
-import io.lazuli.storage.store.StoreDamage;
+import io.lazuli.storage.store.local.StoreDamage;
 import java.nio.file.Path;
 import java.util.List;
 

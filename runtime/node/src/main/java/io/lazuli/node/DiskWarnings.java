@@ -1,10 +1,10 @@
 package io.lazuli.node;
 
 import io.lazuli.kernel.NodeWarnings;
-import io.lazuli.storage.store.DiskHealth;
-import io.lazuli.storage.store.DiskTrouble;
-import io.lazuli.storage.store.SetAsideReplicas;
-import io.lazuli.storage.store.StoreRoom;
+import io.lazuli.storage.store.disk.DiskHealth;
+import io.lazuli.storage.store.disk.DiskTrouble;
+import io.lazuli.storage.store.disk.StoreRoom;
+import io.lazuli.storage.store.local.SetAsideReplicas;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 

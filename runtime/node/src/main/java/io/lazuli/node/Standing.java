@@ -3,7 +3,7 @@ package io.lazuli.node;
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.config.StoreWaits;
 import io.lazuli.kernel.files.VoterName;
-import io.lazuli.storage.store.GroupVoters;
+import io.lazuli.storage.store.local.GroupVoters;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -10,7 +10,7 @@ import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.TimeMemory;
-import io.lazuli.storage.store.LeadershipBan;
+import io.lazuli.storage.store.disk.LeadershipBan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

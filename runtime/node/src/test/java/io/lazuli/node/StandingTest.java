@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.files.VoterName;
-import io.lazuli.storage.store.GroupVoters;
+import io.lazuli.storage.store.local.GroupVoters;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

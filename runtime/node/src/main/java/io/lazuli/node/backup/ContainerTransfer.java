@@ -19,7 +19,7 @@ import io.lazuli.storage.partition.transfer.ContainerImport;
 import io.lazuli.storage.partition.transfer.RangeImport;
 import io.lazuli.storage.partition.transfer.RangeImport.Staged;
 import io.lazuli.storage.partition.transfer.RunStreams;
-import io.lazuli.storage.store.Stores;
+import io.lazuli.storage.store.wiring.Stores;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

@@ -18,7 +18,7 @@ import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.RowStore;
-import io.lazuli.storage.store.Stores;
+import io.lazuli.storage.store.wiring.Stores;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Map;

@@ -14,7 +14,7 @@ import io.lazuli.kernel.SettingsException;
 import io.lazuli.storage.chunk.node.ChunkNode;
 import io.lazuli.storage.protocol.http.RequestListener;
 import io.lazuli.storage.store.RowStore;
-import io.lazuli.storage.store.StoreNode;
+import io.lazuli.storage.store.local.StoreNode;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;

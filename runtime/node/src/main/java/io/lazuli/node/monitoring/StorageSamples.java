@@ -2,11 +2,11 @@ package io.lazuli.node.monitoring;
 
 import io.lazuli.storage.chunk.ChunkNodeStatus;
 import io.lazuli.storage.chunk.LocalStatus;
-import io.lazuli.storage.store.ReplicaFigures;
-import io.lazuli.storage.store.StoreDamage;
-import io.lazuli.storage.store.StoreNode;
+import io.lazuli.storage.store.local.StoreDamage;
+import io.lazuli.storage.store.local.StoreNode;
 import io.lazuli.storage.store.raft.RaftGroup.PeerLag;
 import io.lazuli.storage.store.raft.RaftGroup.RaftStatus;
+import io.lazuli.storage.store.replica.ReplicaFigures;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.lazuli.storage.journal;
 
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
-import io.lazuli.storage.store.RecoveredStore;
+import io.lazuli.storage.store.recovery.RecoveredStore;
 import io.lazuli.storage.store.salvage.KeyRange;
 import java.util.Set;
 import java.util.SortedMap;

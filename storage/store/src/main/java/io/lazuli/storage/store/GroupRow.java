@@ -15,24 +15,24 @@ import java.util.List;
  *
  * @param open true once every initial peer has opened its replica
  */
-record GroupRow(int group, boolean open, List<RaftPeer> initialPeers) {
+public record GroupRow(int group, boolean open, List<RaftPeer> initialPeers) {
 
-    static final PartitionId PARTITION = new PartitionId(0, PartitionKind.MAP, "groups");
-    static final int MAX_ROWS = 64;
+    public static final PartitionId PARTITION = new PartitionId(0, PartitionKind.MAP, "groups");
+    public static final int MAX_ROWS = 64;
 
     private static final byte VERSION = 1;
     private static final byte CREATING = 1;
     private static final byte OPEN = 2;
 
-    GroupRow {
+    public GroupRow {
         initialPeers = List.copyOf(initialPeers);
     }
 
-    GroupRow opened() {
+    public GroupRow opened() {
         return new GroupRow(group, true, initialPeers);
     }
 
-    RowOp.Put put() {
+    public RowOp.Put put() {
         return new RowOp.Put(ByteBuffer.allocate(Integer.BYTES).putInt(group).array(), encodeValue());
     }
 
@@ -44,7 +44,7 @@ record GroupRow(int group, boolean open, List<RaftPeer> initialPeers) {
         return target.array();
     }
 
-    static GroupRow decode(Row row) {
+    public static GroupRow decode(Row row) {
         ByteBuffer source = ByteBuffer.wrap(row.value());
         byte version = source.get();
         if (version != VERSION) {

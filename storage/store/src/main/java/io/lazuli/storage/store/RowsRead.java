@@ -18,7 +18,7 @@ public record RowsRead(RowPage page, List<Optional<byte[]>> values, long snapsho
         this(page, values, RowsWanted.NO_SNAPSHOT);
     }
 
-    RowsRead ofSnapshot(long id) {
+    public RowsRead ofSnapshot(long id) {
         return new RowsRead(page, values, id);
     }
 }

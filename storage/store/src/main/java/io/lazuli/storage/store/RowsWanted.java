@@ -28,7 +28,7 @@ public record RowsWanted(Optional<RowRange> range, List<byte[]> keys, long snaps
     }
 
     /** Whether it can share a batch of {@link PointReads}. */
-    boolean isPointRead() {
+    public boolean isPointRead() {
         return range.isEmpty() && snapshot == NO_SNAPSHOT;
     }
 }

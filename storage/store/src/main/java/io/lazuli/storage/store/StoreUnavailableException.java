@@ -10,7 +10,7 @@ public final class StoreUnavailableException extends RuntimeException {
         this(message, definitelyNotApplied, false);
     }
 
-    StoreUnavailableException(String message, boolean definitelyNotApplied, boolean damaged) {
+    public StoreUnavailableException(String message, boolean definitelyNotApplied, boolean damaged) {
         super(message, null, false, false);
         this.damaged = damaged;
         this.definitelyNotApplied = definitelyNotApplied;

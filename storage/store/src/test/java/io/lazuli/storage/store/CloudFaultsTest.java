@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.kernel.files.ChecksummedText;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.store.disk.LeadershipBan;
+import io.lazuli.storage.store.replica.Replica;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -12,6 +12,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.keeper.Retirement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link RowStore} promises, whatever is behind it. Each test uses partitions of its own. */
-abstract class RowStoreContract {
+public abstract class RowStoreContract {
 
     private static final long TIMEOUT_SECONDS = 120;
     private static final AtomicInteger PARTITIONS = new AtomicInteger();
@@ -305,7 +305,7 @@ abstract class RowStoreContract {
         return value.map(RowStoreContract::text).orElse("");
     }
 
-    static List<String> keys(RowPage page) {
+    public static List<String> keys(RowPage page) {
         return page.rows().stream().map(row -> text(row.key())).toList();
     }
 
@@ -313,27 +313,27 @@ abstract class RowStoreContract {
         return read.values().stream().map(value -> value.map(RowStoreContract::text).orElse("")).toList();
     }
 
-    static RowOp put(String key, String value) {
+    public static RowOp put(String key, String value) {
         return new RowOp.Put(bytes(key), bytes(value));
     }
 
-    static RowOp delete(String key) {
+    public static RowOp delete(String key) {
         return new RowOp.Delete(bytes(key));
     }
 
-    static byte[] bytes(String text) {
+    public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    static String text(byte[] bytes) {
+    public static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    static <T> T await(CompletionStage<T> stage) throws Exception {
+    public static <T> T await(CompletionStage<T> stage) throws Exception {
         return stage.toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    static <E extends Throwable> E failure(Class<E> type, CompletionStage<?> stage) {
+    public static <E extends Throwable> E failure(Class<E> type, CompletionStage<?> stage) {
         ExecutionException failed = assertThrows(ExecutionException.class, () -> await(stage));
         return assertInstanceOf(type, Failures.cause(failed));
     }

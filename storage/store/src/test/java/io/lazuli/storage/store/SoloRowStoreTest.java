@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.storage.store.access.GroupAccess;
+import io.lazuli.storage.store.checkpoint.ChunkHolds;
+import io.lazuli.storage.store.local.StoreNode;
+import io.lazuli.storage.store.replica.Replica;
+import io.lazuli.storage.store.routing.RoutedRowStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

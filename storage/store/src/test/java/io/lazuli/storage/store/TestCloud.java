@@ -9,10 +9,14 @@ import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.storage.store.disk.StoreRoom;
+import io.lazuli.storage.store.local.StoreDirectory;
+import io.lazuli.storage.store.local.StoreNode;
 import io.lazuli.storage.store.raft.RaftHost;
 import io.lazuli.storage.store.raft.RaftPorts;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import io.lazuli.storage.store.raft.transport.Starts;
+import io.lazuli.storage.store.wiring.Stores;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -38,7 +42,7 @@ import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
 
 /** A cloud's store in one JVM: real Raft on loopback ports, a Pekko cluster, and a directory for each node. */
-final class TestCloud implements AutoCloseable {
+public final class TestCloud implements AutoCloseable {
 
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
     private static final long POLL_MILLIS = 20;
@@ -52,16 +56,16 @@ final class TestCloud implements AutoCloseable {
     private final List<Node> nodes = new ArrayList<>();
     private final Map<NodeId, Address> stopped = new HashMap<>();
     /** One for all nodes, which do not watch the level here. */
-    final FormatLevel level = new FormatLevel();
+    public final FormatLevel level = new FormatLevel();
     private FormatRange announced = FormatLevel.UNDERSTOOD;
 
     /** One node, alive or stopped. */
-    static final class Node implements AutoCloseable {
-        final NodeId id;
+    public static final class Node implements AutoCloseable {
+        public final NodeId id;
         final Optional<RaftHost> raft;
-        final Optional<StoreNode> storeNode;
-        final ActorSystem<Void> system;
-        final Stores stores;
+        public final Optional<StoreNode> storeNode;
+        public final ActorSystem<Void> system;
+        public final Stores stores;
 
         private Node(NodeId id, Optional<RaftHost> raft, Optional<StoreNode> storeNode, ActorSystem<Void> system, Stores stores) {
             this.id = id;
@@ -71,7 +75,7 @@ final class TestCloud implements AutoCloseable {
             this.stores = stores;
         }
 
-        StoreNode storage() {
+        public StoreNode storage() {
             return storeNode.orElseThrow();
         }
 
@@ -85,23 +89,23 @@ final class TestCloud implements AutoCloseable {
         }
     }
 
-    TestCloud(Path root, String overrides) {
+    public TestCloud(Path root, String overrides) {
         this.root = root;
         this.settings = TestSettings.of(PATIENT + overrides);
         this.raftConfig = ConfigFactory.parseString(overrides).withFallback(ConfigFactory.parseResources("reference.conf")).resolve();
     }
 
     /** What nodes that start from now on say that they understand. */
-    void announce(FormatRange range) {
+    public void announce(FormatRange range) {
         announced = range;
     }
 
-    Node startStorage(int number) throws IOException {
+    public Node startStorage(int number) throws IOException {
         return start(number, 0, true);
     }
 
     /** Returns when all nodes know it: one whose only acquaintance stops before that is told of no leader, because it is no member. */
-    Node startCompute(int number) throws IOException {
+    public Node startCompute(int number) throws IOException {
         Node node = start(number, 0, false);
         Cluster cluster = Cluster.get(node.system);
         awaitThat("node " + number + " is a member", () -> cluster.selfMember().status().equals(MemberStatus.up()));
@@ -109,7 +113,7 @@ final class TestCloud implements AutoCloseable {
     }
 
     /** Starts a node again in its directory and at its Raft port. */
-    Node restart(int number, int raftPort) throws IOException {
+    public Node restart(int number, int raftPort) throws IOException {
         // A real node comes back at its address, which ends its former membership. Left over, two of those lose the majority.
         Address former = stopped.remove(new NodeId("node-" + number));
         if (former != null) {
@@ -118,11 +122,11 @@ final class TestCloud implements AutoCloseable {
         return start(number, raftPort, true);
     }
 
-    List<Node> nodes() {
+    public List<Node> nodes() {
         return nodes;
     }
 
-    Node leaderOf(int group) {
+    public Node leaderOf(int group) {
         AtomicReference<Node> leader = new AtomicReference<>();
         awaitThat("group " + group + " has a leader", () -> {
             leader.set(nodes.stream().filter(node -> leads(node, group)).findFirst().orElse(null));
@@ -131,21 +135,21 @@ final class TestCloud implements AutoCloseable {
         return leader.get();
     }
 
-    void stop(Node node) {
+    public void stop(Node node) {
         nodes.remove(node);
         stopped.put(node.id, node.system.address());
         node.close();
     }
 
-    Path directory(int number) {
+    public Path directory(int number) {
         return root.resolve("node-" + number);
     }
 
-    int voters(int group) {
+    public int voters(int group) {
         return leaderOf(group).storage().replica(group).map(replica -> replica.raft().status().peers().size()).orElse(0);
     }
 
-    static void awaitThat(String what, BooleanSupplier condition) {
+    public static void awaitThat(String what, BooleanSupplier condition) {
         long start = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - start > TIMEOUT_NANOS) {

@@ -1,9 +1,9 @@
 package io.lazuli.storage.partition.queue;
 
 import io.lazuli.storage.model.PartitionId;
-import io.lazuli.storage.store.RecoveredStore;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.recovery.RecoveredStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

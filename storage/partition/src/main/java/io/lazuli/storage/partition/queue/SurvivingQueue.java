@@ -1,8 +1,8 @@
 package io.lazuli.storage.partition.queue;
 
 import io.lazuli.storage.model.PartitionId;
-import io.lazuli.storage.store.RecoveredStore;
 import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.recovery.RecoveredStore;
 import io.lazuli.storage.store.salvage.KeyRange;
 import java.util.List;
 

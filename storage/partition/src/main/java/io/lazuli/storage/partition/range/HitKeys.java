@@ -1,6 +1,6 @@
 package io.lazuli.storage.partition.range;
 
-import io.lazuli.storage.store.RecoveredStore;
+import io.lazuli.storage.store.recovery.RecoveredStore;
 import io.lazuli.storage.store.salvage.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

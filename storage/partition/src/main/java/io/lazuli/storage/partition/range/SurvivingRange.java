@@ -1,8 +1,8 @@
 package io.lazuli.storage.partition.range;
 
 import io.lazuli.storage.model.PartitionId;
-import io.lazuli.storage.store.RecoveredStore;
 import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.recovery.RecoveredStore;
 import io.lazuli.storage.store.salvage.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

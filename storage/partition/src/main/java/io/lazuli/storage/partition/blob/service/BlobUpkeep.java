@@ -1,7 +1,7 @@
 package io.lazuli.storage.partition.blob.service;
 
 import io.lazuli.kernel.wire.WireMessage;
-import io.lazuli.storage.store.ChunkHolds;
+import io.lazuli.storage.store.checkpoint.ChunkHolds;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -2,9 +2,9 @@ package io.lazuli.storage.partition.blob.service;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.storage.chunk.NamedRuns;
-import io.lazuli.storage.store.ChunkHolds;
-import io.lazuli.storage.store.ChunkHolds.Hold;
 import io.lazuli.storage.store.RowCheckpoint;
+import io.lazuli.storage.store.checkpoint.ChunkHolds;
+import io.lazuli.storage.store.checkpoint.ChunkHolds.Hold;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

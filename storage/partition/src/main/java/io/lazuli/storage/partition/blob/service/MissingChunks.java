@@ -5,7 +5,7 @@ import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.partition.blob.BlobRows;
 import io.lazuli.storage.partition.range.RangeRows;
 import io.lazuli.storage.partition.range.SurvivingRange;
-import io.lazuli.storage.store.RecoveredStore;
+import io.lazuli.storage.store.recovery.RecoveredStore;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

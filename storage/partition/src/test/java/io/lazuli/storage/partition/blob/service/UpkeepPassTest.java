@@ -15,7 +15,7 @@ import io.lazuli.storage.chunk.SweepReport;
 import io.lazuli.storage.partition.MemoryRowStore;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.store.CheckpointGoneException;
-import io.lazuli.storage.store.ChunkHolds;
+import io.lazuli.storage.store.checkpoint.ChunkHolds;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
