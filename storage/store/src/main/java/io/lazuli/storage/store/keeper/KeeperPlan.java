@@ -41,7 +41,8 @@ public final class KeeperPlan {
      * @param full nodes whose disk is
      * @param changing groups whose voters are being changed
      */
-    record Cloud(Map<Integer, LeaderBoard.Replicas> replicas, int storageNodes, Set<NodeId> full, Set<Integer> changing, CloudPlan plan) {}
+    record Cloud(Map<Integer, LeaderBoard.Replicas> replicas, int storageNodes, Set<NodeId> full, Set<Integer> changing,
+            CloudPlan plan) {}
 
     /**
      * @param members by node id
@@ -125,8 +126,8 @@ public final class KeeperPlan {
     }
 
     /**
-     * All leaderships of a node that should lead nothing, each to a node that may lead and has caught up. Where there is none the group stays:
-     * a leader that should not lead is better than no leader.
+     * All leaderships of a node that should lead nothing, each to a node that may lead and has caught up. Where there is none
+     * the group stays: a leader that should not lead is better than no leader.
      */
     static List<Step> handOverSteps(View view) {
         if (!view.isBanned(view.self())) {
@@ -169,7 +170,8 @@ public final class KeeperPlan {
     private static Optional<Step> replicaStep(View view, RaftStatus status) {
         List<RaftPeer> voters = status.peers();
         // Without its replica it has forgotten what it acknowledged and whom it voted for: it may only come back as a new voter.
-        Optional<RaftPeer> emptied = voters.stream().filter(view.emptied().getOrDefault(status.group(), Set.of())::contains).findFirst();
+        Optional<RaftPeer> emptied = voters.stream().filter(view.emptied().getOrDefault(status.group(), Set.of())::contains)
+                .findFirst();
         if (emptied.isPresent()) {
             return Optional.of(new RemoveReplica(status.group(), emptied.get()));
         }
@@ -204,15 +206,17 @@ public final class KeeperPlan {
     /** What the cloud's plan wants of this group, unless one of its replicas is away or behind. */
     private static Optional<Step> moveStep(View view, RaftStatus status) {
         return view.cloud().plan().move()
-                .filter(move -> move.group() == status.group() && status.peers().stream().allMatch(voter -> caughtUp(status, voter)))
+                .filter(move ->
+                        move.group() == status.group() && status.peers().stream().allMatch(voter -> caughtUp(status, voter)))
                 .flatMap(move -> view.members().stream().filter(member -> member.node().equals(move.node())).findFirst())
                 .filter(target -> status.peers().stream().noneMatch(voter -> voter.address().equals(target.peer().address())))
                 .map(target -> new AddReplica(status.group(), target));
     }
 
     /**
-     * Removes a voter that is away, be it for a moment, from a group that has more than it should: with four voters of which one is away, one more
-     * failure would stop the group. Not before all others have all rows and one of them all their bytes.
+     * Removes a voter that is away, be it for a moment, from a group that has more than it should: with four voters of which
+     * one is away, one more failure would stop the group. Not before all others have all rows and one of them all their
+     * bytes.
      */
     private static Optional<Step> awayStep(View view, RaftStatus status) {
         return status.peers().stream()
@@ -223,7 +227,10 @@ public final class KeeperPlan {
                 .map(voter -> new RemoveReplica(status.group(), voter));
     }
 
-    /** Removes the voter that the group can do without best, once all others have all rows and bytes. The leader hands over first. */
+    /**
+     * Removes the voter that the group can do without best, once all others have all rows and bytes. The leader hands over
+     * first.
+     */
     private static Optional<Step> surplusStep(View view, RaftStatus status) {
         List<NodeId> surplus = spread(view).surplus(status.group());
         Optional<RaftPeer> removed = status.peers().stream()
@@ -248,7 +255,10 @@ public final class KeeperPlan {
         });
     }
 
-    /** Whether every group has as many replicas as it should have, all on nodes that are there. Only the leader of group 0 can tell. */
+    /**
+     * Whether every group has as many replicas as it should have, all on nodes that are there. Only the leader of group 0 can
+     * tell.
+     */
     static boolean isComplete(View view) {
         Set<NodeId> present = view.members().stream().map(StorageMember::node).collect(Collectors.toSet());
         Map<Integer, Set<NodeId>> voters = voters(view);
@@ -260,7 +270,10 @@ public final class KeeperPlan {
                 });
     }
 
-    /** The replica that should be added next so that they are spread better, for the leader of group 0 while all groups are complete. */
+    /**
+     * The replica that should be added next so that they are spread better, for the leader of group 0 while all groups are
+     * complete.
+     */
     static Optional<CloudPlan.NewReplica> nextMove(View view) {
         return spread(view).next(view.cloud().full()).map(move -> new CloudPlan.NewReplica(move.group(), move.to()));
     }
@@ -271,7 +284,8 @@ public final class KeeperPlan {
 
     private static ReplicaSpread spread(View view, Map<Integer, Set<NodeId>> voters) {
         return new ReplicaSpread(
-                view.members().stream().collect(Collectors.toMap(StorageMember::node, StorageMember::faultDomain, (a, b) -> b, TreeMap::new)),
+                view.members().stream()
+                        .collect(Collectors.toMap(StorageMember::node, StorageMember::faultDomain, (a, b) -> b, TreeMap::new)),
                 voters, view.leaving());
     }
 
@@ -291,9 +305,10 @@ public final class KeeperPlan {
     }
 
     /**
-     * The voters that are left, if none of them has said that it has all bytes of the others; empty if one has. Until then nobody is replaced,
-     * or one replacement after the other would leave voters none of which ever had all. One is enough: from it the newcomer gets everything
-     * that is left, and to wait for a voter that cannot become whole, because its disk is full, would only keep the copies few.
+     * The voters that are left, if none of them has said that it has all bytes of the others; empty if one has. Until then
+     * nobody is replaced, or one replacement after the other would leave voters none of which ever had all. One is enough:
+     * from it the newcomer gets everything that is left, and to wait for a voter that cannot become whole, because its disk
+     * is full, would only keep the copies few.
      */
     private static List<RaftPeer> lacking(View view, RaftStatus status) {
         Map<RaftPeer, NodeId> nodes = view.members().stream().collect(Collectors.toMap(StorageMember::peer, StorageMember::node));
@@ -326,11 +341,15 @@ public final class KeeperPlan {
         return steps;
     }
 
-    /** A member without a replica of the group, by how well it fits; where they are alike, groups begin their search at different members. */
+    /**
+     * A member without a replica of the group, by how well it fits; where they are alike, groups begin their search at
+     * different members.
+     */
     private static Optional<StorageMember> choose(View view, ReplicaSpread spread, int group) {
         List<StorageMember> members = view.members();
         int first = members.isEmpty() ? 0 : group % members.size();
-        List<NodeId> order = Stream.concat(members.stream().skip(first), members.stream().limit(first)).map(StorageMember::node).toList();
+        List<NodeId> order = Stream.concat(members.stream().skip(first), members.stream().limit(first)).map(StorageMember::node)
+                .toList();
         return spread.newVoters(group, order).stream().findFirst()
                 .flatMap(node -> members.stream().filter(member -> member.node().equals(node)).findFirst());
     }

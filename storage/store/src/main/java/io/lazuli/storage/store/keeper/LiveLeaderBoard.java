@@ -22,7 +22,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 public final class LiveLeaderBoard implements LeaderBoard {
 
     private static final Picture EMPTY = new Picture(
-            Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Set.of(), Map.of(), Collections.emptySortedSet(), Map.of(), CloudPlan.NONE);
+            Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Set.of(), Map.of(), Collections.emptySortedSet(), Map.of(),
+            CloudPlan.NONE);
 
     private final CopyOnWriteArrayList<Consumer<Leader>> listeners = new CopyOnWriteArrayList<>();
     private volatile Picture picture = EMPTY;
@@ -140,7 +141,8 @@ public final class LiveLeaderBoard implements LeaderBoard {
         SortedSet<Integer> known = new TreeSet<>(picture.groups());
         known.add(group);
         picture = new Picture(
-                picture.leaders(), picture.replicas(), picture.keepers(), picture.whole(), picture.banned(), picture.full(), picture.kept(),
+                picture.leaders(), picture.replicas(), picture.keepers(), picture.whole(), picture.banned(), picture.full(),
+                picture.kept(),
                 Collections.unmodifiableSortedSet(known), picture.changing(), picture.plan());
     }
 
@@ -151,7 +153,8 @@ public final class LiveLeaderBoard implements LeaderBoard {
      * @param isFull whether the node's disk is
      * @param changingNow groups whose voters it is changing */
     public synchronized void heard(
-            NodeId node, ActorRef<StoreKeeper.Command> keeper, List<Entry> led, List<Replicas> voted, Map<Integer, Set<NodeId>> wholeNow,
+            NodeId node, ActorRef<StoreKeeper.Command> keeper, List<Entry> led, List<Replicas> voted,
+            Map<Integer, Set<NodeId>> wholeNow,
             Collection<Integer> groups, boolean leadsNothing, Set<Integer> keptNow, boolean isFull,
             Set<Integer> changingNow) {
         Picture old = picture;

@@ -51,7 +51,8 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
      * @param initialPeers of a new group, empty for a replica that will be added
      * @param incarnation for the replica if it has to be made
      */
-    public record OpenReplica(int group, List<String> initialPeers, ActorRef<Reply> replyTo, int incarnation) implements Command, WireMessage {}
+    public record OpenReplica(int group, List<String> initialPeers, ActorRef<Reply> replyTo, int incarnation)
+            implements Command, WireMessage {}
 
     public record Describe(ActorRef<Reply> replyTo) implements Command, WireMessage {}
 
@@ -87,7 +88,8 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
     public record Description(List<GroupDescription> led) implements Reply {}
 
     /** @param changing whether its voters are being changed */
-    public record GroupDescription(int group, long term, long appliedIndex, List<PeerDescription> peers, boolean changing) implements WireMessage {}
+    public record GroupDescription(int group, long term, long appliedIndex, List<PeerDescription> peers, boolean changing)
+            implements WireMessage {}
 
     public record PeerDescription(String address, boolean alive, long lagEntries) implements WireMessage {}
 
@@ -111,8 +113,10 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
         return Tick.NOW;
     }
 
-    public static Behavior<Command> create(StoreNode node, RowStore store, LiveLeaderBoard board, StoreSettings settings, Clock clock) {
-        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new StoreKeeper(context, timers, node, store, board, settings, clock)));
+    public static Behavior<Command> create(
+            StoreNode node, RowStore store, LiveLeaderBoard board, StoreSettings settings, Clock clock) {
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new StoreKeeper(context, timers, node, store, board, settings, clock)));
     }
 
     private StoreKeeper(
@@ -171,7 +175,8 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
             planner.rest();
             return this;
         }
-        table.follow(Optional.ofNullable(node.led().get(0))).ifPresent(reading -> getContext().pipeToSelf(reading, TableRead::new));
+        table.follow(Optional.ofNullable(node.led().get(0)))
+                .ifPresent(reading -> getContext().pipeToSelf(reading, TableRead::new));
         KeeperPlan.View view = surroundings.view(led, table.known());
         tellWaiting(KeeperPlan.waiting(view));
         KeeperPlan.handOverSteps(view).forEach(this::takeUnlessBusy);
@@ -248,7 +253,8 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
             busyGroups.remove(written.row().group());
             getContext().getSelf().tell(Tick.NOW);
         } else {
-            LOG.info("group {} could not be written down: {}", written.row().group(), Failures.cause(written.failure()).toString());
+            LOG.info("group {} could not be written down: {}", written.row().group(),
+                    Failures.cause(written.failure()).toString());
             table.forget();
             timers.startSingleTimer(written.row().group(), new Retry(written.row().group()), RETRY_AFTER);
         }
@@ -258,7 +264,8 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
     private void tellWaiting(List<KeeperPlan.Waiting> now) {
         if (!now.equals(waiting)) {
             waiting = now;
-            now.forEach(one -> LOG.warn("group {}: the lost replica at {} is not replaced before one at {} has all bytes of blobs",
+            now.forEach(
+                    one -> LOG.warn("group {}: the lost replica at {} is not replaced before one at {} has all bytes of blobs",
                     one.group(), one.lost().address(), one.lacking().stream().map(RaftPeer::address).toList()));
         }
     }

@@ -51,7 +51,8 @@ public final class StoreNode implements AutoCloseable {
     @FunctionalInterface
     public interface ReplicaOpener {
 
-        RaftGroup open(int group, int incarnation, List<RaftPeer> initialPeers, RaftStateMachine machine, Path directory) throws IOException;
+        RaftGroup open(int group, int incarnation, List<RaftPeer> initialPeers, RaftStateMachine machine, Path directory)
+                throws IOException;
     }
 
     /** How a replica is opened again. */
@@ -209,8 +210,8 @@ public final class StoreNode implements AutoCloseable {
     }
 
     /**
-     * Takes all replicas out of use, because peers know a newer start of this store: its directory is an older copy. Their groups replace them as on
-     * an empty disk. Blocks.
+     * Takes all replicas out of use, because peers know a newer start of this store: its directory is an older copy. Their
+     * groups replace them as on an empty disk. Blocks.
      *
      * @param starts of this store, which becomes another one to its peers
      */
@@ -218,7 +219,8 @@ public final class StoreNode implements AutoCloseable {
         if (closed) {
             return;
         }
-        LOG.warn("the store of {} is an older copy than the one that others know: its replicas of groups {} are out of use", node, kept());
+        LOG.warn("the store of {} is an older copy than the one that others know: its replicas of groups {} are out of use",
+                node, kept());
         for (int group : kept()) {
             closeReplica(group);
             halfReopened.remove(group);
@@ -299,7 +301,10 @@ public final class StoreNode implements AutoCloseable {
         return leaderships.terms();
     }
 
-    /** Whether this node leads the group, as far as it knows: a leader without a majority behind it notices after an election time-out or two. */
+    /**
+     * Whether this node leads the group, as far as it knows: a leader without a majority behind it notices after an election
+     * time-out or two.
+     */
     public boolean leads(int group) {
         return leaderships.leads(group);
     }
@@ -323,8 +328,8 @@ public final class StoreNode implements AutoCloseable {
      * Opens this node's replica of the group if it is not open yet; blocks.
      *
      * @param initialPeers the voters of a new group, the same on each of them; empty for a replica that will be added
-     * @param newIncarnation of the replica if there is none yet. It is part of the voter's name in the group. So a replica that was made anew, and has
-     *     forgotten its votes and what it acknowledged, is not taken for the former one
+     * @param newIncarnation of the replica if there is none yet. It is part of the voter's name in the group. So a replica
+     *     that was made anew, and has forgotten its votes and what it acknowledged, is not taken for the former one
      * @return the incarnation of the replica that is open now
      */
     public synchronized int open(int group, List<RaftPeer> initialPeers, int newIncarnation) throws IOException {
@@ -383,7 +388,8 @@ public final class StoreNode implements AutoCloseable {
                     rows.database().orElseThrow(), (leading, term) -> leaderships.changed(group, leading, term));
             try {
                 RaftGroup raft = opener.open(group, incarnation, peers, machine, home.raft());
-                replicas.put(group, new Replica(raft, machine, readPool, settings, nanos -> commitListener.committed(group, nanos)));
+                replicas.put(
+                        group, new Replica(raft, machine, readPool, settings, nanos -> commitListener.committed(group, nanos)));
             } catch (IOException | RuntimeException e) {
                 machine.close();
                 throw e;
@@ -440,7 +446,8 @@ public final class StoreNode implements AutoCloseable {
     }
 
     /**
-     * Closes and deletes this node's replica; blocks. Only for a group of which this node is no voter: with the replica go its votes.
+     * Closes and deletes this node's replica; blocks. Only for a group of which this node is no voter: with the replica go
+     * its votes.
      */
     public synchronized void drop(int group) throws IOException {
         if (closed || raft(group).isEmpty()) {

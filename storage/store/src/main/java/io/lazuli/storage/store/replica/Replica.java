@@ -110,7 +110,10 @@ public final class Replica implements GroupAccess, AutoCloseable {
         return reached(at).thenCompose(reached -> readPool.read(() -> machine.read(prefix, wanted)));
     }
 
-    /** Each by itself, of the latest state; of the first ones only, at least one, where the values of all would be too large for one answer. */
+    /**
+     * Each by itself, of the latest state; of the first ones only, at least one, where the values of all would be too large
+     * for one answer.
+     */
     public CompletionStage<List<RowsRead>> readKeys(List<PointReads.Wanted> reads) {
         return reached(ReadPoint.latest()).thenCompose(reached -> readPool.read(() -> machine.readKeys(reads)));
     }
@@ -139,8 +142,8 @@ public final class Replica implements GroupAccess, AutoCloseable {
     }
 
     /**
-     * Gives back what deletions have freed: rows first, then the files that the last snapshot keeps, then the log up to the new one. Does nothing
-     * if nothing was applied since the last time. Blocks; for one thread.
+     * Gives back what deletions have freed: rows first, then the files that the last snapshot keeps, then the log up to the
+     * new one. Does nothing if nothing was applied since the last time. Blocks; for one thread.
      *
      * @param roomBytes what may be written meanwhile
      */
@@ -151,7 +154,8 @@ public final class Replica implements GroupAccess, AutoCloseable {
         }
         machine.reclaim(roomBytes);
         // The second cuts the log up to the first, which else happens only behind the one before.
-        raft.snapshot().thenCompose(taken -> raft.snapshot()).toCompletableFuture().orTimeout(SNAPSHOT_SECONDS, TimeUnit.SECONDS).join();
+        raft.snapshot().thenCompose(taken -> raft.snapshot()).toCompletableFuture()
+                .orTimeout(SNAPSHOT_SECONDS, TimeUnit.SECONDS).join();
         reclaimedIndex = applied;
     }
 
@@ -161,7 +165,10 @@ public final class Replica implements GroupAccess, AutoCloseable {
         machine.close();
     }
 
-    /** Behind a barrier, what this replica has applied is as fresh as the barrier, whose index may be of an entry without data. */
+    /**
+     * Behind a barrier, what this replica has applied is as fresh as the barrier, whose index may be of an entry without
+     * data.
+     */
     private ReadPoint confirmed(PartitionId partition, long epoch, long newestEpoch) {
         if (epoch != newestEpoch) {
             throw new FencedException(partition, epoch, newestEpoch);

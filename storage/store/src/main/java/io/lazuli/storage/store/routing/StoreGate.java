@@ -59,7 +59,8 @@ public final class StoreGate {
 
     public record Get(String partition, byte[] key, long index, ActorRef<Answer> replyTo) implements Command {}
 
-    public record Read(String partition, Optional<ReadRange> range, List<byte[]> keys, long index, ActorRef<Answer> replyTo, long snapshot)
+    public record Read(
+            String partition, Optional<ReadRange> range, List<byte[]> keys, long index, ActorRef<Answer> replyTo, long snapshot)
             implements Command {}
 
     /** Single rows of several partitions of one group, each read by itself and of the latest state. Answers ReadMany. */
@@ -100,7 +101,8 @@ public final class StoreGate {
             implements Command {}
 
     /** Answers Partitions. */
-    public record ListCheckpoint(int group, long number, long snapshot, char kind, String afterName, int max, ActorRef<Answer> replyTo)
+    public record ListCheckpoint(
+            int group, long number, long snapshot, char kind, String afterName, int max, ActorRef<Answer> replyTo)
             implements Command {}
 
     /** Answers Checkpointed. */
@@ -119,7 +121,8 @@ public final class StoreGate {
     public record Found(boolean found, byte[] value) implements Answer {}
 
     /** @param values of the keys that were found, {@code found} says of each key whether it was */
-    public record ReadRows(List<Row> rows, boolean more, List<Boolean> found, List<byte[]> values, long snapshot) implements Answer {
+    public record ReadRows(List<Row> rows, boolean more, List<Boolean> found, List<byte[]> values, long snapshot)
+            implements Answer {
 
         static ReadRows of(RowsRead read) {
             return new ReadRows(read.page().rows(), read.page().more(), read.values().stream().map(Optional::isPresent).toList(),
@@ -129,7 +132,8 @@ public final class StoreGate {
         RowsRead read() {
             Iterator<byte[]> value = values.iterator();
             return new RowsRead(new RowPage(rows, more),
-                    found.stream().map(present -> present ? Optional.of(value.next()) : Optional.<byte[]>empty()).toList(), snapshot);
+                    found.stream().map(present -> present ? Optional.of(value.next()) : Optional.<byte[]>empty()).toList(),
+                            snapshot);
         }
     }
 
@@ -182,13 +186,15 @@ public final class StoreGate {
                             replica.read(partition, wanted, new ReadPoint(read.index())).thenApply(ReadRows::of));
                 }
                 case ReadKeys read -> serve(node, read.group(), read.replyTo(), replica ->
-                        replica.readKeys(read.reads().stream().map(KeysWanted::wanted).toList()).thenApply(reads -> new ReadMany(reads.stream().map(ReadRows::of).toList())));
+                        replica.readKeys(read.reads().stream().map(KeysWanted::wanted).toList())
+                                .thenApply(reads -> new ReadMany(reads.stream().map(ReadRows::of).toList())));
                 case Scan scan -> {
                     PartitionId partition = PartitionId.parse(scan.partition());
                     byte[] to = scan.toExclusive().length == 0 ? null : scan.toExclusive();
                     RowRange range = new RowRange(scan.fromInclusive(), to, scan.maxRows(), scan.maxBytes(), scan.reverse());
                     serve(node, partition.group(), scan.replyTo(), replica ->
-                            replica.scan(partition, range, new ReadPoint(scan.index())).thenApply(page -> new Scanned(page.rows(), page.more())));
+                            replica.scan(partition, range, new ReadPoint(scan.index()))
+                                    .thenApply(page -> new Scanned(page.rows(), page.more())));
                 }
                 case ListPartitions list -> {
                     PartitionKind kind = PartitionKind.ofCode(list.kind());

@@ -467,8 +467,9 @@ public final class RowDatabase implements AutoCloseable {
     }
 
     /**
-     * Rewrites files so that the room of deleted rows comes free: the whole database if there is room for that, else what {@code ranges} cover, beside what
-     * RocksDB compacts by itself because many rows in it were deleted. Takes as long as that takes.
+     * Rewrites files so that the room of deleted rows comes free: the whole database if there is room for that, else what
+     * {@code ranges} cover, beside what RocksDB compacts by itself because many rows in it were deleted. Takes as long as
+     * that takes.
      */
     void compact(List<DeletedRanges.Range> ranges, long roomBytes) throws IOException {
         use.lock();
