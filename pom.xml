@@ -19,6 +19,7 @@
     <module>storage/store</module>
     <module>storage/chunk</module>
     <module>storage/journal</module>
+    <module>runtime/service</module>
     <module>storage/partition</module>
     <module>storage/protocol</module>
     <module>runtime/host</module>
@@ -28,6 +29,10 @@
     <module>runtime/backup</module>
     <module>runtime/console</module>
     <module>runtime/admin</module>
+    <module>runtime/cluster</module>
+    <module>runtime/entity</module>
+    <module>runtime/monitor</module>
+    <module>storage/service</module>
     <module>runtime/cli</module>
     <module>samples/word-count</module>
     <module>samples/guestbook</module>
@@ -95,6 +100,11 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-word-count</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-guestbook</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-cart</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-entity</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-monitor</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-storage-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-conformance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-bench</artifactId><version>${project.version}</version></dependency>

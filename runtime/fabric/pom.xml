@@ -16,6 +16,8 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-partition</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-sharding-typed_${scala.binary.version}</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
@@ -23,5 +25,6 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence-testkit_${scala.binary.version}</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-partition</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

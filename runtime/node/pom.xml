@@ -28,6 +28,11 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-backup</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-admin</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cli</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cluster</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-entity</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-monitor</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-storage-service</artifactId></dependency>
     <!-- Not needed by the node: they make samples and testkit be built before, which are part of the distribution. -->
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-word-count</artifactId><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
@@ -39,16 +44,12 @@
       <type>pom</type><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
-    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
-    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-sdk-trace</artifactId><version>${opentelemetry.version}</version></dependency>
-    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-otlp</artifactId><version>${opentelemetry.version}</version>
-      <exclusions><exclusion><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-okhttp</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>io.opentelemetry</groupId><artifactId>opentelemetry-exporter-sender-jdk</artifactId><version>${opentelemetry.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.azure</groupId><artifactId>azure-storage-queue</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.azure</groupId><artifactId>azure-storage-common</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.azure</groupId><artifactId>azure-core-http-jdk-httpclient</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-partition</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 
   <properties>
