@@ -11,7 +11,7 @@
     <triggeringPolicy class="ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy">
       <maxFileSize>10MB</maxFileSize>
     </triggeringPolicy>
-    <encoder class="io.lazuli.node.monitoring.LogEncoder">
+    <encoder class="io.lazuli.monitor.metrics.LogEncoder">
       <format>${lazuli.log.format:-text}</format>
       <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} %msg%replace(%kvp{NONE}){'^(?=.)', ' '}%n%ex{12}</pattern>
     </encoder>
@@ -19,7 +19,7 @@
 
   <!-- Nobody waits for a disk that hangs: what does not fit into the queue is left out. NodeLog empties it at the end. -->
   <appender name="QUEUE" class="ch.qos.logback.classic.AsyncAppender">
-    <filter class="io.lazuli.node.RepeatedWarnings"/>
+    <filter class="io.lazuli.monitor.metrics.RepeatedWarnings"/>
     <appender-ref ref="FILE"/>
     <queueSize>4096</queueSize>
     <discardingThreshold>0</discardingThreshold>

@@ -2,6 +2,7 @@ package io.lazuli.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import io.lazuli.cluster.joining.JoinCheck;
 import io.lazuli.kernel.BroadcastPace;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;

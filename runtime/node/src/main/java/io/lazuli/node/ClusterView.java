@@ -1,12 +1,15 @@
 package io.lazuli.node;
 
 import io.lazuli.admin.CloudView;
+import io.lazuli.cluster.CopyReport;
+import io.lazuli.cluster.MemberMemory;
+import io.lazuli.cluster.Roster;
+import io.lazuli.cluster.Roster.NodeCard;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
-import io.lazuli.node.Roster.NodeCard;
-import io.lazuli.node.events.EventRecorder;
+import io.lazuli.monitor.events.EventRecorder;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.store.StoreStatus;
 import io.lazuli.storage.store.wiring.Stores;

@@ -1,10 +1,13 @@
 package io.lazuli.node;
 
+import io.lazuli.cluster.joining.JoinTarget;
+import io.lazuli.cluster.joining.Joining;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NameCache;
 import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.service.NodeStartException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

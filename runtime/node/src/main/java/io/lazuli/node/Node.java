@@ -1,5 +1,6 @@
 package io.lazuli.node;
 
+import io.lazuli.cluster.directory.NodeFormats;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

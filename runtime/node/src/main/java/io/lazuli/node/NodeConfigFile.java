@@ -8,6 +8,7 @@ import io.lazuli.host.RoleEnvironment;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.ConfigWarnings;
 import io.lazuli.kernel.files.DataDirectory;
+import io.lazuli.service.NodeStartException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

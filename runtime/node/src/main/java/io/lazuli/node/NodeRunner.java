@@ -2,8 +2,14 @@ package io.lazuli.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.cluster.CrowdedMachine;
+import io.lazuli.cluster.directory.NodeDirectory;
+import io.lazuli.cluster.joining.JoinTarget;
+import io.lazuli.cluster.joining.Joining;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.service.NodeStartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,6 +2,8 @@ package io.lazuli.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.lazuli.cluster.directory.NodeDirectory;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.SettingsException;
@@ -17,7 +19,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * What a node is, read once at its start; each key is documented in this module's {@code reference.conf}.
@@ -38,7 +39,6 @@ record NodeSettings(
         HostPort roleGatewayEndpoint, long heartbeatIntervalMillis, long acceptablePauseMillis, long stableAfterMillis,
         int expectedNodes, MovedAddresses moved) {
 
-    static final Pattern CLOUD_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final int MAX_PORT = 65_535;
     private static final int MAX_ADDRESSES = 100;
     private static final List<String> PORT_NAMES =
@@ -55,7 +55,7 @@ record NodeSettings(
     static NodeSettings of(Config config) {
         SettingsReader reader = new SettingsReader(config);
         String cloudName = reader.string("lazuli.cloud.name");
-        if (!CLOUD_NAME.matcher(cloudName).matches()) {
+        if (!NodeDirectory.CLOUD_NAME.matcher(cloudName).matches()) {
             throw new SettingsException("lazuli.cloud.name", "must have 1 to 63 characters: a-z, 0-9 and hyphens, none at its start or end");
         }
         boolean development = reader.oneOf("lazuli.mode", "development", "production").equals("development");

@@ -1,7 +1,7 @@
 package io.lazuli.fabric.job;
 
-import io.lazuli.host.CronSchedule;
 import io.lazuli.host.JobOptions;
+import io.lazuli.kernel.CronSchedule;
 import java.time.ZoneId;
 import java.util.stream.LongStream;
 

@@ -1,8 +1,8 @@
 package io.lazuli.host.packages;
 
-import io.lazuli.host.CronSchedule;
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
+import io.lazuli.kernel.CronSchedule;
 import io.lazuli.kernel.SettingsReader;
 import java.time.DateTimeException;
 import java.time.ZoneId;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.backup.api.BackupException;
 import io.lazuli.backup.api.BackupException.Reason;
 import io.lazuli.backup.api.Entry;
-import io.lazuli.node.entity.ShardRecord;
+import io.lazuli.fabric.state.ShardRecord;
 import io.lazuli.storage.journal.JournalExport;
 import io.lazuli.storage.journal.JournalImport;
 import io.lazuli.storage.journal.JournalRecord;

@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import io.lazuli.backup.BackupRequest;
 import io.lazuli.backup.api.BackupException;
 import io.lazuli.backup.destination.Destination;
-import io.lazuli.host.CronSchedule;
+import io.lazuli.kernel.CronSchedule;
 import io.lazuli.kernel.SettingsReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.lazuli.node.backup;
 
-import io.lazuli.host.CronSchedule;
+import io.lazuli.kernel.CronSchedule;
 import java.util.Optional;
 
 /**

@@ -2,7 +2,7 @@ package io.lazuli.node.usage;
 
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
-import io.lazuli.storage.partition.format.RowWriter;
+import io.lazuli.storage.model.RowWriter;
 import io.lazuli.storage.store.Claim;
 import io.lazuli.storage.store.Increment;
 import io.lazuli.storage.store.RowBatch;

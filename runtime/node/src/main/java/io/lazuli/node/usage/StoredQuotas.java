@@ -3,7 +3,7 @@ package io.lazuli.node.usage;
 import io.lazuli.admin.AdminException;
 import io.lazuli.admin.QuotaOperations;
 import io.lazuli.kernel.Failures;
-import io.lazuli.node.state.Turns;
+import io.lazuli.kernel.Turns;
 import io.lazuli.storage.partition.writer.UsageCounter;
 import io.lazuli.storage.store.FencedException;
 import io.lazuli.storage.store.ReadPoint;

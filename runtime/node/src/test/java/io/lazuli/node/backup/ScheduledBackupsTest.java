@@ -12,7 +12,7 @@ import io.lazuli.backup.api.Item;
 import io.lazuli.backup.api.ItemKind;
 import io.lazuli.backup.api.Page;
 import io.lazuli.backup.destination.Destination;
-import io.lazuli.host.CronSchedule;
+import io.lazuli.kernel.CronSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

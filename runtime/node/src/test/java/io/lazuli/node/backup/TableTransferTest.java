@@ -14,7 +14,7 @@ import io.lazuli.backup.api.Page;
 import io.lazuli.backup.api.RestoreOptions;
 import io.lazuli.backup.api.TransferLimits;
 import io.lazuli.kernel.Clock;
-import io.lazuli.node.packages.StorageStack;
+import io.lazuli.storage.partition.StorageStack;
 import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.table.EdmValue;
 import io.lazuli.storage.partition.table.EntityKey;

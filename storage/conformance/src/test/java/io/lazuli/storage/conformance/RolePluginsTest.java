@@ -3,13 +3,13 @@ package io.lazuli.storage.conformance;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.fabric.state.ActorJournals;
+import io.lazuli.fabric.state.JournalRequests;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.FormatLevel;
-import io.lazuli.node.state.ActorJournals;
-import io.lazuli.node.state.JournalRequests;
 import io.lazuli.storage.journal.JournalContract;
 import io.lazuli.storage.journal.MemoryRowStore;
 import io.lazuli.storage.journal.PluginUnderTest;

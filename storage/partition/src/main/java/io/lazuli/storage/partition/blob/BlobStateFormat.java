@@ -1,10 +1,10 @@
 package io.lazuli.storage.partition.blob;
 
+import io.lazuli.storage.model.RowScanner;
+import io.lazuli.storage.model.RowWriter;
 import io.lazuli.storage.partition.blob.BlobState.CopyState;
 import io.lazuli.storage.partition.blob.BlobState.CopyStatus;
 import io.lazuli.storage.partition.blob.BlobState.Deleted;
-import io.lazuli.storage.partition.format.RowScanner;
-import io.lazuli.storage.partition.format.RowWriter;
 import io.lazuli.storage.partition.properties.AccessTier;
 import io.lazuli.storage.partition.properties.BlobKind;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.lazuli.storage.partition.blob;
 
 import io.lazuli.storage.model.ChunkRun;
-import io.lazuli.storage.partition.format.RowScanner;
-import io.lazuli.storage.partition.format.RowWriter;
+import io.lazuli.storage.model.RowScanner;
+import io.lazuli.storage.model.RowWriter;
 import java.util.ArrayList;
 import java.util.List;
 

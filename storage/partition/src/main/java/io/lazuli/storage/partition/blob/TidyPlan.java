@@ -1,8 +1,8 @@
 package io.lazuli.storage.partition.blob;
 
+import io.lazuli.storage.model.RowScanner;
 import io.lazuli.storage.partition.blob.BlobCommand.FormerPages;
 import io.lazuli.storage.partition.blob.BlobContent.Pages;
-import io.lazuli.storage.partition.format.RowScanner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.lazuli.storage.partition.blob;
 
-import io.lazuli.storage.partition.format.RowScanner;
-import io.lazuli.storage.partition.format.RowWriter;
+import io.lazuli.storage.model.RowScanner;
+import io.lazuli.storage.model.RowWriter;
 
 /**
  * What is known of a blob's uncommitted blocks together.

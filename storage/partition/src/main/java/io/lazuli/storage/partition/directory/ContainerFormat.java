@@ -1,11 +1,11 @@
 package io.lazuli.storage.partition.directory;
 
+import io.lazuli.storage.model.RowScanner;
+import io.lazuli.storage.model.RowWriter;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.ContainerState.PublicAccess;
 import io.lazuli.storage.partition.blob.LeaseState;
 import io.lazuli.storage.partition.blob.LifecyclePause;
-import io.lazuli.storage.partition.format.RowScanner;
-import io.lazuli.storage.partition.format.RowWriter;
 import io.lazuli.storage.partition.properties.ServiceValues;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.lazuli.storage.partition.directory;
 
-import io.lazuli.storage.partition.format.RowScanner;
-import io.lazuli.storage.partition.format.RowWriter;
+import io.lazuli.storage.model.RowScanner;
+import io.lazuli.storage.model.RowWriter;
 import io.lazuli.storage.partition.writer.CallRows;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

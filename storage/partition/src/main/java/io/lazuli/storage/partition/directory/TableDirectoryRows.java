@@ -1,8 +1,8 @@
 package io.lazuli.storage.partition.directory;
 
 import io.lazuli.storage.model.PartitionId;
-import io.lazuli.storage.partition.format.RowScanner;
-import io.lazuli.storage.partition.format.RowWriter;
+import io.lazuli.storage.model.RowScanner;
+import io.lazuli.storage.model.RowWriter;
 import io.lazuli.storage.partition.properties.ServiceValues;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowOp;

@@ -1,7 +1,7 @@
 package io.lazuli.storage.partition.properties;
 
-import io.lazuli.storage.partition.format.RowScanner;
-import io.lazuli.storage.partition.format.RowWriter;
+import io.lazuli.storage.model.RowScanner;
+import io.lazuli.storage.model.RowWriter;
 import io.lazuli.storage.partition.properties.LifecycleRule.Ages;
 import io.lazuli.storage.partition.properties.ServiceProperties.BlobSettings;
 import io.lazuli.storage.partition.properties.ServiceProperties.CorsRule;

@@ -1,8 +1,8 @@
 package io.lazuli.storage.partition.transfer;
 
 import io.lazuli.storage.model.PartitionId;
-import io.lazuli.storage.partition.format.RowScanner;
-import io.lazuli.storage.partition.format.RowWriter;
+import io.lazuli.storage.model.RowScanner;
+import io.lazuli.storage.model.RowWriter;
 import io.lazuli.storage.partition.range.RangeRows;
 import java.util.Base64;
 

@@ -1,9 +1,9 @@
 package io.lazuli.storage.partition.directory.queues;
 
 import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.RowScanner;
+import io.lazuli.storage.model.RowWriter;
 import io.lazuli.storage.partition.directory.DirectoryRows;
-import io.lazuli.storage.partition.format.RowScanner;
-import io.lazuli.storage.partition.format.RowWriter;
 import io.lazuli.storage.store.RowRange;
 import java.time.Duration;
 import java.util.Optional;

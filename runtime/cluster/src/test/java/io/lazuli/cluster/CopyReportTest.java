@@ -1,0 +1,84 @@
+package io.lazuli.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.admin.CloudView.GroupStatus;
+import io.lazuli.admin.CloudView.NodeStatus;
+import io.lazuli.admin.CloudView.ReplicaStatus;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What is wrong with the copies of the data is said in words. */
+class CopyReportTest {
+
+    @Test
+    void nothingIsSaidOfAWholeCloudNorOfANodeWithoutCopies() {
+        assertEquals(List.of(), report(List.of(up(1), up(2), up(3), down(4)), group(1, 1, 2, 3)));
+        assertEquals(List.of(), report(List.of(up(1)), group(0, 1)));
+    }
+
+    @Test
+    void aNodeThatIsGoneIsNamedWithWhatItMeansAndWhatToDo() {
+        assertEquals(
+                List.of(
+                        "node-3 is gone, with its copies of group 1; the other nodes serve them. "
+                                + "Start node-3 again, or, if its data are lost: lazuli node replace node-3",
+                        "group 1 has 2 of 3 copies: one more failure stops writes of group 1. "
+                                + "Start node-3 again, or, if its data are lost: lazuli node replace node-3"),
+                report(List.of(up(1), up(2), down(3)), group(1, 1, 2, -3)));
+    }
+
+    @Test
+    void aGroupOfFiveBearsAnotherFailure() {
+        assertEquals(
+                "group 0 has 4 of 5 copies: writes of group 0 go on after 1 more failure. "
+                        + "Start node-5 again, or, if its data are lost: lazuli node replace node-5",
+                report(List.of(up(1), up(2), up(3), up(4), down(5)), group(0, 1, 2, 3, 4, -5)).getLast());
+    }
+
+    @Test
+    void aCopyThatIsBeingMadeNeedsNobody() {
+        assertEquals(
+                List.of("group 1 has 2 of 3 copies: one more failure stops writes of group 1. "
+                        + "The missing copy is being made; wait until it is there"),
+                report(List.of(up(1), up(2), up(3)), group(1, 1, 2)));
+    }
+
+    @Test
+    void aNodeThatWasGivenUpIsNotAskedFor() {
+        List<String> problems = new CopyReport(
+                List.of(up(1), up(2), down(3)), List.of(group(1, 1, 2, -3)), Set.of("host:3")).problems();
+        assertEquals(2, problems.size(), problems::toString);
+        problems.forEach(problem -> assertTrue(problem.contains("start another storage node"), problem));
+        assertTrue(problems.getLast().startsWith("group 1 has 2 of 3 copies: one more failure"), problems::toString);
+    }
+
+    private static List<String> report(List<NodeStatus> nodes, GroupStatus group) {
+        return new CopyReport(nodes, List.of(group), Set.of()).problems();
+    }
+
+    private static NodeStatus up(int number) {
+        return node(number, "up");
+    }
+
+    private static NodeStatus down(int number) {
+        return node(number, "down");
+    }
+
+    private static NodeStatus node(int number, String state) {
+        return new NodeStatus("node-" + number, 0, state, Set.of("storage"), "", 0, Map.of("raft", "host:" + number), List.of());
+    }
+
+    /** @param voters numbers of their nodes, negative if they are gone */
+    private static GroupStatus group(int group, int... voters) {
+        List<ReplicaStatus> replicas = Arrays.stream(voters)
+                .mapToObj(voter -> new ReplicaStatus(voter > 0 ? "node-" + voter : "", "host:" + Math.abs(voter), voter > 0, 0))
+                .toList();
+        return new GroupStatus(group, Optional.of("node-1"), 1, 1, replicas);
+    }
+}

@@ -1,0 +1,131 @@
+package io.lazuli.entity;
+
+import io.lazuli.admin.EntityOperations;
+import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.fabric.state.ActorJournals;
+import io.lazuli.fabric.state.RoleState;
+import io.lazuli.host.CallableRole;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.link.Link;
+import io.lazuli.host.link.NodeServices;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.NodeId;
+import io.lazuli.support.entity.EntityLimits;
+import io.lazuli.support.link.CopyRequest;
+import io.lazuli.support.link.Endpoint;
+import io.lazuli.support.link.EntityRequest;
+import io.lazuli.support.link.JournalRequest;
+import io.lazuli.support.link.Reply;
+import io.lazuli.support.link.Request;
+import io.lazuli.support.link.RequestException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.Cluster;
+
+/** Wires entities into a node, and serves the links of its roles. To be made on every node. See {@code ENTITIES.md}. */
+public final class Entities implements NodeServices {
+
+    private final RoleState state;
+    private final UpdateService updates;
+    private final LocalHosts hosts = new LocalHosts(this::hostsChanged);
+    private final ActorRef<HostReporter.Command> reporter;
+    private final EntityCalls calls;
+    private final EntityOperations operations;
+    private volatile PackageClasses packages;
+
+    public Entities(ActorSystem<?> system, NodeId node, RoleState state, UpdateService updates, Clock clock) {
+        this.state = state;
+        this.updates = updates;
+        ShardRegion region = new ShardRegion(system, new ShardActor.Needs(
+                hosts, new ShardRows.Needs(state.journals(), state.requests(), clock, system.executionContext()), node));
+        Cluster cluster = Cluster.get(system);
+        this.reporter = system.systemActorOf(
+                Behaviors.supervise(HostReporter.create(hosts, region)).onFailure(SupervisorStrategy.resume()),
+                HostReporter.NAME, DispatcherSelector.blocking());
+        this.calls = new EntityCalls(system.systemActorOf(
+                Behaviors.supervise(ShardRouter.create(region::tell, shard -> isReachable(cluster, shard), clock))
+                        .onFailure(SupervisorStrategy.resume()), "entity-router", Props.empty()), clock);
+        this.operations = new ManagedEntities(system, updates, calls, region);
+    }
+
+    /** For the management API. */
+    public EntityOperations operations() {
+        return operations;
+    }
+
+    @Override
+    public void learn(List<CallableRole> roles, PackageClasses classes) {
+        packages = classes;
+        hosts.setRoles(roles);
+    }
+
+    @Override
+    public Endpoint connect(InstanceSpec spec, Link link) {
+        HostedInstance instance = new HostedInstance(
+                spec, request -> link.ask(request).thenApply(reply -> checked(request, reply)).whenComplete((reply, failure) -> {
+                    if (failure != null) {
+                        link.close(RequestException.messageOf(failure));
+                    }
+                }), new NewEventTypes(spec, hosts, packages, updates));
+        ActorJournals journals = state.of(spec);
+        link.closed().thenAccept(why -> {
+            journals.close();
+            instance.abort("instance " + spec.key() + " has ended before it answered");
+            hosts.remove(instance);
+        });
+        return request -> switch (request) {
+            case JournalRequest asked ->
+                    spec.kind() == RoleKind.ACTOR ? journals.serve(asked) : instance.store(asked.id().copy(), asked);
+            case EntityRequest asked -> serve(instance, asked);
+            case CopyRequest asked -> RequestException.failed("only a node asks this");
+        };
+    }
+
+    private CompletionStage<Reply> serve(HostedInstance instance, EntityRequest request) {
+        InstanceSpec spec = instance.spec();
+        return switch (request) {
+            case EntityRequest.Call call ->
+                    calls.call(hosts.role(spec.key().deployment(), call.role()), call).thenApply(Reply.class::cast);
+            case EntityRequest.Remind remind -> instance.store(remind.copy(), remind);
+            case EntityRequest.CancelReminder cancel -> instance.store(cancel.copy(), cancel);
+            case EntityRequest.Serve serve -> {
+                if (spec.kind() == RoleKind.ENTITY || spec.kind() == RoleKind.ACTOR) {
+                    hosts.add(instance);
+                }
+                yield CompletableFuture.completedFuture(Reply.DONE);
+            }
+            case EntityRequest.Drain drain -> {
+                CompletionStage<Reply> drained = instance.drain();
+                hosts.remove(instance);
+                yield drained;
+            }
+        };
+    }
+
+    /** Role code is not trusted to keep to the protocol. */
+    private static Reply checked(Request request, Reply reply) {
+        if (reply instanceof Reply.Result result) {
+            EntityLimits.message(result.body());
+        }
+        if ((request instanceof CopyRequest.Activate) != (reply instanceof Reply.Ended)) {
+            throw new RequestException("a reply does not fit its request");
+        }
+        return reply;
+    }
+
+    private void hostsChanged() {
+        reporter.tell(HostReporter.Prompt.CHANGED);
+    }
+
+    private static boolean isReachable(Cluster cluster, ActorRef<?> actor) {
+        return !cluster.state().unreachable().exists(member -> member.address().equals(actor.path().address()));
+    }
+}

@@ -1,0 +1,79 @@
+package io.lazuli.fabric.packages;
+
+import io.lazuli.kernel.Failures;
+import io.lazuli.storage.model.StorageErrorCode;
+import io.lazuli.storage.model.StorageException;
+import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.StoreUnavailableException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Calls of the storage from threads that may block. */
+final class StorageCalls {
+
+    /** Longer than the storage's own time limits. */
+    private static final long CALL_TIMEOUT_SECONDS = 60;
+    private static final int MAX_ATTEMPTS = 4;
+    private static final long RETRY_PAUSE_MILLIS = 200;
+
+    private StorageCalls() {}
+
+    /** Throws what the call has failed with. */
+    static <T> T await(CompletionStage<T> call) throws IOException {
+        try {
+            return call.toCompletableFuture().get(CALL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw Failures.unchecked(Failures.cause(e));
+        } catch (TimeoutException e) {
+            throw new IOException("the storage did not answer within " + CALL_TIMEOUT_SECONDS + " s", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the node is stopping");
+        }
+    }
+
+    /** Empty if the call is refused with one of the expected errors. */
+    static <T> Optional<T> awaitUnless(CompletionStage<T> call, StorageErrorCode... expected) throws IOException {
+        try {
+            return Optional.of(await(call));
+        } catch (StorageException e) {
+            if (List.of(expected).contains(e.error())) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Runs idempotent work, and again after a fail-over or a conflict with another writer. */
+    static <T> CompletionStage<T> retrying(Executor executor, Callable<T> work) {
+        return CompletableFuture.supplyAsync(() -> {
+            for (int attempt = 0; ; attempt++) {
+                try {
+                    Thread.sleep(attempt * RETRY_PAUSE_MILLIS);
+                    return work.call();
+                } catch (Exception e) {
+                    if (attempt + 1 == MAX_ATTEMPTS || !isTransient(e)) {
+                        throw new CompletionException(Failures.cause(e));
+                    }
+                }
+            }
+        }, executor);
+    }
+
+    private static boolean isTransient(Exception failure) {
+        if (failure instanceof StorageException refused) {
+            return refused.error() == StorageErrorCode.SERVER_BUSY || refused.error() == StorageErrorCode.OPERATION_TIMED_OUT;
+        }
+        return failure instanceof FencedException || failure instanceof StoreUnavailableException;
+    }
+}

@@ -1,0 +1,202 @@
+package io.lazuli.fabric.packages;
+
+import static io.lazuli.fabric.packages.StorageCalls.retrying;
+
+import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.host.packages.PackageDescription;
+import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.host.packages.PackageSource;
+import io.lazuli.host.packages.PackageSource.Stored;
+import io.lazuli.host.packages.RolePackage;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.storage.partition.blob.BlobService;
+import io.lazuli.storage.store.RowStore;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The cloud's packages as any node reaches them, whatever its duties. New ones become {@link PackageBlobs}, or
+ * {@link PackageRows} below format level 5. A package stays in the form in which it was stored.
+ *
+ * <p>Uploads and downloads have threads of their own, so that a large upload delays neither the start of an instance nor a
+ * look-up. What waits for them is bounded by the management API's requests and the node's instances.
+ */
+public final class StoredPackages implements PackageSource, AutoCloseable {
+
+    private static final int MAX_UPLOADS = 2;
+    private static final int MAX_DOWNLOADS = 4;
+    private static final int MAX_CACHED_DESCRIPTIONS = 32;
+
+    private final PackageRows rows;
+    private final PackageBlobs blobs;
+    private final Path cache;
+    private final Path scratch;
+    private final IntSupplier formatLevel;
+    private final ExecutorService uploads = pool(MAX_UPLOADS, "package-upload-");
+    private final ExecutorService downloads = pool(MAX_DOWNLOADS, "package-download-");
+    private final ExecutorService lookUps = Executors.newVirtualThreadPerTaskExecutor();
+    /** Of packages in rows, which have to be downloaded for it. The oldest goes first. Guarded by itself. */
+    private final LinkedHashMap<String, PackageDescription> descriptions = new LinkedHashMap<>();
+
+    /** @param hostDirectory gets fetched packages in {@code packages/}, and {@link #scratch} */
+    public StoredPackages(RowStore store, BlobService blobService, Path hostDirectory, IntSupplier formatLevel) {
+        this.rows = new PackageRows(store);
+        this.blobs = new PackageBlobs(blobService);
+        this.cache = hostDirectory.resolve("packages");
+        this.scratch = hostDirectory.resolve("transfers");
+        this.formatLevel = formatLevel;
+        try {
+            DurableFiles.deleteTree(scratch);
+            Files.createDirectories(scratch);
+            Files.createDirectories(cache);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ExecutorService pool(int threads, String name) {
+        return Executors.newFixedThreadPool(threads, Thread.ofPlatform().daemon().name(name, 1).factory());
+    }
+
+    /** A directory for packages in transit, which is emptied at each start. */
+    public Path scratch() {
+        return scratch;
+    }
+
+    @Override
+    public CompletionStage<String> store(Path jar) {
+        return retrying(uploads, () -> {
+            String digest = FileDigest.of(jar);
+            if (!rows.keep(digest) && !(blobs.keep(digest) && blobs.isReadable(digest))) {
+                RolePackage.read(jar, scratch);
+                write(digest, jar);
+            }
+            return digest;
+        });
+    }
+
+    private void write(String digest, Path jar) throws IOException, InvalidPackageException {
+        PackageDescription description = RolePackage.describe(jar);
+        if (formatLevel.getAsInt() >= FormatLevel.UPDATES) {
+            blobs.write(digest, jar, description);
+        } else if (Files.size(jar) <= PackageRows.MAX_PACKAGE_BYTES) {
+            rows.write(digest, jar);
+            remember(digest, description);
+        } else {
+            throw new InvalidPackageException(InvalidPackageException.Code.TOO_LARGE,
+                    "not every node of the cloud is known to support packages of more than "
+                            + (PackageRows.MAX_PACKAGE_BYTES >> 20) + " MiB; upgrade and start all nodes first");
+        }
+    }
+
+    @Override
+    public CompletionStage<Boolean> keep(String digest) {
+        return retrying(lookUps, () -> FileDigest.isDigest(digest) && keepNow(digest));
+    }
+
+    private boolean keepNow(String digest) throws IOException {
+        return rows.keep(digest) || blobs.keep(digest);
+    }
+
+    @Override
+    public CompletionStage<Path> fetch(String digest) {
+        return download(digest, file -> Files.move(file, cache.resolve(digest + ".jar"), StandardCopyOption.ATOMIC_MOVE));
+    }
+
+    /** Blocks. @throws java.nio.file.NoSuchFileException if the package is not stored */
+    public long lengthBytes(String digest) throws IOException {
+        Optional<Long> inRows = rows.lengthBytes(digest);
+        return inRows.isPresent() ? inRows.get() : blobs.lengthBytes(digest);
+    }
+
+    /** From 1 to {@code maxBytes} bytes at an offset within the package. Blocks and fails as {@link #lengthBytes}. */
+    public byte[] read(String digest, long offset, int maxBytes) throws IOException {
+        Optional<byte[]> inRows = rows.read(digest, offset, maxBytes);
+        return inRows.isPresent() ? inRows.get() : blobs.read(digest, offset, maxBytes);
+    }
+
+    private interface FileUse<T> {
+        T apply(Path file) throws IOException, InvalidPackageException;
+    }
+
+    private <T> CompletionStage<T> download(String digest, FileUse<T> use) {
+        return retrying(downloads, () -> {
+            Path file = Files.createTempFile(scratch, "download-", ".jar");
+            try {
+                try (OutputStream out = Files.newOutputStream(file)) {
+                    if (!rows.read(digest, out)) {
+                        blobs.read(digest, out);
+                    }
+                }
+                return use.apply(file);
+            } finally {
+                Files.deleteIfExists(file);
+            }
+        });
+    }
+
+    @Override
+    public CompletionStage<PackageManifest> manifest(String digest) {
+        return retrying(lookUps, () -> rows.has(digest)).thenCompose(inRows ->
+                inRows ? manifestOfRows(digest) : retrying(lookUps, () -> blobs.describe(digest).manifest()));
+    }
+
+    private CompletionStage<PackageManifest> manifestOfRows(String digest) {
+        PackageDescription known;
+        synchronized (descriptions) {
+            known = descriptions.get(digest);
+        }
+        return known != null ? retrying(lookUps, known::manifest) : download(digest, file -> {
+            PackageDescription description = RolePackage.describe(file);
+            remember(digest, description);
+            return description.manifest();
+        });
+    }
+
+    private void remember(String digest, PackageDescription description) {
+        synchronized (descriptions) {
+            descriptions.put(digest, description);
+            if (descriptions.size() > MAX_CACHED_DESCRIPTIONS) {
+                descriptions.pollFirstEntry();
+            }
+        }
+    }
+
+    /** Nothing below format level 5: an older node deploys a stored package without changing its ETag. */
+    @Override
+    public CompletionStage<List<Stored>> list() {
+        return retrying(lookUps, () -> formatLevel.getAsInt() < FormatLevel.UPDATES
+                ? List.of() : Stream.concat(rows.list().stream(), blobs.list().stream()).toList());
+    }
+
+    @Override
+    public CompletionStage<Void> delete(Stored listed) {
+        return retrying(lookUps, () -> {
+            if (PackageRows.hasListed(listed)) {
+                rows.delete(listed);
+            } else {
+                blobs.delete(listed);
+            }
+            return null;
+        });
+    }
+
+    @Override
+    public void close() {
+        List.of(uploads, downloads, lookUps).forEach(ExecutorService::shutdownNow);
+    }
+}

@@ -1,0 +1,74 @@
+package io.lazuli.fabric.state;
+
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.StoredState;
+import io.lazuli.fabric.api.StoredState.Disposal;
+import io.lazuli.fabric.durable.FabricDurableSerializer;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.storage.journal.JournalRemoval;
+import io.lazuli.storage.journal.RoleJournals;
+import io.lazuli.storage.store.LeaderBoard;
+import io.lazuli.storage.store.RowStore;
+import io.lazuli.support.link.RequestException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** What actors and entities store, as the parts of a node reach it. */
+public final class RoleState implements StoredState {
+
+    private final RowStore store;
+    private final Executor executor;
+    private final RoleJournals journals;
+    private final JournalRequests requests;
+
+    public RoleState(ActorSystem<?> system, RowStore store, LeaderBoard leaders) {
+        this.store = store;
+        this.executor = system.executionContext();
+        this.requests = new JournalRequests(leaders::takesGrowth, store.formatLevel()::current);
+        this.journals = new RoleJournals(new RoleJournals.Needs(
+                store, () -> groupsWithRoom(leaders), store.formatLevel()::current,
+                FabricDurableSerializer.IDENTIFIER, new SecureRandom(), executor), system.settings().config());
+    }
+
+    public RoleJournals journals() {
+        return journals;
+    }
+
+    public JournalRequests requests() {
+        return requests;
+    }
+
+    /** For one run of an actor role. */
+    public ActorJournals of(InstanceSpec instance) {
+        return new ActorJournals(journals, requests, instance, executor);
+    }
+
+    @Override
+    public CompletionStage<Holdings> holdings(String deployment) {
+        return new JournalRemoval(store, executor, deployment).holdings().handle((held, failure) -> {
+            if (failure != null) {
+                throw new FabricException(FabricErrorCode.UNAVAILABLE, "the store did not answer; try again", failure);
+            }
+            return new Holdings(held.any(), held.adopted());
+        });
+    }
+
+    @Override
+    public CompletionStage<Void> dispose(String deployment, long revision, Disposal disposal) {
+        return disposal == Disposal.KEEP ? CompletableFuture.completedFuture(null)
+                : new JournalRemoval(store, executor, deployment).delete(revision, disposal == Disposal.DELETE_ALL);
+    }
+
+    private static List<Integer> groupsWithRoom(LeaderBoard leaders) {
+        List<Integer> groups = leaders.groups().stream().filter(leaders::takesGrowth).toList();
+        if (groups.isEmpty()) {
+            throw new RequestException("no group of the store is known to have room");
+        }
+        return groups;
+    }
+}

@@ -1,0 +1,190 @@
+package io.lazuli.monitor.events;
+
+import static io.lazuli.admin.EventLog.Severity.ERROR;
+import static io.lazuli.admin.EventLog.Severity.INFO;
+import static io.lazuli.admin.EventLog.Severity.WARNING;
+
+import io.lazuli.admin.EventLog.Event;
+import io.lazuli.admin.EventLog.Kind;
+import io.lazuli.admin.EventLog.Severity;
+import io.lazuli.fabric.api.HistoryEntry.Outcome;
+import io.lazuli.monitor.events.Picture.Deployment;
+import io.lazuli.monitor.events.Picture.Failure;
+import io.lazuli.monitor.events.Picture.Node;
+import io.lazuli.monitor.events.Picture.Past;
+import io.lazuli.monitor.events.Picture.Presence;
+import io.lazuli.monitor.events.Picture.Version;
+import io.lazuli.monitor.events.Picture.Warning;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The events that lead from one picture to the next. Pure. */
+final class Changes {
+
+    /** Of one step. The gravest are kept, and one more event counts the others. */
+    static final int MAX_EVENTS = 100;
+
+    /** Of the two values one may be null. */
+    private interface Difference<T> {
+        void tell(String key, T before, T after);
+    }
+
+    private final List<Event> events = new ArrayList<>();
+    private final long nowMillis;
+
+    private Changes(long nowMillis) {
+        this.nowMillis = nowMillis;
+    }
+
+    /** Oldest first. An event has its own time where the cloud keeps one, otherwise the present. */
+    static List<Event> between(Picture before, Picture after, long nowMillis) {
+        Changes changes = new Changes(nowMillis);
+        compare(before.nodes(), after.nodes(), changes::node);
+        compare(before.warnings(), after.warnings(), changes::warning);
+        compare(before.accounts(), after.accounts(), changes::account);
+        compare(before.deployments(), after.deployments(), changes::deployment);
+        compare(before.failures(), after.failures(), (key, was, is) -> changes.instance(key, was, is, after));
+        return changes.bounded();
+    }
+
+    private static <T> void compare(Map<String, T> before, Map<String, T> after, Difference<T> difference) {
+        Set<String> keys = new TreeSet<>(before.keySet());
+        keys.addAll(after.keySet());
+        keys.stream().filter(key -> !Objects.equals(before.get(key), after.get(key)))
+                .forEach(key -> difference.tell(key, before.get(key), after.get(key)));
+    }
+
+    private List<Event> bounded() {
+        if (events.size() > MAX_EVENTS) {
+            int omitted = events.size() - MAX_EVENTS;
+            events.sort(Comparator.comparing(Event::severity).thenComparing(Event::atMillis));
+            events.subList(0, omitted).clear();
+            add(INFO, Kind.LOG, "omitted", "", "Too much happened at once. Events that were left out: " + omitted);
+        }
+        events.sort(Comparator.comparing(Event::atMillis));
+        return events;
+    }
+
+    private void node(String id, Node was, Node is) {
+        if (is == null) {
+            return;
+        }
+        if (is.presence() == Presence.LOST) {
+            add(ERROR, Kind.NODE, "lost", id, "Node " + id + " was lost: it stopped answering");
+        } else if (is.presence() == Presence.LEFT) {
+            add(INFO, Kind.NODE, "left", id, "Node " + id + " left the cloud");
+        } else if (was == null) {
+            addAt(is.startedAtMillis(), INFO, Kind.NODE, "joined", id, "Node " + id + " joined the cloud");
+        } else if (was.startedAtMillis() != is.startedAtMillis()) {
+            add(INFO, Kind.NODE, "restarted", id, "Node " + id + " started again");
+        } else {
+            add(INFO, Kind.NODE, "returned", id, "Node " + id + " answers again");
+        }
+    }
+
+    private void warning(String key, Warning was, Warning is) {
+        if (was == null) {
+            add(WARNING, Kind.WARNING, "raised", is.node(), is.text());
+        } else if (is == null) {
+            add(INFO, Kind.WARNING, "cleared", was.node(), "No longer so: " + was.text());
+        }
+    }
+
+    private void account(String name, Long was, Long is) {
+        if (was != null) {
+            addAt(is == null ? nowMillis : is, INFO, Kind.ACCOUNT, "deleted", name, "Account " + name + " was deleted");
+        }
+        if (is != null) {
+            addAt(is, INFO, Kind.ACCOUNT, "created", name, "Account " + name + " was created");
+        }
+    }
+
+    private void deployment(String name, Deployment was, Deployment is) {
+        String it = "Deployment " + name;
+        boolean same = was != null && is != null && was.createdAtMillis() == is.createdAtMillis();
+        if (was != null && !same) {
+            addAt(is == null ? nowMillis : is.createdAtMillis(), INFO, Kind.DEPLOYMENT, "removed", name, it + " was removed");
+        }
+        if (is == null) {
+            return;
+        }
+        if (same) {
+            if (was.stopped() != is.stopped()) {
+                String action = is.stopped() ? "stopped" : "started";
+                add(INFO, Kind.DEPLOYMENT, action, name, it + " was " + action);
+            }
+            new TreeMap<>(is.counts()).forEach((role, count) -> {
+                int earlier = was.counts().getOrDefault(role, count);
+                // A stopped deployment shows no counts.
+                if (earlier != count && !was.stopped() && !is.stopped()) {
+                    add(INFO, Kind.DEPLOYMENT, "scaled", name,
+                            "Role " + name + "/" + role + " was scaled from " + earlier + " to " + count);
+                }
+            });
+        } else {
+            addAt(is.createdAtMillis(), INFO, Kind.DEPLOYMENT, "created", name, it + " was created");
+        }
+        past(name, same ? was.past() : Past.NONE, is.past());
+    }
+
+    /** Of the versions of a deployment that is seen for the first time, only the newest is news. */
+    private void past(String name, Past was, Past is) {
+        is.versions().stream().filter(version -> !was.versions().contains(version))
+                .filter(version -> !was.versions().isEmpty() || version.equals(is.versions().getLast()))
+                .filter(version -> version.number() > 1 || version.outcome() == Outcome.FAILED)
+                .forEach(version -> version(name, version));
+        is.failedRuns().stream().filter(run -> !was.failedRuns().contains(run)).forEach(run -> addAt(
+                run.endedAtMillis(), ERROR, Kind.JOB, "failed", name,
+                because("Run " + run.number() + " of job " + name + "/" + run.role() + " failed", run.error())));
+    }
+
+    private void version(String name, Version version) {
+        String it = "Deployment " + name;
+        String update = "The update of " + name + " to version " + version.number();
+        switch (version.outcome()) {
+            case RUNNING -> add(INFO, Kind.DEPLOYMENT, "updating", name, update + " began");
+            case FAILED -> add(ERROR, Kind.DEPLOYMENT, "update-failed", name, because(update + " failed", version.error()));
+            case CANCELLED -> add(WARNING, Kind.DEPLOYMENT, "update-cancelled", name, update + " was cancelled");
+            case SUCCEEDED -> {
+                switch (version.cause()) {
+                    case DEPLOY, SET ->
+                            add(INFO, Kind.DEPLOYMENT, "updated", name, it + " was updated to version " + version.number());
+                    case ROLLBACK ->
+                            add(INFO, Kind.DEPLOYMENT, "rolled-back", name,
+                                    it + " was rolled back, as version " + version.number());
+                    case STAGE -> add(INFO, Kind.DEPLOYMENT, "staged", name, it + " has staged version " + version.number());
+                    case SWAP -> add(INFO, Kind.DEPLOYMENT, "swapped", name, it + " was swapped, as version " + version.number());
+                }
+            }
+        }
+    }
+
+    private void instance(String key, Failure was, Failure is, Picture after) {
+        if (was == null) {
+            add(ERROR, Kind.INSTANCE, "failed", is.deployment(), because("Instance " + key + " failed", is.error()));
+        } else if (is == null) {
+            Deployment deployment = after.deployments().get(was.deployment());
+            if (deployment != null && !deployment.stopped()) {
+                add(INFO, Kind.INSTANCE, "recovered", was.deployment(), "Instance " + key + " no longer fails");
+            }
+        }
+    }
+
+    private static String because(String what, String error) {
+        return error.isEmpty() ? what : what + ": " + error;
+    }
+
+    private void add(Severity severity, Kind kind, String action, String subject, String message) {
+        addAt(nowMillis, severity, kind, action, subject, message);
+    }
+
+    private void addAt(long atMillis, Severity severity, Kind kind, String action, String subject, String message) {
+        events.add(new Event(atMillis > 0 ? Math.min(atMillis, nowMillis) : nowMillis, severity, kind, action, subject, message));
+    }
+}

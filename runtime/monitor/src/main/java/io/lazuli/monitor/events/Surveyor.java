@@ -1,0 +1,93 @@
+package io.lazuli.monitor.events;
+
+import io.lazuli.fabric.account.Account;
+import io.lazuli.fabric.account.AccountService;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.FabricService.DeploymentInfo;
+import io.lazuli.fabric.api.JobService.JobList;
+import io.lazuli.fabric.api.UpdateService.History;
+import io.lazuli.host.RunResult;
+import io.lazuli.monitor.events.Picture.FailedRun;
+import io.lazuli.monitor.events.Picture.Past;
+import io.lazuli.monitor.events.Picture.Version;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/** Asks the parts of the cloud for a {@link Survey}. It asks only actors that are always awake. One thread; blocks. */
+final class Surveyor {
+
+    private static final long ANSWER_TIMEOUT_MILLIS = 3_000;
+    /** Deployments that are asked for their past in one survey. They take turns. */
+    private static final int MAX_PASTS = 25;
+    private static final int MAX_PAST_ENTRIES = 8;
+    /** With more accounts, none has events. */
+    private static final int MAX_ACCOUNTS = 10_000;
+
+    private final FabricService fabric;
+    private final AccountService accounts;
+    private String lastAsked = "";
+
+    Surveyor(FabricService fabric, AccountService accounts) {
+        this.fabric = fabric;
+        this.accounts = accounts;
+    }
+
+    Survey survey(CompletionStage<Survey.Members> members) {
+        var seenMembers = inTime(members);
+        var seenAccounts = inTime(accounts("", new HashMap<>()));
+        var instances = inTime(fabric.instances(Optional.empty()));
+        Optional<List<DeploymentInfo>> deployments = inTime(fabric.deployments()).join();
+        Map<String, Past> pasts = pasts(deployments.orElse(List.of()));
+        return new Survey(seenMembers.join(), deployments, pasts, instances.join(), seenAccounts.join());
+    }
+
+    private CompletionStage<Map<String, Long>> accounts(String from, Map<String, Long> found) {
+        return accounts.list(from, MAX_ACCOUNTS).thenCompose(page -> {
+            page.accounts().stream().filter(account -> account.phase() == Account.Phase.ACTIVE)
+                    .forEach(account -> found.put(account.name(), account.createdAtMillis()));
+            if (found.size() > MAX_ACCOUNTS) {
+                throw new IllegalStateException("more than " + MAX_ACCOUNTS + " accounts");
+            }
+            return page.next().map(next -> accounts(next, found)).orElseGet(() -> CompletableFuture.completedStage(found));
+        });
+    }
+
+    private Map<String, Past> pasts(List<DeploymentInfo> deployments) {
+        List<String> names = deployments.stream().filter(info -> !info.removing()).map(DeploymentInfo::name)
+                .sorted(Comparator.comparing((String name) -> name.compareTo(lastAsked) <= 0).thenComparing(name -> name))
+                .limit(MAX_PASTS).toList();
+        Map<String, CompletableFuture<Optional<Past>>> asked = new HashMap<>();
+        for (String name : names) {
+            asked.put(name, inTime(fabric.updates().history(name).thenCombine(fabric.jobs().list(name), Surveyor::past)));
+            lastAsked = name;
+        }
+        Map<String, Past> pasts = new HashMap<>();
+        asked.forEach((name, answer) -> answer.join().ifPresent(past -> pasts.put(name, past)));
+        return pasts;
+    }
+
+    private static Past past(History history, JobList jobs) {
+        List<Version> versions = history.versions().stream()
+                .map(entry -> new Version(entry.version(), entry.cause(), entry.outcome(), Survey.cut(entry.error()))).toList();
+        List<FailedRun> failed = jobs.runs().stream()
+                .filter(run -> run.result().state() == RunResult.State.FAILED || run.result().state() == RunResult.State.LOST)
+                .map(run -> new FailedRun(run.role(), run.number(), run.endedAtMillis(), Survey.cut(run.result().error())))
+                .sorted(Comparator.comparing(FailedRun::endedAtMillis)).toList();
+        return new Past(newest(versions), newest(failed));
+    }
+
+    private static <T> List<T> newest(List<T> oldestFirst) {
+        return oldestFirst.subList(Math.max(0, oldestFirst.size() - MAX_PAST_ENTRIES), oldestFirst.size());
+    }
+
+    private static <T> CompletableFuture<Optional<T>> inTime(CompletionStage<T> call) {
+        return call.toCompletableFuture().handle((answer, failure) -> Optional.ofNullable(answer))
+                .completeOnTimeout(Optional.empty(), ANSWER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+}

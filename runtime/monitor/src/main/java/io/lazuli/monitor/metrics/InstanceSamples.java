@@ -1,0 +1,52 @@
+package io.lazuli.monitor.metrics;
+
+import io.lazuli.host.CopyId;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.InstanceStatus;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The instances of a compute node. It remembers their restarts, so that a role's counter does not fall when one leaves. */
+final class InstanceSamples {
+
+    private final int maxNames;
+    private final Map<RoleName, Long> restarts = new HashMap<>();
+    private Map<CopyId, Integer> counted = Map.of();
+
+    InstanceSamples(int maxNames) {
+        this.maxNames = maxNames;
+    }
+
+    void add(Samples samples, List<InstanceStatus> instances) {
+        Map<RoleName, Long> sizes = new LinkedHashMap<>();
+        instances.forEach(instance -> sizes.merge(role(instance), 1L, Long::sum));
+        Set<RoleName> named = Set.copyOf(Busiest.top(sizes, maxNames));
+        Map<RoleName, List<InstanceState>> states = new HashMap<>();
+        Map<CopyId, Integer> seen = new HashMap<>();
+        for (InstanceStatus instance : instances) {
+            RoleName role = named.contains(role(instance)) ? role(instance) : RoleName.OTHER;
+            states.computeIfAbsent(role, name -> new ArrayList<>()).add(instance.state());
+            long more = (long) instance.restartCount() - counted.getOrDefault(instance.copy(), 0);
+            restarts.merge(role, more < 0 ? instance.restartCount() : more, Long::sum);
+            seen.put(instance.copy(), instance.restartCount());
+        }
+        counted = seen;
+        restarts.keySet().retainAll(states.keySet());
+        states.forEach((role, found) -> {
+            samples.counter("lazuli.instance.restarts", "Restarts on this node", restarts.get(role), role.labels());
+            for (InstanceState state : InstanceState.values()) {
+                samples.gauge("lazuli.instances", "Instances on this node", Collections.frequency(found, state),
+                        role.labels("state", state.word()));
+            }
+        });
+    }
+
+    private static RoleName role(InstanceStatus instance) {
+        return new RoleName(instance.key().deployment(), instance.key().role());
+    }
+}

@@ -1,0 +1,60 @@
+package io.lazuli.monitor.metrics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.InstanceStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class BoundedLabelsTest {
+
+    @Test
+    void aMuchBusierNameTakesThePlaceOfTheIdlestOnceAMinute() {
+        List<String> removed = new ArrayList<>();
+        Busiest<String, String> names = new Busiest<>(2, "other", name -> name, removed::add);
+        names.rank(0);
+        assertEquals(List.of("other", "a", "b", "a", "other"), Stream.of("other", "a", "b", "a", "c").map(names::use).toList());
+        List.of("c", "c", "c", "d", "d", "d").forEach(names::use);
+        names.rank(TimeUnit.SECONDS.toNanos(59));
+        assertEquals(List.of(), removed);
+
+        names.rank(TimeUnit.SECONDS.toNanos(60));
+
+        assertEquals(List.of("b"), removed);
+        assertEquals(List.of("a", "other", "c", "other"), Stream.of("a", "b", "c", "d").map(names::use).toList());
+    }
+
+    @Test
+    void smallRolesAreAddedUpAndRestartsDoNotFallWhenAnInstanceLeaves() {
+        InstanceSamples node = new InstanceSamples(1);
+        assertShows(instances(node, "web:1", "web:5", "mail:1", "cron:2"),
+                "instances{deployment='other',role='other',state='Ready'} 2.0",
+                "instance_restarts_total{deployment='other',role='other'} 3.0");
+
+        assertShows(instances(node, "web:2"), "instance_restarts_total{deployment='shop',role='web'} 7.0");
+    }
+
+    /** Each instance is given as {@code role:restarts}. */
+    static String instances(InstanceSamples node, String... instances) {
+        Samples samples = new Samples();
+        node.add(samples, IntStream.range(0, instances.length).mapToObj(index -> {
+            String[] parts = instances[index].split(":", 2);
+            return new InstanceStatus(
+                    new InstanceKey("shop", parts[0], index), 1, InstanceState.READY, Integer.parseInt(parts[1]), 0, "", 0);
+        }).toList());
+        return samples.text();
+    }
+
+    static void assertShows(String scrape, String... lines) {
+        for (String line : lines) {
+            assertTrue(scrape.contains("\nlazuli_" + line.replace('\'', '"') + "\n"), () -> line + " is not in\n" + scrape);
+        }
+    }
+}

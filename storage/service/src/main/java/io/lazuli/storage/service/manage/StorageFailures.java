@@ -1,0 +1,25 @@
+package io.lazuli.storage.service.manage;
+
+import io.lazuli.admin.AdminException;
+import io.lazuli.kernel.Failures;
+import io.lazuli.storage.model.StorageException;
+import io.lazuli.storage.store.StoreUnavailableException;
+
+/** What storage refuses, as the management API answers it. */
+final class StorageFailures {
+
+    private StorageFailures() {}
+
+    /** Failures of other kinds as they are, without what stages wrap around them. */
+    static Throwable forAdmin(Throwable failure) {
+        Throwable cause = Failures.cause(failure);
+        if (cause instanceof StoreUnavailableException unavailable && unavailable.isDamaged()) {
+            return new AdminException(500, "Damaged", unavailable.getMessage());
+        }
+        if (cause instanceof StoreUnavailableException) {
+            return new AdminException(503, "Unavailable", "a group of the store did not answer in time; try again");
+        }
+        return cause instanceof StorageException storage
+                ? new AdminException(storage.error().status(), storage.error().code(), storage.error().message()) : cause;
+    }
+}
