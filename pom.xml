@@ -38,6 +38,7 @@
     <module>samples/guestbook</module>
     <module>samples/cart</module>
     <module>runtime/node</module>
+    <module>runtime/testing</module>
     <module>runtime/dist</module>
     <module>storage/conformance</module>
     <module>runtime/bench</module>
@@ -106,6 +107,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-monitor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-storage-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-conformance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-bench</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_${scala.binary.version}</artifactId><version>${pekko.version}</version></dependency>

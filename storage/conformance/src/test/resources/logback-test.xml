@@ -5,5 +5,6 @@
   </appender>
   <!-- The official client logs every error that a case provokes. -->
   <logger name="com.azure" level="OFF"/>
-  <root level="WARN"><appender-ref ref="console"/></root>
+  <include resource="io/lazuli/testing/logback-libraries.xml"/>
+  <root level="${lazuli.log.level:-WARN}"><appender-ref ref="console"/></root>
 </configuration>
