@@ -3,7 +3,7 @@ package io.lazuli.cli;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.command.RunCommand;
+import io.lazuli.cli.job.RunCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.kernel.config.Spelling;

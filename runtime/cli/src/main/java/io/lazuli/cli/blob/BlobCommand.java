@@ -8,7 +8,7 @@ import io.lazuli.backup.destination.AccountSignature;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.command.ConnectionString;
+import io.lazuli.cli.local.ConnectionString;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.InputText;

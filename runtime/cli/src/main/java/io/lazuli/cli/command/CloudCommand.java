@@ -26,7 +26,7 @@ public abstract class CloudCommand implements Callable<Integer> {
         return (GlobalOptions) spec.root().userObject();
     }
 
-    protected final Console console() {
+    public final Console console() {
         return options().console();
     }
 
@@ -48,7 +48,7 @@ public abstract class CloudCommand implements Callable<Integer> {
     }
 
     /** Talks to the endpoints of the command line or the context, or else to any node of the cloud's directory. */
-    protected final AdminClient admin() {
+    public final AdminClient admin() {
         List<String> given = options().endpoints();
         if (!given.isEmpty()) {
             return new AdminClient(given, options().token(), String.join(", ", given));
@@ -59,7 +59,7 @@ public abstract class CloudCommand implements Callable<Integer> {
         return CloudDirectory.admin(nodes, directory.root().toString());
     }
 
-    protected final void printJson(Object value) {
+    public final void printJson(Object value) {
         try {
             console().print(JSON.writeValueAsString(value));
         } catch (JsonProcessingException e) {
@@ -68,7 +68,7 @@ public abstract class CloudCommand implements Callable<Integer> {
     }
 
     /** A path below {@code /deployments}. */
-    protected static String deploymentPath(String name) {
+    public static String deploymentPath(String name) {
         return "/deployments/" + AdminClient.encode(name);
     }
 }

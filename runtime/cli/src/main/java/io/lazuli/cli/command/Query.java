@@ -4,12 +4,12 @@ import io.lazuli.cli.admin.AdminClient;
 import java.util.StringJoiner;
 
 /** The query of a request to the management API. */
-final class Query {
+public final class Query {
 
     private final StringJoiner text = new StringJoiner("&", "?", "").setEmptyValue("");
 
     /** @param value null to leave the parameter out */
-    Query add(String name, Object value) {
+    public Query add(String name, Object value) {
         if (value != null) {
             text.add(name + "=" + AdminClient.encode(value.toString()));
         }

@@ -1,0 +1,14 @@
+package io.lazuli.cli.billing;
+
+import io.lazuli.cli.command.Query;
+import io.lazuli.cli.report.BillLayout;
+import picocli.CommandLine.Command;
+
+@Command(name = "bill", description = "Shows what a month costs. The open month is an estimate with a forecast.")
+public final class BillCommand extends ReportCommand {
+
+    @Override
+    public Integer call() {
+        return report("/bill", new Query(), BillLayout::of);
+    }
+}

@@ -1,0 +1,48 @@
+package io.lazuli.cli.billing;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Query;
+import io.lazuli.cli.report.Report;
+import java.util.function.Function;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Option;
+
+/** What {@code usage} and {@code bill} share. */
+abstract class ReportCommand extends CloudCommand {
+
+    static final class Format {
+        @Option(names = "--json", description = "Print JSON.")
+        boolean json;
+
+        @Option(names = "--csv", description = "Print CSV.")
+        boolean csv;
+
+        @Option(names = "--html", description = "Print a page for the browser and the printer.")
+        boolean html;
+    }
+
+    @Option(names = "--month", paramLabel = "YYYY-MM", description = "The month in UTC (default: the open one).")
+    private String month;
+
+    @Option(names = "--for", paramLabel = "SCOPE", description = "Only account/NAME, deployment/NAME or those with KEY=VALUE.")
+    private String scope;
+
+    @Option(names = "--by", paramLabel = "KEY", description = "Split by the values of this tag.")
+    private String by;
+
+    @ArgGroup
+    private Format format = new Format();
+
+    final int report(String path, Query query, Function<JsonNode, Report> layout) {
+        JsonNode answer = admin().get(path + query.add("month", month).add("for", scope).add("by", by));
+        if (format.json) {
+            printJson(answer);
+        } else if (format.csv) {
+            console().printRaw(layout.apply(answer).csv());
+        } else {
+            console().print(format.html ? layout.apply(answer).html() : layout.apply(answer).table());
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,121 @@
+package io.lazuli.cli.deployment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.command.Query;
+import io.lazuli.cli.terminal.CliException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "deploy", description = {
+    "Deploys a package, or updates a deployment with it, and waits for its instances.",
+    "That is a jar or zip with META-INF/lazuli/service.conf, or an executable jar that listens on the port in PORT."})
+public final class DeployCommand extends UpdateCommand {
+
+    private static final int NOT_FOUND = 404;
+
+    @Parameters(paramLabel = "FILE|SAMPLE",
+            description = "A package, or the name of a sample that comes with Lazuli: cart, guestbook, word-count.")
+    private String source;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the deployment (default: that in service.conf, or the file's).")
+    private String name;
+
+    @Option(names = "--staged", description = "Start the web roles beside those that run, at staging-NAME, until 'lazuli swap'.")
+    private boolean staged;
+
+    @Mixin
+    private OverrideOptions overrides;
+
+    @Mixin
+    private PolicyOptions policy;
+
+    @Override
+    public Integer call() {
+        Path file = packageFile(source);
+        Query query = overrides.query();
+        AdminClient admin = admin();
+        Optional<String> digest = PackageSender.send(admin, console(), file);
+        if (digest.isEmpty()) {
+            return deployToEarlierRelease(admin, file, query);
+        }
+        SettingWarnings.print(admin, console(), digest::get, overrides.settingKeys());
+        String given = name != null ? name
+                : UpdateWatch.patiently(() -> admin.get("/packages/" + digest.get() + "/name")).path("name").asText();
+        boolean named = name != null || !given.isEmpty();
+        String deployment = named ? given : defaultName(file);
+        boolean guessed = !named && !deployment.equals(ownName(file));
+        if (guessed) {
+            refuseToReplace(admin, deployment, file);
+        }
+        policy.addTo(query.add("package", digest.get()).add("update", !guessed).add("staged", staged));
+        JsonNode accepted = UpdateWatch.patiently(() -> admin.put(deploymentPath(deployment) + query));
+        // A first version with a migration comes as an update.
+        boolean created = accepted.path("effect").asText().equals("created")
+                && UpdateWatch.patiently(() -> admin.get(deploymentPath(deployment) + "/history")).path("current").asInt() > 0;
+        return created ? awaitCreated(admin, deployment) : follow(admin, deployment, accepted);
+    }
+
+    private int deployToEarlierRelease(AdminClient admin, Path file, Query query) {
+        if (staged || overrides.setsMemory()) {
+            throw new CliException("the cloud's version of Lazuli knows neither --staged nor --memory; upgrade it first");
+        }
+        String deployment = name != null ? name : defaultName(file);
+        console().progress("storing " + file.getFileName());
+        admin.putFile(deploymentPath(deployment) + query, file, "application/java-archive");
+        return awaitCreated(admin, deployment);
+    }
+
+    private static void refuseToReplace(AdminClient admin, String deployment, Path file) {
+        try {
+            JsonNode existing = admin.get(deploymentPath(deployment));
+            throw new CliException(file.getFileName() + " would replace the deployment '" + deployment + "' (package "
+                    + UpdateWatch.shortDigest(existing.path("packageDigest")) + ", roles "
+                    + String.join(", ", existing.path("roles").findValuesAsText("name"))
+                    + "); add '--name " + deployment + "' to update it, or choose another --name");
+        } catch (AdminException e) {
+            if (e.status() != NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+
+    static Path packageFile(String source) {
+        Path file = Path.of(source);
+        if (Files.isRegularFile(file)) {
+            return file;
+        }
+        Path samples = Path.of(System.getProperty("lazuli.home", "."), "samples");
+        Path sample = samples.resolve(source + ".jar");
+        if (source.matches("[a-z0-9-]+") && Files.isRegularFile(sample)) {
+            return sample;
+        }
+        throw new CliException("there is no file and no sample '" + source + "'; samples: " + sampleNames(samples));
+    }
+
+    private static String sampleNames(Path samples) {
+        try (Stream<Path> files = Files.list(samples)) {
+            return String.join(", ", files.map(file -> file.getFileName().toString().replaceFirst("\\.jar$", "")).sorted().toList());
+        } catch (IOException e) {
+            return "none";
+        }
+    }
+
+    private static String ownName(Path file) {
+        return file.getFileName().toString().replaceFirst("(?i)\\.(jar|zip|war)$", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Without what looks like a version. */
+    private static String defaultName(Path file) {
+        return ownName(file).replaceFirst("-[0-9][0-9a-z.-]*$", "");
+    }
+}

@@ -1,0 +1,97 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.cli.command.Query;
+import io.lazuli.cli.terminal.CliException;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options that set values instead of a package's, or take that back. */
+final class OverrideOptions {
+
+    private static final String SETTINGS = "settings.";
+    private static final Set<String> PROPERTIES = Set.of("instances", "memory", "routes");
+    private static final Pattern KEY = Pattern.compile("([^.=]+)\\.([^=]+)");
+    private static final Pattern ASSIGNMENT = Pattern.compile(KEY + "=(.*)", Pattern.DOTALL);
+
+    @Option(names = "--count", paramLabel = "ROLE=N", description = "Number of instances of a role; may be repeated.")
+    private List<String> counts = List.of();
+
+    @Option(names = "--set", paramLabel = "ROLE.KEY=VALUE", description = "Value for a setting of a role; may be repeated.")
+    private List<String> settings = List.of();
+
+    @Option(names = "--route", paramLabel = "[ROLE=]HOST/PREFIX", description = "A host name, a path prefix or both for a web "
+            + "role (default role: web), instead of the routes in the package; may be repeated.")
+    private List<String> routes = List.of();
+
+    @Option(names = "--memory", paramLabel = "ROLE=SIZE", description = "Heap of a role's JVMs, such as web=1G; may be repeated.")
+    private List<String> memories = List.of();
+
+    @Option(names = "--unset", paramLabel = "ROLE.KEY", description = "Return to the package's value; may be repeated.")
+    private List<String> unset = List.of();
+
+    @Option(names = "--reset", description = "Return to the package's values wherever this command sets no others.")
+    private boolean reset;
+
+    Query query() {
+        Query query = new Query().add("reset", reset ? true : null);
+        Counts.parse(counts).forEach((role, count) -> query.add("count", role + "=" + count));
+        settings.forEach(setting -> query.add("set", assignment(setting).group()));
+        routes.forEach(route -> query.add("route", route.contains("=") ? route : "web=" + route));
+        memories.forEach(memory -> query.add("memory", memory));
+        unset.forEach(key -> addUnset(query, key));
+        return query;
+    }
+
+    List<SettingWarnings.Key> settingKeys() {
+        return settings.stream().map(OverrideOptions::assignment)
+                .map(setting -> new SettingWarnings.Key(setting.group(1), setting.group(2))).toList();
+    }
+
+    /** The settings among the arguments of {@code lazuli set}. */
+    static List<SettingWarnings.Key> settingKeys(List<String> assignments) {
+        return assignments.stream().map(OverrideOptions::assignment).filter(set -> !PROPERTIES.contains(set.group(2)))
+                .map(set -> new SettingWarnings.Key(set.group(1), property(set.group(2)).substring(SETTINGS.length()))).toList();
+    }
+
+    boolean setsMemory() {
+        return !memories.isEmpty();
+    }
+
+    /** An argument of {@code lazuli set}. */
+    static void addAssignment(Query query, String text) {
+        Matcher assignment = assignment(text);
+        String role = assignment.group(1);
+        String property = property(assignment.group(2));
+        String value = assignment.group(3);
+        switch (property) {
+            case "instances" -> query.add("count", role + "=" + value);
+            case "memory" -> query.add("memory", role + "=" + value);
+            case "routes" -> Stream.of(value.split(",", -1)).forEach(route -> query.add("route", role + "=" + route.strip()));
+            default -> query.add("set", role + "." + property.substring(SETTINGS.length()) + "=" + value);
+        }
+    }
+
+    static void addUnset(Query query, String text) {
+        Matcher key = KEY.matcher(text);
+        if (!key.matches()) {
+            throw new CliException("'" + text + "' is not a key: write ROLE.KEY");
+        }
+        query.add("unset", key.group(1) + "." + property(key.group(2)));
+    }
+
+    private static String property(String key) {
+        return PROPERTIES.contains(key) || key.startsWith(SETTINGS) ? key : SETTINGS + key;
+    }
+
+    private static Matcher assignment(String text) {
+        Matcher assignment = ASSIGNMENT.matcher(text);
+        if (!assignment.matches()) {
+            throw new CliException("'" + text + "' is not a setting: write ROLE.KEY=VALUE");
+        }
+        return assignment;
+    }
+}

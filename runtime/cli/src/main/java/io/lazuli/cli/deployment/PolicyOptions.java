@@ -1,0 +1,27 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.cli.command.Query;
+import java.util.UUID;
+import picocli.CommandLine.Option;
+
+/** The options that say how careful an update is. */
+final class PolicyOptions {
+
+    @Option(names = "--pause-after", paramLabel = "N",
+            description = "Pause the update after N of the 5 update domains, until 'lazuli resume'.")
+    private Integer pauseAfter;
+
+    @Option(names = "--min-ready", paramLabel = "SECONDS",
+            description = "How long a new instance has to stay Ready before the update goes on (default: 2).")
+    private Integer minReadySeconds;
+
+    @Option(names = "--health-timeout", paramLabel = "SECONDS",
+            description = "How long a new instance may take to become Ready (default: its start-timeout).")
+    private Integer healthTimeoutSeconds;
+
+    /** With a request id, so that the request can be repeated. */
+    Query addTo(Query query) {
+        return query.add("pauseAfter", pauseAfter).add("minReadySeconds", minReadySeconds)
+                .add("healthTimeoutSeconds", healthTimeoutSeconds).add("requestId", UUID.randomUUID());
+    }
+}

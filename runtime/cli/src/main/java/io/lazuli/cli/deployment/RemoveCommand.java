@@ -1,0 +1,67 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.local.Processes;
+import io.lazuli.cli.terminal.CliException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "rm", description = "Stops and removes a deployment, with what its actors and entities have stored. "
+        + "Queues, tables and blobs are kept.")
+public final class RemoveCommand extends CloudCommand {
+
+    private static final int NOT_FOUND = 404;
+    /** More than a role may take to stop. */
+    private static final long STOP_TIMEOUT_MILLIS = 120_000;
+
+    @Parameters(paramLabel = "NAME", description = "The deployment.")
+    private String name;
+
+    @Option(names = "--no-wait", description = "Do not wait until its instances have stopped.")
+    private boolean noWait;
+
+    @Option(names = "--keep-state", description = "Keep what its actors and entities have stored, for the next deployment of this name.")
+    private boolean keepState;
+
+    @Option(names = "--delete-state", description = "Also delete the events that it stored under an earlier release of Lazuli.")
+    private boolean deleteState;
+
+    @Override
+    public Integer call() {
+        if (keepState && deleteState) {
+            throw new CliException("give either --keep-state or --delete-state");
+        }
+        AdminClient admin = admin();
+        String disposal = keepState ? "keep" : deleteState ? "delete-all" : "delete";
+        String fate = admin.delete(deploymentPath(name) + "?state=" + disposal).path("state").asText();
+        long deadline = System.nanoTime() + STOP_TIMEOUT_MILLIS * 1_000_000;
+        while (!noWait && isThere(admin)) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new CliException("the instances of " + name + " are still stopping, or its state is being deleted; 'lazuli ps " + name + "' shows them");
+            }
+            console().progress("stopping the instances of " + name);
+            Processes.pause();
+        }
+        console().print("Removed " + name + "." + switch (fate) {
+            case "deleted" -> " What its actors and entities stored is deleted.";
+            case "kept" -> " What its actors and entities stored is kept for the next deployment of this name.";
+            case "adopted-kept" -> " Its events from an earlier release of Lazuli are kept; any others are deleted.";
+            default -> "";
+        });
+        return 0;
+    }
+
+    private boolean isThere(AdminClient admin) {
+        try {
+            return !admin.get(deploymentPath(name)).isMissingNode();
+        } catch (AdminException e) {
+            if (e.status() == NOT_FOUND) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.lazuli.cli.deployment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
+import io.lazuli.kernel.config.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Warns of settings that a package does not declare. They are set all the same, because a role may read any setting. */
+final class SettingWarnings {
+
+    /** What is no setting, with the option of {@code deploy} that changes it. */
+    private static final Map<String, String> PROPERTIES =
+            Map.of("instances", "--count", "memory", "--memory", "routes", "--route");
+
+    /** An executable jar has no place to declare the variables of its environment. */
+    private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*");
+
+    private SettingWarnings() {}
+
+    /** A setting of a role. */
+    record Key(String role, String name) {}
+
+    /** Says nothing if the cloud cannot tell what the package declares. */
+    static void print(AdminClient admin, Console console, Supplier<String> packageDigest, List<Key> keys) {
+        if (keys.isEmpty()) {
+            return;
+        }
+        JsonNode roles;
+        try {
+            roles = admin.get("/packages/" + packageDigest.get() + "/settings").path("roles");
+        } catch (AdminException | CliException unknown) {
+            return;
+        }
+        for (Key key : keys.stream().distinct().filter(key -> roles.has(key.role())).toList()) {
+            List<String> declared = new ArrayList<>();
+            roles.path(key.role()).forEach(name -> declared.add(name.asText()));
+            of(key, declared).ifPresent(warning -> console.note("lazuli: warning: " + warning));
+        }
+    }
+
+    private static Optional<String> of(Key key, List<String> declared) {
+        if (declared.contains(key.name())) {
+            return Optional.empty();
+        }
+        String text =
+                "the package declares no setting '" + key.name() + "' for role '" + key.role() + "'; it is set all the same";
+        Optional<String> meant = Spelling.nearest(key.name(), declared);
+        if (meant.isPresent()) {
+            return Optional.of(text + Spelling.hint(meant));
+        }
+        if (declared.isEmpty() && VARIABLE.matcher(key.name()).matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(Spelling.nearest(key.name(), PROPERTIES.keySet())
+                .map(property -> text + "; to change the role's " + property + ", use 'deploy " + PROPERTIES.get(property)
+                        + "' or 'set NAME " + key.role() + "." + property + "=VALUE'")
+                .orElse(text + "; the role declares " + (declared.isEmpty() ? "none" : String.join(", ", declared))));
+    }
+}

@@ -1,0 +1,38 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.terminal.CliException;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lazuli stop}. */
+@Command(name = "stop", description = "Stops the instances and schedules of deployments. Their settings and state stay.")
+public final class StopCommand extends CloudCommand {
+
+    /** More than a role may take to stop. */
+    private static final long STOP_TIMEOUT_MILLIS = 120_000;
+
+    @Parameters(paramLabel = "NAME", arity = "1..*", description = "A deployment.")
+    private List<String> names;
+
+    @Option(names = "--no-wait", description = "Do not wait until the instances have stopped.")
+    private boolean noWait;
+
+    @Override
+    public Integer call() {
+        AdminClient admin = admin();
+        names.forEach(name -> admin.get(deploymentPath(name)));
+        names.forEach(name -> admin.post(deploymentPath(name) + "/stop", Map.of()));
+        for (String name : names) {
+            if (!noWait && !InstanceWatch.awaitReady(admin, console(), name, STOP_TIMEOUT_MILLIS)) {
+                throw new CliException("the instances of " + name + " are still stopping; 'lazuli ps " + name + "' shows them");
+            }
+            console().print(StartCommand.textOfStopped(admin.get(deploymentPath(name))));
+        }
+        return 0;
+    }
+}

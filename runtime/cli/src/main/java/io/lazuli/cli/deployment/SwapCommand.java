@@ -1,0 +1,31 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.cli.command.Query;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lazuli swap}. */
+@Command(name = "swap", description = "Exchanges the staged and the live version of a deployment.")
+public final class SwapCommand extends UpdateCommand {
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
+    private String name;
+
+    @Option(names = "--discard", description = "Stop the staged version instead.")
+    private boolean discard;
+
+    @Mixin
+    private PolicyOptions policy;
+
+    @Override
+    public Integer call() {
+        if (discard) {
+            admin().delete(deploymentPath(name) + "/staged");
+            console().note(name + " has no staged version any more.");
+            return 0;
+        }
+        return update(name, "/swap" + policy.addTo(new Query()));
+    }
+}

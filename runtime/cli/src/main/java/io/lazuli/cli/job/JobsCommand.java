@@ -1,0 +1,116 @@
+package io.lazuli.cli.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.terminal.CliException;
+import java.time.ZoneId;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows and stops runs. Without a subcommand it lists them. */
+@Command(name = "jobs", description = "Lists jobs and their last runs, prints a run's log, stops a run.",
+        subcommands = {JobsCommand.ListJobs.class, JobsCommand.Logs.class, JobsCommand.Stop.class})
+public final class JobsCommand extends CloudCommand {
+
+    @Mixin
+    private final Selection selection = new Selection();
+
+    @Override
+    public Integer call() {
+        return selection.print(this);
+    }
+
+    static final class Selection {
+
+        @Parameters(paramLabel = "NAME[/ROLE]", arity = "0..1", description = "Only this deployment or job.")
+        private String name;
+
+        @Option(names = "--json", description = "Print JSON.")
+        private boolean json;
+
+        int print(CloudCommand command) {
+            JobClient client = new JobClient(command.admin(), command.console());
+            JobClient.Listing listing = name == null ? client.listAll()
+                    : name.contains("/") ? client.list(RunAddress.parse(name)) : client.list(name);
+            if (json) {
+                command.printJson(listing);
+            } else if (listing.jobs().isEmpty() && listing.runs().isEmpty()) {
+                command.console().print("There are no jobs or runs" + (name == null ? "" : " of " + name)
+                        + ". A job is a role with 'kind = job' in service.conf.");
+            } else {
+                command.console().print(JobTables.of(listing, ZoneId.systemDefault()));
+            }
+            return 0;
+        }
+    }
+
+    @Command(name = "list", description = "Lists jobs and their last runs.")
+    static final class ListJobs extends CloudCommand {
+
+        @Mixin
+        private final Selection selection = new Selection();
+
+        @Override
+        public Integer call() {
+            return selection.print(this);
+        }
+    }
+
+    @Command(name = "logs", description = "Prints the log of a run.")
+    static final class Logs extends CloudCommand {
+
+        @Parameters(paramLabel = "NAME/ROLE[/NUMBER]", description = "A run, or a job for its newest run.")
+        private String name;
+
+        @Option(names = {"-f", "--follow"}, description = "Print new lines until the run has ended.")
+        private boolean follow;
+
+        @Override
+        public Integer call() {
+            JobClient client = new JobClient(admin(), console());
+            RunAddress address = RunAddress.of(runs(client, RunAddress.parse(name)).getLast());
+            JsonNode run = client.follow(address, console()::printRaw, () -> {}, any -> !follow || JobClient.hasEnded(any));
+            console().note(JobClient.describe(run));
+            return 0;
+        }
+    }
+
+    @Command(name = "stop", description = "Stops a run. It is not repeated, and the job's schedule goes on.")
+    static final class Stop extends CloudCommand {
+
+        @Parameters(paramLabel = "NAME/ROLE[/NUMBER]", description = "A run, or a job for all its runs.")
+        private String name;
+
+        @Option(names = "--no-wait", description = "Do not wait until it has ended.")
+        private boolean noWait;
+
+        @Override
+        public Integer call() {
+            JobClient client = new JobClient(admin(), console());
+            RunAddress address = RunAddress.parse(name);
+            List<JsonNode> stopping = runs(client, address).stream()
+                    .filter(run -> address.number() != 0 || !JobClient.hasEnded(run))
+                    .map(run -> client.stop(RunAddress.of(run))).toList();
+            if (stopping.isEmpty()) {
+                console().print("All runs of " + name + " have ended.");
+            }
+            for (JsonNode run : stopping) {
+                console().print(JobClient.describe(
+                        noWait ? run : client.follow(RunAddress.of(run), log -> {}, () -> {}, JobClient::hasEnded)));
+            }
+            return 0;
+        }
+    }
+
+    private static List<JsonNode> runs(JobClient client, RunAddress address) {
+        List<JsonNode> runs = client.list(address).runs();
+        if (runs.isEmpty()) {
+            throw new CliException("there is no run " + (address.number() == 0 ? "of " : "") + address + "; 'lazuli jobs "
+                    + address.deployment() + "' lists those that are kept");
+        }
+        return runs;
+    }
+}

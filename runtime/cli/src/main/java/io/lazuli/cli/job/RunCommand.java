@@ -1,0 +1,112 @@
+package io.lazuli.cli.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.terminal.CliException;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Starts a run, and stands for it: has its output and its exit code, and stops it when it is ended. */
+@Command(name = RunCommand.NAME, showEndOfOptionsDelimiterInUsageHelp = true, description = {
+    "Runs a job or a worker's code once, shows its output and ends with its exit code.", "Ctrl-C stops the run."})
+public final class RunCommand extends CloudCommand {
+
+    public static final String NAME = "run";
+
+    /** After Ctrl-C. A little more than the default stop timeout. */
+    private static final long MAX_STOP_SECONDS = 35;
+    private static final Pattern RECORD = Pattern.compile("\\d{4}-\\S+Z (OUT )?(.*)", Pattern.DOTALL);
+
+    @Parameters(index = "0", paramLabel = "NAME/ROLE", description = "The deployment and its role.")
+    private String name;
+
+    @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "For the job. Write -- before any that begin with -.")
+    private List<String> arguments = new ArrayList<>();
+
+    @Option(names = {"-d", "--detach"}, description = "Print the run's name and do not wait.")
+    private boolean detach;
+
+    @Option(names = "--request-id", paramLabel = "TEXT", description = "Commands with the same text share one run.")
+    private String requestId = UUID.randomUUID().toString();
+
+    private final AtomicBoolean stopWanted = new AtomicBoolean();
+    private final CountDownLatch finished = new CountDownLatch(1);
+
+    @Override
+    public Integer call() {
+        RunAddress job = RunAddress.parse(name);
+        if (job.number() != 0) {
+            throw new CliException("a new run gets its number from the cloud; write " + job.withNumber(0));
+        }
+        JobClient client = new JobClient(admin(), console());
+        // Fails at once if there is no cloud.
+        client.list(job.deployment());
+        if (detach) {
+            RunAddress run = RunAddress.of(client.start(job, requestId, arguments));
+            console().print(run.toString());
+            console().note("'lazuli jobs logs -f " + run + "' shows its log.");
+            return 0;
+        }
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stopAndWait));
+        try {
+            return attend(client, RunAddress.of(client.start(job, requestId, arguments)));
+        } catch (AdminException | CliException e) {
+            if (e instanceof AdminException refused && refused.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
+                throw e;
+            }
+            throw new CliException(e.getMessage() + "; the run may go on, see 'lazuli jobs " + job + "'");
+        } finally {
+            finished.countDown();
+        }
+    }
+
+    private int attend(JobClient client, RunAddress address) {
+        JsonNode run = client.follow(address, this::print, () -> {
+            if (stopWanted.getAndSet(false)) {
+                console().note("lazuli: stopping " + RunAddress.of(client.stop(address)));
+            }
+        }, JobClient::hasEnded);
+        int exitCode = run.path("exitCode").asInt(1);
+        if (exitCode != 0) {
+            console().note("lazuli: " + JobClient.describe(run));
+        }
+        return run.hasNonNull("retriedAs") ? attend(client, address.withNumber(run.path("retriedAs").asInt())) : exitCode;
+    }
+
+    /** What the job has printed goes to standard output, what it has logged to standard error. */
+    private void print(String log) {
+        log.lines().forEach(line -> {
+            Matcher parts = RECORD.matcher(line);
+            if (!parts.matches()) {
+                console().note(line);
+            } else if (parts.group(1) == null) {
+                console().note(parts.group(2));
+            } else {
+                console().print(parts.group(2));
+            }
+        });
+    }
+
+    /** The command's own thread stops the run, because it may not know its number yet. */
+    private void stopAndWait() {
+        stopWanted.set(true);
+        try {
+            if (!finished.await(MAX_STOP_SECONDS, TimeUnit.SECONDS)) {
+                console().note("lazuli: the run is not known to have ended; see 'lazuli jobs " + name + "'");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.lazuli.cli.local;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What Azure's SDKs are given to find an account of a cloud. */
+public final class ConnectionString {
+
+    public static final String ACCOUNT = "devstoreaccount1";
+    /** Published by Microsoft for its storage emulator; it protects nothing and exists in development mode only. */
+    public static final String ACCOUNT_KEY =
+            "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw==";
+
+    private ConnectionString() {}
+
+    public static String development(LocalNode node) {
+        Map<String, String> endpoints = node.conf().endpoints();
+        return of(ACCOUNT, ACCOUNT_KEY, endpoints.get("queue"), Optional.of(endpoints.get("table")), Optional.of(endpoints.get("blob")));
+    }
+
+    /** What {@code up} tells clients. The short form means the emulator's addresses, whichever cloud has them. */
+    public static String advice(LocalNode node) {
+        if (!node.conf().development()) {
+            return "Azure Storage clients: 'lazuli account connection-string NAME' prints what they need.";
+        }
+        boolean asEmulator = List.of("127.0.0.1", "localhost").contains(node.conf().host()) && Stream.of("blob", "queue", "table")
+                .allMatch(service -> node.conf().ports().get(service).equals(PortPlan.ports(1, 0).get(service)));
+        return "Azure Storage clients:" + (asEmulator ? " UseDevelopmentStorage=true, or" : "") + "\n  " + development(node);
+    }
+
+    /** @param queueEndpoint {@code http://host:port}, so also the others */
+    public static String of(String account, String key, String queueEndpoint, Optional<String> tableEndpoint, Optional<String> blobEndpoint) {
+        return "DefaultEndpointsProtocol=http;AccountName=" + account + ";AccountKey=" + key + ";"
+                + blobEndpoint.map(endpoint -> "BlobEndpoint=" + endpoint + "/" + account + ";").orElse("") + "QueueEndpoint=" + queueEndpoint + "/" + account
+                + ";" + tableEndpoint.map(endpoint -> "TableEndpoint=" + endpoint + "/" + account + ";").orElse("");
+    }
+}

@@ -1,0 +1,131 @@
+package io.lazuli.cli.machine;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.local.CloudDirectory;
+import io.lazuli.cli.local.CloudStarter;
+import io.lazuli.cli.local.CloudStopper;
+import io.lazuli.cli.local.ConnectionString;
+import io.lazuli.cli.local.Interruption;
+import io.lazuli.cli.local.LocalNode;
+import io.lazuli.cli.local.NodeLauncher;
+import io.lazuli.cli.local.Processes;
+import io.lazuli.cli.local.StartArchive;
+import io.lazuli.cli.terminal.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "up", description = {
+    "Starts the cloud of this machine and waits until it is ready.",
+    "Nodes that run already are left alone. If most nodes are ready, a problem of the others is only a warning."})
+public final class UpCommand extends CloudCommand {
+
+    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes; a larger number than before adds nodes (default: as before, or 1).")
+    private Integer nodes;
+
+    @Option(names = "--port-offset", paramLabel = "K", description = "Number to add to every port of a new cloud (default: 0).")
+    private Integer portOffset;
+
+    @Option(names = "--found", description = "Begin a new, empty cloud. The data of the former one are moved to DIR/former-TIME. "
+            + "Not needed to start a cloud again.")
+    private boolean found;
+
+    @Option(names = "--foreground", description = "Stay in this terminal until Ctrl-C, which stops the cloud.")
+    private boolean foreground;
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "120",
+            description = "How long the cloud may take to become ready (default: ${DEFAULT-VALUE}).")
+    private int timeoutSeconds;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        CloudDirectory cloud = directoryOnly();
+        StartArchive.recordIfMissing(console()::note);
+        CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(options().environment()), console()::progress);
+        Supplier<CloudStarter.Result> start = () -> found
+                ? starter.found(optional(nodes), optional(portOffset), timeoutSeconds * 1000L)
+                : starter.start(optional(nodes), optional(portOffset), timeoutSeconds * 1000L);
+        CloudStarter.Result result = foreground ? Interruption.guard(start, () -> stop(cloud)) : start.get();
+        console().clearProgress();
+        result.warnings().forEach(warning -> console().note("lazuli: warning: " + warning));
+        if (json) {
+            ObjectNode printed = JsonNodeFactory.instance.objectNode().put("ready", true).put("data", cloud.root().toString());
+            result.started().forEach(node -> printed.withArray("started").add(node.id()));
+            result.nodes().forEach(node -> printed.withArray("nodes").add(node.id()));
+            result.warnings().forEach(printed.withArray("warnings")::add);
+            printJson(printed);
+        } else {
+            printForPeople(cloud, result);
+        }
+        return foreground ? stayUntilInterrupted(cloud) : 0;
+    }
+
+    private void printForPeople(CloudDirectory cloud, CloudStarter.Result result) {
+        String what = result.nodes().size() == 1 ? "1 node" : result.nodes().size() + " nodes";
+        console().print(result.started().isEmpty()
+                ? "The cloud in " + cloud.root() + " (" + what + ") is running."
+                : "The cloud in %s (%s) is ready after %.1f s.".formatted(cloud.root(), what, result.millis() / 1000.0));
+        Table table = new Table("NODE", "PID", "BLOBS", "QUEUES", "TABLES", "ADMIN API", "");
+        for (LocalNode node : result.nodes()) {
+            table.row(
+                    node.id(), node.process().map(process -> Long.toString(process.pid())).orElse("-"),
+                    node.conf().endpoints().get("blob"), node.conf().endpoints().get("queue"), node.conf().endpoints().get("table"), node.conf().endpoints().get("admin"),
+                    result.started().contains(node) ? "started" : "");
+        }
+        console().print(table.toString());
+        console().print("Console: " + result.nodes().getFirst().conf().consoleUrl());
+        int gatewayPort = result.nodes().getFirst().conf().sharedGatewayPort();
+        if (gatewayPort != 0) {
+            console().print("Web roles: http://NAME.localhost:" + gatewayPort + "/");
+        }
+        console().print(ConnectionString.advice(result.nodes().getFirst()));
+    }
+
+    private void stop(CloudDirectory cloud) {
+        console().note("stopping the cloud");
+        new CloudStopper(cloud, console()::progress).stop(DownCommand.DEFAULT_TIMEOUT_SECONDS * 1000L);
+        console().clearProgress();
+    }
+
+    /** Ends when the user interrupts (then the cloud is stopped) or when no node runs any more. */
+    private int stayUntilInterrupted(CloudDirectory cloud) {
+        AtomicBoolean stopping = new AtomicBoolean();
+        Thread stop = new Thread(() -> {
+            stopping.set(true);
+            stop(cloud);
+        }, "stop-cloud");
+        Runtime.getRuntime().addShutdownHook(stop);
+        console().note("Ctrl-C stops the cloud.");
+        List<String> running = new ArrayList<>(cloud.nodes().stream().map(LocalNode::id).toList());
+        while (true) {
+            for (LocalNode node : stopping.get() ? List.<LocalNode>of() : cloud.nodes()) {
+                boolean runs = node.process().isPresent();
+                if (!runs && running.remove(node.id())) {
+                    console().note(node.id() + " has ended; start it again with 'lazuli up' in another terminal");
+                } else if (runs && !running.contains(node.id())) {
+                    running.add(node.id());
+                    console().note(node.id() + " runs again");
+                }
+            }
+            if (running.isEmpty()) {
+                Runtime.getRuntime().removeShutdownHook(stop);
+                console().note("All nodes have ended.");
+                return 1;
+            }
+            Processes.pauseLong();
+        }
+    }
+
+    private static OptionalInt optional(Integer value) {
+        return value == null ? OptionalInt.empty() : OptionalInt.of(value);
+    }
+}

@@ -1,0 +1,66 @@
+package io.lazuli.cli.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.deployment.PsCommand;
+import io.lazuli.cli.job.JobClient;
+import io.lazuli.cli.local.Processes;
+import io.lazuli.cli.terminal.CliException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Drains a node and waits until it runs no instance and no job. */
+@Command(name = "drain", description = {
+    "Moves the role instances of a node to others, without failing a request. Its /ready answers 503.",
+    "The node keeps its data. It stays drained, also after a restart, until 'lazuli node resume'."})
+public final class DrainNodeCommand extends CloudCommand {
+
+    @Parameters(paramLabel = "NAME", description = "The node.")
+    private String name;
+
+    @Option(names = "--no-wait", description = "Return when the cloud remembers it.")
+    private boolean noWait;
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "300",
+            description = "How long to wait (default: ${DEFAULT-VALUE}).")
+    private int timeoutSeconds;
+
+    @Override
+    public Integer call() {
+        AdminClient admin = admin();
+        admin.post("/nodes/" + AdminClient.encode(name) + "/drain", Map.of());
+        if (noWait) {
+            console().print("Other nodes take over the instances of " + name + "; 'lazuli ps' shows how far they are.");
+            return 0;
+        }
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+        for (List<String> left = instances(admin); !left.isEmpty(); left = instances(admin)) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new CliException(name + " still runs " + String.join(", ", left) + " after " + timeoutSeconds
+                        + " s: other nodes have no room, or the successors are not Ready ('lazuli ps'); the drain goes on");
+            }
+            console().progress("moving " + String.join(", ", left));
+            Processes.pause();
+        }
+        new JobClient(admin, console()).awaitRunsOn(name, deadlineNanos);
+        console().clearProgress();
+        console().print(name + " is drained. 'lazuli node resume " + name + "' lets it take instances again.");
+        return 0;
+    }
+
+    private List<String> instances(AdminClient admin) {
+        List<String> names = new ArrayList<>();
+        for (JsonNode instance : admin.get("/instances").path("instances")) {
+            if (instance.path("node").asText("").equals(name)) {
+                names.add(instance.path("deployment").asText() + "/" + PsCommand.instanceName(instance));
+            }
+        }
+        return names;
+    }
+}

@@ -1,0 +1,87 @@
+package io.lazuli.cli.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.local.Processes;
+import io.lazuli.cli.terminal.CliException;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Gives up a storage node and waits until the others have all that it held. */
+@Command(name = "remove", description = {
+    "Takes a storage node out of the cloud, living or dead: its copies of the data move to the other nodes.",
+    "Returns when it holds nothing any more. Interrupt it, and the cloud goes on."})
+public final class RemoveNodeCommand extends CloudCommand {
+
+    private static final int PAUSES_PER_LOOK = 10;
+
+    @Parameters(paramLabel = "NAME", description = "The node, or the host:port of its Raft port.")
+    private String name;
+
+    @Option(names = "--fewer-copies",
+            description = "Keep fewer copies of the data where no other node can take those of this one.")
+    private boolean fewerCopies;
+
+    @Option(names = "--no-wait", description = "Return when the cloud remembers it.")
+    private boolean noWait;
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "86400",
+            description = "How long to wait (default: ${DEFAULT-VALUE}).")
+    private int timeoutSeconds;
+
+    @Override
+    public Integer call() {
+        AdminClient admin = admin();
+        admin.post("/nodes/" + AdminClient.encode(name) + "/remove?fewerCopies=" + fewerCopies, Map.of());
+        if (noWait) {
+            console().print("The other nodes take over what " + name + " holds; 'lazuli status' shows how far they are.");
+            return 0;
+        }
+        long deadline = System.nanoTime() + timeoutSeconds * 1_000_000_000L;
+        while (holdsCopies(admin.get("/status")) || holdsChunks(admin.get("/chunks"))) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new CliException(name + " still holds data after " + timeoutSeconds + " s; the cloud goes on moving them");
+            }
+            console().progress("moving what " + name + " holds to the other nodes");
+            for (int pause = 0; pause < PAUSES_PER_LOOK; pause++) {
+                Processes.pause();
+            }
+        }
+        console().print(name + " holds nothing any more. Stop it if it runs: when it is started again, it takes a share again.");
+        return 0;
+    }
+
+    /** Also while a group has no leader that could say. */
+    private boolean holdsCopies(JsonNode status) {
+        String address = name;
+        for (JsonNode node : status.path("nodes")) {
+            if (node.path("id").asText().equals(name)) {
+                address = node.path("endpoints").path("raft").asText(name);
+            }
+        }
+        for (JsonNode group : status.path("groups")) {
+            if (group.path("leader").asText("").isEmpty() || group.path("leader").isNull()) {
+                return true;
+            }
+            for (JsonNode replica : group.path("replicas")) {
+                if (replica.path("address").asText().equals(address)) {
+                    return true;
+                }
+            }
+        }
+        return status.path("groups").isEmpty();
+    }
+
+    /** Bytes of blobs; a node that is gone says nothing of them, and nobody waits for those. */
+    private boolean holdsChunks(JsonNode chunks) {
+        for (JsonNode node : chunks.path("nodes")) {
+            if (node.path("node").asText().equals(name) && node.path("answered").asBoolean()) {
+                return node.path("chunks").asLong() > 0;
+            }
+        }
+        return false;
+    }
+}

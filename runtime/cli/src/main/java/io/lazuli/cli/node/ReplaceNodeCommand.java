@@ -1,0 +1,25 @@
+package io.lazuli.cli.node;
+
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.command.CloudCommand;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Says that a dead storage node does not come back with its data, so that nobody waits for it. */
+@Command(name = "replace", description = {
+    "Says that a dead storage node does not come back with its data. Its copies are made anew",
+    "at once: on a node that has none of them, or on the same node when it is started again with an empty disk."})
+public final class ReplaceNodeCommand extends CloudCommand {
+
+    @Parameters(paramLabel = "NAME", description = "The node, or the host:port of its Raft port.")
+    private String name;
+
+    @Override
+    public Integer call() {
+        admin().post("/nodes/" + AdminClient.encode(name) + "/replace", Map.of());
+        console().print("The copies of " + name + " are made anew as soon as a node can take them; "
+                + "'lazuli status' shows how far that is.");
+        return 0;
+    }
+}
