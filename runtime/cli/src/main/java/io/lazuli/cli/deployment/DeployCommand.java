@@ -27,7 +27,8 @@ public final class DeployCommand extends UpdateCommand {
             description = "A package, or the name of a sample that comes with Lazuli: cart, guestbook, word-count.")
     private String source;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Name of the deployment (default: that in service.conf, or the file's).")
+    @Option(names = "--name", paramLabel = "NAME",
+            description = "Name of the deployment (default: that in service.conf, or the file's).")
     private String name;
 
     @Option(names = "--staged", description = "Start the web roles beside those that run, at staging-NAME, until 'lazuli swap'.")
@@ -104,7 +105,8 @@ public final class DeployCommand extends UpdateCommand {
 
     private static String sampleNames(Path samples) {
         try (Stream<Path> files = Files.list(samples)) {
-            return String.join(", ", files.map(file -> file.getFileName().toString().replaceFirst("\\.jar$", "")).sorted().toList());
+            return String.join(", ",
+                    files.map(file -> file.getFileName().toString().replaceFirst("\\.jar$", "")).sorted().toList());
         } catch (IOException e) {
             return "none";
         }

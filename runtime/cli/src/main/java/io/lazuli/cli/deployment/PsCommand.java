@@ -70,7 +70,8 @@ public final class PsCommand extends CloudCommand {
         // Versions are shown only while a deployment runs two.
         Map<String, Set<Integer>> versions = new HashMap<>();
         answer.findParents("version").forEach(instance -> versions
-                .computeIfAbsent(instance.path("deployment").asText(), deployment -> new HashSet<>()).add(instance.path("version").asInt()));
+                .computeIfAbsent(instance.path("deployment").asText(), deployment -> new HashSet<>())
+                .add(instance.path("version").asInt()));
         Table table = new Table("INSTANCE", "STATE", "NODE", "PID", "RESTARTS", "SINCE", "LAST ERROR");
         for (JsonNode instance : answer.path("instances")) {
             long pid = instance.path("pid").asLong();

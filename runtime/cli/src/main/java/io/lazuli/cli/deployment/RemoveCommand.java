@@ -23,7 +23,8 @@ public final class RemoveCommand extends CloudCommand {
     @Option(names = "--no-wait", description = "Do not wait until its instances have stopped.")
     private boolean noWait;
 
-    @Option(names = "--keep-state", description = "Keep what its actors and entities have stored, for the next deployment of this name.")
+    @Option(names = "--keep-state",
+            description = "Keep what its actors and entities have stored, for the next deployment of this name.")
     private boolean keepState;
 
     @Option(names = "--delete-state", description = "Also delete the events that it stored under an earlier release of Lazuli.")
@@ -40,7 +41,8 @@ public final class RemoveCommand extends CloudCommand {
         long deadline = System.nanoTime() + STOP_TIMEOUT_MILLIS * 1_000_000;
         while (!noWait && isThere(admin)) {
             if (System.nanoTime() - deadline > 0) {
-                throw new CliException("the instances of " + name + " are still stopping, or its state is being deleted; 'lazuli ps " + name + "' shows them");
+                throw new CliException("the instances of " + name + " are still stopping, or its state is being deleted; "
+                        + "'lazuli ps " + name + "' shows them");
             }
             console().progress("stopping the instances of " + name);
             Processes.pause();
