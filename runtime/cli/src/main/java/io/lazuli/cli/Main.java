@@ -2,56 +2,34 @@ package io.lazuli.cli;
 
 import io.lazuli.cli.account.AccountCommand;
 import io.lazuli.cli.admin.Endpoint;
-import io.lazuli.cli.backup.BackupCommand;
-import io.lazuli.cli.backup.RecoverCommand;
-import io.lazuli.cli.backup.RestoreCommand;
-import io.lazuli.cli.billing.BillCommand;
-import io.lazuli.cli.billing.BudgetCommand;
-import io.lazuli.cli.billing.PricesCommand;
-import io.lazuli.cli.billing.TagCommand;
-import io.lazuli.cli.billing.UsageCommand;
+import io.lazuli.cli.backup.BackupCommands;
+import io.lazuli.cli.billing.BillingCommands;
 import io.lazuli.cli.blob.BlobCommand;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.command.GlobalOptions;
 import io.lazuli.cli.context.ContextChoice;
 import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.demo.DemoCommand;
-import io.lazuli.cli.deployment.DeployCommand;
-import io.lazuli.cli.deployment.DiffCommand;
-import io.lazuli.cli.deployment.HistoryCommand;
-import io.lazuli.cli.deployment.PsCommand;
+import io.lazuli.cli.deployment.DeploymentCommands;
 import io.lazuli.cli.deployment.RemoveCommand;
-import io.lazuli.cli.deployment.ResumeCommand;
-import io.lazuli.cli.deployment.RollbackCommand;
-import io.lazuli.cli.deployment.ScaleCommand;
-import io.lazuli.cli.deployment.SetCommand;
-import io.lazuli.cli.deployment.StartCommand;
-import io.lazuli.cli.deployment.StopCommand;
-import io.lazuli.cli.deployment.SwapCommand;
-import io.lazuli.cli.distribution.BuildCommand;
-import io.lazuli.cli.distribution.JavaHomeCommand;
-import io.lazuli.cli.distribution.PrepareCommand;
-import io.lazuli.cli.distribution.RehearseCommand;
-import io.lazuli.cli.doctor.DoctorCommand;
-import io.lazuli.cli.doctor.SupportBundleCommand;
-import io.lazuli.cli.entity.AskCommand;
-import io.lazuli.cli.entity.EntitiesCommand;
-import io.lazuli.cli.instance.LogsCommand;
-import io.lazuli.cli.instance.RestartCommand;
-import io.lazuli.cli.job.JobsCommand;
+import io.lazuli.cli.distribution.DistributionCommands;
+import io.lazuli.cli.doctor.DoctorCommands;
+import io.lazuli.cli.entity.EntityCommands;
+import io.lazuli.cli.instance.InstanceCommands;
+import io.lazuli.cli.job.JobCommands;
 import io.lazuli.cli.job.RunCommand;
-import io.lazuli.cli.machine.DownCommand;
-import io.lazuli.cli.machine.UpCommand;
+import io.lazuli.cli.machine.MachineCommands;
 import io.lazuli.cli.node.NodeCommand;
-import io.lazuli.cli.project.DevCommand;
-import io.lazuli.cli.project.NewCommand;
+import io.lazuli.cli.project.ProjectCommands;
 import io.lazuli.cli.queue.QueueCommand;
 import io.lazuli.cli.shell.CompletionCommand;
-import io.lazuli.cli.shell.ContextCommand;
+import io.lazuli.cli.shell.ShellCommands;
 import io.lazuli.cli.status.StatusCommand;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.top.TopCommand;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +41,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -77,21 +56,30 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         description = "Runs and manages a cloud on your own machines.",
         mixinStandardHelpOptions = true,
-        version = "lazuli 0.1",
-        subcommands = {
-            UpCommand.class, DownCommand.class, StatusCommand.class, DeployCommand.class, PsCommand.class, ScaleCommand.class,
-            SetCommand.class, DiffCommand.class, SwapCommand.class, ResumeCommand.class, RollbackCommand.class, HistoryCommand.class,
-            StartCommand.class, StopCommand.class,
-            RunCommand.class, JobsCommand.class, AskCommand.class, EntitiesCommand.class, NewCommand.class, DevCommand.class,
-            RestartCommand.class, LogsCommand.class, RemoveCommand.class, AccountCommand.class, QueueCommand.class, BlobCommand.class,
-            TopCommand.class, ContextCommand.class, CompletionCommand.class,
-            UsageCommand.class, BillCommand.class, PricesCommand.class, TagCommand.class, BudgetCommand.class,
-            BackupCommand.class, RestoreCommand.class, RecoverCommand.class, DoctorCommand.class, SupportBundleCommand.class,
-            DemoCommand.class, NodeCommand.class, BuildCommand.class, PrepareCommand.class, JavaHomeCommand.class,
-            RehearseCommand.class
-        })
+        version = "lazuli 0.1")
 public final class Main implements Runnable, GlobalOptions {
 
+    /** In the order of {@code --help}. A new part of the command line adds one line. */
+    private static final List<List<Class<?>>> COMMANDS = List.of(
+            MachineCommands.ALL,
+            List.of(StatusCommand.class),
+            DeploymentCommands.ALL,
+            JobCommands.ALL,
+            EntityCommands.ALL,
+            ProjectCommands.ALL,
+            InstanceCommands.ALL,
+            List.of(RemoveCommand.class),
+            List.of(AccountCommand.class),
+            List.of(QueueCommand.class),
+            List.of(BlobCommand.class),
+            List.of(TopCommand.class),
+            ShellCommands.ALL,
+            BillingCommands.ALL,
+            BackupCommands.ALL,
+            DoctorCommands.ALL,
+            List.of(DemoCommand.class),
+            List.of(NodeCommand.class),
+            DistributionCommands.ALL);
     private static final int DEFAULT_COLUMNS = 80;
 
     private final Console console;
@@ -142,14 +130,34 @@ public final class Main implements Runnable, GlobalOptions {
      */
     public static int run(Console console, Map<String, String> environment, String... arguments) {
         Failure failure = new Failure(console, arguments);
-        CommandLine line = new CommandLine(new Main(console, environment));
-        Failure.addJsonOption(line);
-        return line.setCaseInsensitiveEnumValuesAllowed(true)
+        return new Main(console, environment).commandLine(arguments).setOut(console.writer())
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 // The arguments of a job reach it as they are.
                 .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME))
                 .setParameterExceptionHandler((e, args) -> failure.misunderstood(e))
                 .setExecutionExceptionHandler((e, command, result) -> failure.failed(e))
                 .execute(arguments);
+    }
+
+    /** Has only the command that the first word names, if that is enough: to describe all takes longer than most of them run. */
+    CommandLine commandLine(String... arguments) {
+        String first = arguments.length == 0 || arguments[0].equals(CompletionCommand.NAME) ? "" : arguments[0];
+        List<Class<?>> all = COMMANDS.stream().flatMap(List::stream).toList();
+        CommandLine line = new CommandLine(this);
+        all.stream().filter(command -> command.getAnnotation(Command.class).name().equals(first)).findFirst()
+                .<List<Class<?>>>map(List::of).orElse(all).forEach(line::addSubcommand);
+        Failure.addJsonOption(line);
+        return line;
+    }
+
+    /** Whether the class of a command, or the field of an option, has {@link Destroys}. */
+    static boolean destroys(Object commandOrField) {
+        return commandOrField != null && (commandOrField instanceof Field field ? field : commandOrField.getClass())
+                .isAnnotationPresent(Destroys.class);
+    }
+
+    private ParseResult givenCommand() {
+        return spec.commandLine().getParseResult().asCommandLineList().getLast().getParseResult();
     }
 
     @Override
@@ -170,7 +178,11 @@ public final class Main implements Runnable, GlobalOptions {
     @Override
     public List<String> endpoints() {
         Optional<ContextChoice> chosen = context();
-        chosen.ifPresent(choice -> choice.permit(spec.commandLine().getParseResult()));
+        ParseResult command = givenCommand();
+        if (destroys(command.commandSpec().userObject())
+                || command.matchedOptions().stream().anyMatch(option -> destroys(option.userObject()))) {
+            chosen.ifPresent(ContextChoice::requireNamed);
+        }
         if (!contextIsTold.getAndSet(true)) {
             chosen.filter(choice -> !choice.named()).ifPresent(choice -> console.note("lazuli: context " + choice));
         }
@@ -200,8 +212,7 @@ public final class Main implements Runnable, GlobalOptions {
             if (cloudIsNamed && contextName != null && !contextName.equals(Contexts.LOCAL)) {
                 throw new ParameterException(spec.commandLine(), "--context cannot be given with --data or --endpoint");
             }
-            boolean nodeIsNamed = spec.commandLine().getParseResult().asCommandLineList().getLast().getParseResult()
-                    .hasMatchedOption("--config");
+            boolean nodeIsNamed = givenCommand().hasMatchedOption("--config");
             if (contextName != null || !(cloudIsNamed || nodeIsNamed || variable("LAZULI_DATA").isPresent())) {
                 context = ContextChoice.of(Optional.ofNullable(contextName), contextFile());
             }

@@ -20,7 +20,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** What each command asks the management API, and what it tells people and programs. */
 class CommandLineTest {
@@ -294,7 +293,7 @@ class CommandLineTest {
 
     @Test
     void theListOfCommandsHasWholeSentences() {
-        assertEquals(0, new CommandLine(new Main(null, Map.of())).getSubcommands().values().stream()
+        assertEquals(0, new Main(null, Map.of()).commandLine().getSubcommands().values().stream()
                 .map(command -> command.getCommandSpec().usageMessage())
                 .filter(help -> !help.hidden() && !help.description()[0].endsWith("."))
                 .count());

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class ContextTest {
 
@@ -72,13 +74,30 @@ class ContextTest {
     void whatDestroysMustNameItsCloud() {
         for (String line : List.of(
                 "queue delete q", "queue get q --delete", "rm shop", "account delete shop", "account roll-key shop 1",
-                "blob rm a/b", "node remove node-1", "node replace node-1", "swap shop --discard")) {
+                "blob rm a/b", "node remove node-1", "node replace node-1", "swap shop --discard",
+                "account lifecycle shop --clear", "jobs stop shop/report")) {
             Output refused = terminal.run(line);
             assertEquals(1, refused.status(), line);
             assertTrue(refused.err().contains("add '--context far'"), refused.err());
         }
         assertEquals(List.of(), far.requests());
         assertEquals(new Output(0, "", ""), terminal.run("queue delete q --context far"));
+    }
+
+    @Test
+    void theseCommandsAndOptionsDestroy() {
+        assertEquals(List.of(
+                "swap --discard", "stop", "jobs stop", "dev", "rm", "account roll-key", "account delete",
+                "account lifecycle --set", "account lifecycle --clear", "queue delete", "queue get --delete", "blob rm",
+                "prices rm", "budget rm", "restore", "node remove", "node replace"),
+                destroying(new Main(null, Map.of()).commandLine()).toList());
+    }
+
+    private static Stream<String> destroying(CommandLine command) {
+        String name = command.getCommandSpec().qualifiedName().replaceFirst("lazuli ", "");
+        Stream<String> own = Main.destroys(command.getCommand()) ? Stream.of(name) : command.getCommandSpec().options().stream()
+                .filter(option -> Main.destroys(option.userObject())).map(option -> name + " " + option.longestName());
+        return Stream.concat(own, command.getSubcommands().values().stream().flatMap(ContextTest::destroying));
     }
 
     @Test

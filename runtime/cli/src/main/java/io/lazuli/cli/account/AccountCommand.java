@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.local.ConnectionString;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
@@ -169,9 +170,11 @@ public final class AccountCommand implements Runnable {
 
         private static final class Change {
 
+            @Destroys
             @Option(names = "--set", paramLabel = "FILE", description = "Replace all rules with those in this JSON file.")
             private Path file;
 
+            @Destroys
             @Option(names = "--clear", description = "Delete all rules.")
             private boolean clear;
         }
@@ -215,6 +218,7 @@ public final class AccountCommand implements Runnable {
         }
     }
 
+    @Destroys
     @Command(name = "roll-key", description = "Replaces one of an account's keys; the old key stops working.")
     static final class RollKey extends OneAccount {
 
@@ -229,6 +233,7 @@ public final class AccountCommand implements Runnable {
         }
     }
 
+    @Destroys
     @Command(name = "delete", description = "Deletes an account with all its queues, tables and blobs.")
     static final class Delete extends OneAccount {
 

@@ -4,6 +4,7 @@ import io.lazuli.backup.RestoreRequest;
 import io.lazuli.backup.RestoreRequest.ItemName;
 import io.lazuli.backup.RestoreResult;
 import io.lazuli.backup.api.ItemKind;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.Console;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+@Destroys
 @Command(name = "restore", description = "Restores a backup, or a part of it, into the running cloud.")
 public final class RestoreCommand extends RepositoryCommand {
 

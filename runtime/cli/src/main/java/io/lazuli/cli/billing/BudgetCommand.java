@@ -3,6 +3,7 @@ package io.lazuli.cli.billing;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.Table;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,6 +111,7 @@ public final class BudgetCommand extends CloudCommand {
         }
     }
 
+    @Destroys
     @Command(name = "rm", description = "Removes a budget, and starts what it has stopped.")
     static final class RemoveBudget extends CloudCommand {
         @Parameters(paramLabel = "NAME", description = "The budget.")

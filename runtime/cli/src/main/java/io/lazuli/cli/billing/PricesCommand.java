@@ -3,6 +3,7 @@ package io.lazuli.cli.billing;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.command.Query;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -77,6 +78,7 @@ public final class PricesCommand extends CloudCommand {
         }
     }
 
+    @Destroys
     @Command(name = "rm", description = "Removes a price sheet that begins in the open month or later.")
     static final class RemoveSheet extends CloudCommand {
         @Parameters(paramLabel = "YYYY-MM-DD", description = "Its first day.")

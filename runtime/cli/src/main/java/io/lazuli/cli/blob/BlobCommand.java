@@ -8,6 +8,7 @@ import io.lazuli.backup.destination.AccountSignature;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.local.ConnectionString;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
@@ -288,6 +289,7 @@ public final class BlobCommand implements Runnable {
         }
     }
 
+    @Destroys
     @Command(name = "rm", description = "Deletes a blob and its snapshots, or several blobs with -r.")
     static final class Remove extends OfAccount {
 

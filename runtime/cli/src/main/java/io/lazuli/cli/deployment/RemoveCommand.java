@@ -3,12 +3,14 @@ package io.lazuli.cli.deployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+@Destroys
 @Command(name = "rm", description = "Stops and removes a deployment, with what its actors and entities have stored. "
         + "Queues, tables and blobs are kept.")
 public final class RemoveCommand extends CloudCommand {

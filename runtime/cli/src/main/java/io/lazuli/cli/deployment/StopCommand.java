@@ -2,6 +2,7 @@ package io.lazuli.cli.deployment;
 
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code lazuli stop}. */
+@Destroys
 @Command(name = "stop", description = "Stops the instances and schedules of deployments. Their settings and state stay.")
 public final class StopCommand extends CloudCommand {
 

@@ -1,5 +1,6 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.command.Query;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,6 +14,7 @@ public final class SwapCommand extends UpdateCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
     private String name;
 
+    @Destroys
     @Option(names = "--discard", description = "Stop the staged version instead.")
     private boolean discard;
 

@@ -2,6 +2,7 @@ package io.lazuli.cli.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
 import java.time.ZoneId;
 import java.util.List;
@@ -78,6 +79,7 @@ public final class JobsCommand extends CloudCommand {
         }
     }
 
+    @Destroys
     @Command(name = "stop", description = "Stops a run. It is not repeated, and the job's schedule goes on.")
     static final class Stop extends CloudCommand {
 

@@ -3,6 +3,7 @@ package io.lazuli.cli.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import java.util.Map;
@@ -11,6 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Gives up a storage node and waits until the others have all that it held. */
+@Destroys
 @Command(name = "remove", description = {
     "Takes a storage node out of the cloud, living or dead: its copies of the data move to the other nodes.",
     "Returns when it holds nothing any more. Interrupt it, and the cloud goes on."})

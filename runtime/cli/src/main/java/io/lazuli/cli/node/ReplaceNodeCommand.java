@@ -2,11 +2,13 @@ package io.lazuli.cli.node;
 
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Destroys;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Says that a dead storage node does not come back with its data, so that nobody waits for it. */
+@Destroys
 @Command(name = "replace", description = {
     "Says that a dead storage node does not come back with its data. Its copies are made anew",
     "at once: on a node that has none of them, or on the same node when it is started again with an empty disk."})

@@ -1,6 +1,7 @@
 package io.lazuli.cli.project;
 
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.instance.InstanceLogPrinter;
 import io.lazuli.cli.instance.LogFollower;
 import io.lazuli.cli.local.LocalNode;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+@Destroys
 @Command(name = "dev", description = {
     "Builds a Maven project, deploys it and shows its logs, and again after each change.",
     "Starts the cloud of this machine if it does not run. Ctrl-C leaves cloud and deployment running."})

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.terminal.Table;
@@ -91,6 +92,7 @@ public final class QueueCommand implements Runnable {
         }
     }
 
+    @Destroys
     @Command(name = "delete", description = "Deletes a queue and every message in it.")
     static final class Delete extends CloudCommand {
 
@@ -166,6 +168,7 @@ public final class QueueCommand implements Runnable {
                 description = "How long the messages are hidden (default: ${DEFAULT-VALUE}).")
         private int visibilityTimeoutSeconds;
 
+        @Destroys
         @Option(names = "--delete", description = "Delete the received messages.")
         private boolean delete;
 

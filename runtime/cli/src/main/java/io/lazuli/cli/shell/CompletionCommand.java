@@ -8,10 +8,12 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** One script serves both shells: it notices which one reads it. */
-@Command(name = "completion", description = {
+@Command(name = CompletionCommand.NAME, description = {
     "Prints the script with which bash and zsh complete commands and options.",
     "Add this line to ~/.bashrc or ~/.zshrc: source <(lazuli completion)"})
 public final class CompletionCommand extends CloudCommand {
+
+    public static final String NAME = "completion";
 
     private enum Shell { bash, zsh }
 

@@ -1,5 +1,6 @@
 package io.lazuli.cli.terminal;
 
+import java.io.PrintWriter;
 import java.io.PrintStream;
 import java.util.regex.Pattern;
 
@@ -32,6 +33,11 @@ public final class Console {
     /** The same text without characters that a terminal would obey: names and messages may be anybody's. Keeps line ends. */
     public static String plain(String text) {
         return CONTROL.matcher(text).replaceAll(" ");
+    }
+
+    /** Standard output, for a library that prints by itself. */
+    public PrintWriter writer() {
+        return new PrintWriter(out, true, out.charset());
     }
 
     /** One that writes results to standard error too, for what is told beside JSON. */
