@@ -15,7 +15,8 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-store</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-journal</artifactId></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-backup</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-chunk</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId><scope>test</scope></dependency>
   </dependencies>

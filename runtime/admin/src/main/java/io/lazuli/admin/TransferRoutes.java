@@ -1,6 +1,6 @@
 package io.lazuli.admin;
 
-import io.lazuli.backup.api.BackupException;
+import io.lazuli.api.backup.BackupException;
 import io.lazuli.backup.remote.Operation;
 import io.lazuli.backup.remote.TransferServer;
 import io.vertx.core.Context;

@@ -1,9 +1,9 @@
 package io.lazuli.backup;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.BackupSource;
-import io.lazuli.backup.api.Checkpoint;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.BackupSource;
+import io.lazuli.api.backup.Checkpoint;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.backup.pack.Catalog;
 import io.lazuli.backup.pack.PackFiles;

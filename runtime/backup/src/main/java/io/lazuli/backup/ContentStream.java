@@ -1,7 +1,7 @@
 package io.lazuli.backup;
 
-import io.lazuli.backup.api.Content;
-import io.lazuli.backup.api.RestoreTarget;
+import io.lazuli.api.backup.Content;
+import io.lazuli.api.backup.RestoreTarget;
 import io.lazuli.backup.pack.Catalog;
 import java.io.IOException;
 import java.io.InputStream;

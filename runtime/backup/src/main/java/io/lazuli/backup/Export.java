@@ -1,15 +1,15 @@
 package io.lazuli.backup;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.Checkpoint;
-import io.lazuli.backup.api.Content;
-import io.lazuli.backup.api.Entry;
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.ItemKind;
-import io.lazuli.backup.api.Page;
-import io.lazuli.backup.api.TransferJson;
-import io.lazuli.backup.api.TransferLimits;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Checkpoint;
+import io.lazuli.api.backup.Content;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.TransferJson;
+import io.lazuli.api.backup.TransferLimits;
 import io.lazuli.backup.work.Workers;
 import java.util.EnumMap;
 import java.util.HashSet;

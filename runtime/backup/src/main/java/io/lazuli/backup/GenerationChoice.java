@@ -1,8 +1,8 @@
 package io.lazuli.backup;
 
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.backup.Manifests.Found;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,9 +1,9 @@
 package io.lazuli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.backup.api.Content;
-import io.lazuli.backup.api.ItemKind;
-import io.lazuli.backup.api.TransferJson;
+import io.lazuli.api.backup.Content;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.TransferJson;
 import io.lazuli.backup.pack.Catalog;
 import io.lazuli.backup.pack.DamageException;
 import java.util.BitSet;

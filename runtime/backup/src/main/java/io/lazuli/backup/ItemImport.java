@@ -1,12 +1,12 @@
 package io.lazuli.backup;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.Content;
-import io.lazuli.backup.api.Entry;
-import io.lazuli.backup.api.RestoreTarget;
-import io.lazuli.backup.api.TransferJson;
-import io.lazuli.backup.api.TransferLimits;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Content;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.RestoreTarget;
+import io.lazuli.api.backup.TransferJson;
+import io.lazuli.api.backup.TransferLimits;
 import io.lazuli.backup.pack.Catalog;
 import io.lazuli.backup.work.Workers;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package io.lazuli.backup;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.TransferJson;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.TransferJson;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.backup.pack.DamageException;
 import io.lazuli.backup.pack.Sha256;

@@ -1,8 +1,8 @@
 package io.lazuli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.backup.api.Content;
-import io.lazuli.backup.api.TransferJson;
+import io.lazuli.api.backup.Content;
+import io.lazuli.api.backup.TransferJson;
 import io.lazuli.backup.pack.Catalog;
 import io.lazuli.backup.pack.DamageException;
 import io.lazuli.backup.pack.Gzip;

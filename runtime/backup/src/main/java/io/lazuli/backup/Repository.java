@@ -1,8 +1,8 @@
 package io.lazuli.backup;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupSource;
-import io.lazuli.backup.api.RestoreTarget;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupSource;
+import io.lazuli.api.backup.RestoreTarget;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.backup.work.Throttle;
 import java.util.List;

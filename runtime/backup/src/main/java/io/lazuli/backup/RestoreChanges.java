@@ -1,9 +1,9 @@
 package io.lazuli.backup;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.ItemKind;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;

@@ -1,6 +1,6 @@
 package io.lazuli.backup;
 
-import io.lazuli.backup.api.ItemKind;
+import io.lazuli.api.backup.ItemKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

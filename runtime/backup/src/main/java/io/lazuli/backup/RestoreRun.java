@@ -1,14 +1,14 @@
 package io.lazuli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.ItemKind;
-import io.lazuli.backup.api.RestoreOptions;
-import io.lazuli.backup.api.RestoreTarget;
-import io.lazuli.backup.api.RestoreTarget.State;
-import io.lazuli.backup.api.TransferJson;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.backup.RestoreTarget;
+import io.lazuli.api.backup.RestoreTarget.State;
+import io.lazuli.api.backup.TransferJson;
 import io.lazuli.backup.pack.Catalog;
 import io.lazuli.backup.pack.DamageException;
 import io.lazuli.backup.pack.Sha256;

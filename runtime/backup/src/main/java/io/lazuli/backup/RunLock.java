@@ -1,6 +1,6 @@
 package io.lazuli.backup;
 
-import io.lazuli.backup.api.BackupException;
+import io.lazuli.api.backup.BackupException;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.backup.destination.Destination.Listed;
 import io.lazuli.backup.pack.Sha256;

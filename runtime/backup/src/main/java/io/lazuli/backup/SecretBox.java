@@ -1,10 +1,10 @@
 package io.lazuli.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.TransferJson;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.TransferJson;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -1,10 +1,10 @@
 package io.lazuli.backup;
 
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
 import io.lazuli.backup.RestoreRequest.ItemName;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.ItemKind;
 import io.lazuli.backup.pack.Catalog;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -2,9 +2,9 @@ package io.lazuli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.ItemKind;
-import io.lazuli.backup.api.TransferJson;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.TransferJson;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,8 +1,8 @@
 package io.lazuli.backup;
 
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.backup.VerifyResult.Damage;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.backup.pack.Catalog;
 import io.lazuli.backup.pack.Catalog.Pack;

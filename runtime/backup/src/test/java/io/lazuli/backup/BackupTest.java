@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.Entry;
-import io.lazuli.backup.api.ItemKind;
-import io.lazuli.backup.api.TransferJson;
-import io.lazuli.backup.api.TransferLimits;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.TransferJson;
+import io.lazuli.api.backup.TransferLimits;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.backup.pack.Catalog;
 import io.lazuli.backup.pack.Gzip;

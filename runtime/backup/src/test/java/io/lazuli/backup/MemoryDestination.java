@@ -1,6 +1,6 @@
 package io.lazuli.backup;
 
-import io.lazuli.backup.api.BackupException;
+import io.lazuli.api.backup.BackupException;
 import io.lazuli.backup.destination.Destination;
 import java.time.Instant;
 import java.util.Arrays;

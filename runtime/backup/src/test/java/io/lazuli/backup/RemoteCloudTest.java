@@ -3,7 +3,7 @@ package io.lazuli.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.backup.api.Entry;
+import io.lazuli.api.backup.Entry;
 import io.lazuli.backup.remote.Connection;
 import io.lazuli.backup.remote.Operation;
 import io.lazuli.backup.remote.RemoteCloud;

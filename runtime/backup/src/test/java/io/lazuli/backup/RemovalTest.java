@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.Entry;
-import io.lazuli.backup.api.ItemKind;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.ItemKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

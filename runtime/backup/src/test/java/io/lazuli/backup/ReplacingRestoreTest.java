@@ -3,8 +3,8 @@ package io.lazuli.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.backup.remote.Connection;
 import io.lazuli.backup.remote.RemoteCloud;
 import io.lazuli.backup.remote.TransferServer;

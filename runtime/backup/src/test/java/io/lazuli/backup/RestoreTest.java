@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Content;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.TransferLimits;
 import io.lazuli.backup.RestoreRequest.ItemName;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.Content;
-import io.lazuli.backup.api.ItemKind;
-import io.lazuli.backup.api.TransferLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.backup.TransferJson;
 import io.lazuli.backup.VerifyResult.Damage;
-import io.lazuli.backup.api.TransferJson;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

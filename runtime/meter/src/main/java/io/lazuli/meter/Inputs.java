@@ -1,5 +1,6 @@
 package io.lazuli.meter;
 
+import io.lazuli.service.usage.Owner;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;

@@ -1,6 +1,7 @@
 package io.lazuli.meter;
 
 import io.lazuli.kernel.Blocking;
+import io.lazuli.service.documents.Documents;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;

@@ -1,5 +1,6 @@
 package io.lazuli.meter;
 
+import io.lazuli.service.usage.UsageKey;
 import java.math.BigInteger;
 import java.time.Instant;
 

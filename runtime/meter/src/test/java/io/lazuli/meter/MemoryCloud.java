@@ -3,6 +3,8 @@ package io.lazuli.meter;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.ManualClock;
+import io.lazuli.service.documents.Documents;
+import io.lazuli.service.usage.UsageKey;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

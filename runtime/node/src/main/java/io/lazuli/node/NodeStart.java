@@ -67,6 +67,7 @@ import io.lazuli.node.usage.NodeUsage;
 import io.lazuli.node.usage.StoredQuotas;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
+import io.lazuli.service.NodeGuardian;
 import io.lazuli.service.NodeStartException;
 import io.lazuli.storage.chunk.local.DiskChunks;
 import io.lazuli.storage.chunk.node.ChunkNode;

@@ -51,13 +51,13 @@ class ArchitectureTest {
 
     @Test
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
-        check(importsOnlyOurs("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
+        check(importsOnlyOurs("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..", "io.lazuli.api..",
                 "io.lazuli.kernel.pacing..", "io.lazuli.backup.."));
     }
 
     @Test
     void backupKnowsNoPartOfACloud() {
-        check(importsOnlyOurs("io.lazuli.backup..", "io.lazuli.kernel.files..", "io.lazuli.kernel.pacing.."));
+        check(importsOnlyOurs("io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.kernel.files..", "io.lazuli.kernel.pacing.."));
     }
 
     @Test

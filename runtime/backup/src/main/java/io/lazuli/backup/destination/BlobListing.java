@@ -1,8 +1,8 @@
 package io.lazuli.backup.destination;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.Page;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Page;
 import io.lazuli.backup.destination.Destination.Listed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

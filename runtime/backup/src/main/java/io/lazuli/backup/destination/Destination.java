@@ -1,6 +1,6 @@
 package io.lazuli.backup.destination;
 
-import io.lazuli.backup.api.BackupException;
+import io.lazuli.api.backup.BackupException;
 import io.lazuli.backup.work.Ticker;
 import java.time.Instant;
 import java.util.List;

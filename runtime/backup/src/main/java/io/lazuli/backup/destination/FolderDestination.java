@@ -1,7 +1,7 @@
 package io.lazuli.backup.destination;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.backup.work.Interrupts;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;

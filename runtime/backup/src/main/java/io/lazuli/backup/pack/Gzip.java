@@ -1,6 +1,6 @@
 package io.lazuli.backup.pack;
 
-import io.lazuli.backup.api.BackupException;
+import io.lazuli.api.backup.BackupException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.lazuli.backup.pack;
 
-import io.lazuli.backup.api.TransferJson;
+import io.lazuli.api.backup.TransferJson;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.kernel.files.FileDigest;
 import java.io.IOException;

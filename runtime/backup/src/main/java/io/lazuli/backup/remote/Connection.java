@@ -1,6 +1,6 @@
 package io.lazuli.backup.remote;
 
-import io.lazuli.backup.api.BackupException;
+import io.lazuli.api.backup.BackupException;
 import java.io.IOException;
 import java.io.InputStream;
 

@@ -1,16 +1,16 @@
 package io.lazuli.backup.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.BackupSource;
-import io.lazuli.backup.api.Checkpoint;
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.ItemKind;
-import io.lazuli.backup.api.RestoreOptions;
-import io.lazuli.backup.api.RestoreTarget;
-import io.lazuli.backup.api.TransferJson;
-import io.lazuli.backup.api.TransferLimits;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.BackupSource;
+import io.lazuli.api.backup.Checkpoint;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.backup.RestoreTarget;
+import io.lazuli.api.backup.TransferJson;
+import io.lazuli.api.backup.TransferLimits;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.lazuli.backup.work;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
 
 /** An interrupt ends a run with a {@link BackupException}, and the thread's flag stays set. */
 public final class Interrupts {

@@ -1,7 +1,7 @@
 package io.lazuli.backup.work;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.kernel.pacing.Backoff;
 import java.time.Duration;
 import java.util.function.Supplier;

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.lazuli.api.backup.BackupException;
 import io.lazuli.backup.FakeTicker;
-import io.lazuli.backup.api.BackupException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.lazuli.cli.admin;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.backup.remote.Connection;
 import io.lazuli.backup.remote.Operation;
 import java.io.FilterInputStream;

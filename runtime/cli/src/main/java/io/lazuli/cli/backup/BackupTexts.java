@@ -1,9 +1,9 @@
 package io.lazuli.cli.backup;
 
+import io.lazuli.api.backup.ItemKind;
 import io.lazuli.backup.Generation;
 import io.lazuli.backup.PruneResult;
 import io.lazuli.backup.Totals;
-import io.lazuli.backup.api.ItemKind;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Table;

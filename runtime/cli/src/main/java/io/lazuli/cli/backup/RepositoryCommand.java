@@ -1,8 +1,8 @@
 package io.lazuli.cli.backup;
 
+import io.lazuli.api.backup.BackupException;
 import io.lazuli.backup.Progress;
 import io.lazuli.backup.Repository;
-import io.lazuli.backup.api.BackupException;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.Interruption;

@@ -1,9 +1,9 @@
 package io.lazuli.cli.backup;
 
+import io.lazuli.api.backup.ItemKind;
 import io.lazuli.backup.RestoreRequest;
 import io.lazuli.backup.RestoreRequest.ItemName;
 import io.lazuli.backup.RestoreResult;
-import io.lazuli.backup.api.ItemKind;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.Console;
 import java.time.ZoneId;

@@ -2,13 +2,13 @@ package io.lazuli.meter.bill;
 
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
-import io.lazuli.meter.Documents;
 import io.lazuli.meter.HourlyUsage;
 import io.lazuli.meter.JsonDocument;
 import io.lazuli.meter.MeterException;
-import io.lazuli.meter.Owner;
 import io.lazuli.meter.Utc;
 import io.lazuli.meter.price.PriceVersions;
+import io.lazuli.service.documents.Documents;
+import io.lazuli.service.usage.Owner;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

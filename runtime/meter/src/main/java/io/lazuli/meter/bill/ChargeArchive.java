@@ -1,8 +1,8 @@
 package io.lazuli.meter.bill;
 
 import io.lazuli.kernel.Blocking;
-import io.lazuli.meter.Documents;
 import io.lazuli.meter.MeterJson;
+import io.lazuli.service.documents.Documents;
 import java.nio.charset.StandardCharsets;
 import java.time.YearMonth;
 import java.util.Optional;

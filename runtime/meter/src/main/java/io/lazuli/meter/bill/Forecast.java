@@ -1,8 +1,8 @@
 package io.lazuli.meter.bill;
 
-import io.lazuli.meter.UsageKey;
 import io.lazuli.meter.UsageRow;
 import io.lazuli.meter.Utc;
+import io.lazuli.service.usage.UsageKey;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;

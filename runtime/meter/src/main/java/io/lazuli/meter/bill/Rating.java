@@ -1,9 +1,9 @@
 package io.lazuli.meter.bill;
 
-import io.lazuli.meter.Owner;
-import io.lazuli.meter.UsageKey;
 import io.lazuli.meter.price.Price;
 import io.lazuli.meter.price.PriceSheet;
+import io.lazuli.service.usage.Owner;
+import io.lazuli.service.usage.UsageKey;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

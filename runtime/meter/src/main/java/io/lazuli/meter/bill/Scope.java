@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.lazuli.meter.Inputs;
 import io.lazuli.meter.MeterException;
-import io.lazuli.meter.Owner;
+import io.lazuli.service.usage.Owner;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.lazuli.meter.bill;
 
 import io.lazuli.meter.MeterException;
-import io.lazuli.meter.Owner;
+import io.lazuli.service.usage.Owner;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Locale;

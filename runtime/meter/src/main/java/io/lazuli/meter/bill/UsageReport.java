@@ -2,11 +2,11 @@ package io.lazuli.meter.bill;
 
 import io.lazuli.kernel.Blocking;
 import io.lazuli.meter.HourlyUsage;
-import io.lazuli.meter.Meter;
 import io.lazuli.meter.MeterException;
-import io.lazuli.meter.UsageKey;
 import io.lazuli.meter.UsageRow;
 import io.lazuli.meter.Utc;
+import io.lazuli.service.usage.Meter;
+import io.lazuli.service.usage.UsageKey;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.YearMonth;

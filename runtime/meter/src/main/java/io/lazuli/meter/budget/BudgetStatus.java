@@ -1,9 +1,9 @@
 package io.lazuli.meter.budget;
 
-import io.lazuli.meter.Owner;
 import io.lazuli.meter.bill.Bill;
 import io.lazuli.meter.bill.Charges;
 import io.lazuli.meter.bill.Scope;
+import io.lazuli.service.usage.Owner;
 import java.math.BigDecimal;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package io.lazuli.meter.budget;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeWarnings;
-import io.lazuli.meter.Owner;
 import io.lazuli.meter.bill.Charges;
 import io.lazuli.meter.bill.Scope;
+import io.lazuli.service.usage.Owner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

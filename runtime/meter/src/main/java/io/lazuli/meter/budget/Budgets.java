@@ -1,10 +1,10 @@
 package io.lazuli.meter.budget;
 
-import io.lazuli.meter.Documents;
 import io.lazuli.meter.JsonDocument;
-import io.lazuli.meter.Owner;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.bill.Charges;
+import io.lazuli.service.documents.Documents;
+import io.lazuli.service.usage.Owner;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.lazuli.meter.price;
 
-import io.lazuli.meter.UsageKey;
+import io.lazuli.service.usage.UsageKey;
 import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.List;

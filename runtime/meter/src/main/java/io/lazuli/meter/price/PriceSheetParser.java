@@ -1,8 +1,8 @@
 package io.lazuli.meter.price;
 
 import io.lazuli.meter.Inputs;
-import io.lazuli.meter.Meter;
 import io.lazuli.meter.MeterException;
+import io.lazuli.service.usage.Meter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.lazuli.meter.price;
 
-import io.lazuli.meter.Meter;
-import io.lazuli.meter.UsageKey;
+import io.lazuli.service.usage.Meter;
+import io.lazuli.service.usage.UsageKey;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.meter.MemoryCloud;
-import io.lazuli.meter.Meter;
 import io.lazuli.meter.MeterException;
 import io.lazuli.meter.MeterJson;
-import io.lazuli.meter.Owner;
-import io.lazuli.meter.UsageKey;
 import io.lazuli.meter.UsageRow;
 import io.lazuli.meter.Utc;
+import io.lazuli.service.usage.Meter;
+import io.lazuli.service.usage.Owner;
+import io.lazuli.service.usage.UsageKey;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;

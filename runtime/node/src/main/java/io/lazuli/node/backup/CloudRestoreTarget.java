@@ -1,15 +1,16 @@
 package io.lazuli.node.backup;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.Content;
-import io.lazuli.backup.api.Entry;
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.ItemKind;
-import io.lazuli.backup.api.RestoreOptions;
-import io.lazuli.backup.api.RestoreTarget;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Content;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.backup.RestoreTarget;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.node.backup.RestoreProgress.Mark;
+import io.lazuli.service.backup.ItemTransfer;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,15 @@
 package io.lazuli.node.backup;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
-import io.lazuli.backup.api.Content;
-import io.lazuli.backup.api.Entry;
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.Page;
-import io.lazuli.backup.api.RestoreOptions;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Content;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.kernel.Clock;
+import io.lazuli.service.backup.FrozenRows;
+import io.lazuli.service.backup.ItemTransfer;
 import io.lazuli.storage.chunk.ChunkStore;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.PartitionSettings;

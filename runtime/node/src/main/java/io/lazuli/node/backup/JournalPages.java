@@ -1,8 +1,8 @@
 package io.lazuli.node.backup;
 
-import io.lazuli.backup.api.Entry;
-import io.lazuli.backup.api.Page;
-import io.lazuli.backup.api.TransferLimits;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.TransferLimits;
 import io.lazuli.fabric.state.ShardRecord;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.journal.JournalExport;

@@ -1,8 +1,8 @@
 package io.lazuli.node.backup;
 
 import com.typesafe.config.Config;
-import io.lazuli.backup.api.BackupSource;
-import io.lazuli.backup.api.ItemKind;
+import io.lazuli.api.backup.BackupSource;
+import io.lazuli.api.backup.ItemKind;
 import io.lazuli.backup.remote.TransferServer;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricService;
@@ -10,9 +10,10 @@ import io.lazuli.fabric.packages.StoredPackages;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeWarnings;
-import io.lazuli.meter.Documents;
 import io.lazuli.node.billing.StoredDocuments;
 import io.lazuli.security.ConfiguredAccounts;
+import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.documents.Documents;
 import io.lazuli.storage.chunk.ChunkStore;
 import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.Partitions;

@@ -1,7 +1,7 @@
 package io.lazuli.node.backup;
 
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.RestoreOptions;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.storage.model.PartitionId;

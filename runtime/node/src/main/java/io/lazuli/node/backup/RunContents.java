@@ -2,7 +2,7 @@ package io.lazuli.node.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.backup.api.Content;
+import io.lazuli.api.backup.Content;
 import io.lazuli.storage.model.ChunkRun;
 import java.util.ArrayList;
 import java.util.HashMap;

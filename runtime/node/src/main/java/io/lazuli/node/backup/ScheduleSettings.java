@@ -1,8 +1,8 @@
 package io.lazuli.node.backup;
 
 import com.typesafe.config.Config;
+import io.lazuli.api.backup.BackupException;
 import io.lazuli.backup.BackupRequest;
-import io.lazuli.backup.api.BackupException;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.kernel.CronSchedule;
 import io.lazuli.kernel.SettingsReader;

@@ -1,17 +1,17 @@
 package io.lazuli.node.backup;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupSource;
+import io.lazuli.api.backup.TransferJson;
 import io.lazuli.backup.BackupResult;
 import io.lazuli.backup.Repository;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupSource;
-import io.lazuli.backup.api.TransferJson;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeWarnings;
-import io.lazuli.meter.Documents;
+import io.lazuli.service.documents.Documents;
 import java.io.UncheckedIOException;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;

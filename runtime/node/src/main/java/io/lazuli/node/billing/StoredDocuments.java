@@ -2,8 +2,8 @@ package io.lazuli.node.billing;
 
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
-import io.lazuli.meter.Documents;
 import io.lazuli.meter.MeterException;
+import io.lazuli.service.documents.Documents;
 import io.lazuli.storage.journal.JournalExport;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;

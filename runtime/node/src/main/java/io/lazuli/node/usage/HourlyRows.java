@@ -2,11 +2,11 @@ package io.lazuli.node.usage;
 
 import io.lazuli.kernel.Failures;
 import io.lazuli.meter.HourlyUsage;
-import io.lazuli.meter.Meter;
 import io.lazuli.meter.MeterException;
-import io.lazuli.meter.Owner;
-import io.lazuli.meter.UsageKey;
 import io.lazuli.meter.UsageRow;
+import io.lazuli.service.usage.Meter;
+import io.lazuli.service.usage.Owner;
+import io.lazuli.service.usage.UsageKey;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.writer.UsageCounter;
 import io.lazuli.storage.store.Counters;

@@ -5,7 +5,7 @@ import io.lazuli.host.RunListener;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
-import io.lazuli.meter.UsageKey;
+import io.lazuli.service.usage.UsageKey;
 import io.lazuli.storage.partition.writer.UsageCounter;
 import io.lazuli.storage.protocol.http.RequestListener;
 import io.lazuli.storage.store.Increment;

@@ -2,9 +2,9 @@ package io.lazuli.node.usage;
 
 import io.lazuli.gateway.TrafficListener;
 import io.lazuli.kernel.FormatLevel;
-import io.lazuli.meter.Meter;
-import io.lazuli.meter.Owner;
-import io.lazuli.meter.UsageKey;
+import io.lazuli.service.usage.Meter;
+import io.lazuli.service.usage.Owner;
+import io.lazuli.service.usage.UsageKey;
 import io.lazuli.storage.partition.writer.UsageCounter;
 import io.lazuli.storage.protocol.http.FinishedRequest;
 import io.lazuli.storage.protocol.http.RequestListener;

@@ -1,8 +1,8 @@
 package io.lazuli.node.usage;
 
-import io.lazuli.meter.Meter;
-import io.lazuli.meter.Owner;
-import io.lazuli.meter.UsageKey;
+import io.lazuli.service.usage.Meter;
+import io.lazuli.service.usage.Owner;
+import io.lazuli.service.usage.UsageKey;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.model.RowScanner;

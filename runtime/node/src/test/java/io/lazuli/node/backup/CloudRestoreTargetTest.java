@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.ItemKind;
-import io.lazuli.backup.api.RestoreOptions;
-import io.lazuli.backup.api.RestoreTarget.State;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.backup.RestoreTarget.State;
 import io.lazuli.kernel.Clock;
 import io.lazuli.node.backup.RestoreProgress.Mark;
 import io.lazuli.storage.partition.PartitionSettings;

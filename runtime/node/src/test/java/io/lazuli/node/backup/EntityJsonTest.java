@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.Entry;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.Entry;
 import io.lazuli.storage.partition.table.EdmType;
 import io.lazuli.storage.partition.table.EdmValue;
 import io.lazuli.storage.partition.table.EntityKey;

@@ -3,7 +3,7 @@ package io.lazuli.node.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.backup.api.TransferJson;
+import io.lazuli.api.backup.TransferJson;
 import io.lazuli.kernel.CronSchedule;
 import java.time.Instant;
 import java.time.ZoneOffset;

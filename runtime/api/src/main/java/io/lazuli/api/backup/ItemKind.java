@@ -1,4 +1,4 @@
-package io.lazuli.backup.api;
+package io.lazuli.api.backup;
 
 /** What an {@link Item} is. A restore goes through the kinds in this order. The names are part of the backup format. */
 public enum ItemKind {

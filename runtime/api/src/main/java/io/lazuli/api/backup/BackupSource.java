@@ -1,4 +1,4 @@
-package io.lazuli.backup.api;
+package io.lazuli.api.backup;
 
 /** A cloud as a backup sees it. */
 public interface BackupSource {

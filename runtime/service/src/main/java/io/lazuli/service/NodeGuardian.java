@@ -1,6 +1,6 @@
-package io.lazuli.node;
+package io.lazuli.service;
 
-import io.lazuli.node.NodeGuardian.Spawn;
+import io.lazuli.service.NodeGuardian.Spawn;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -12,16 +12,16 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /** The root of a node's actors. Starts children for the wiring, each restarted with back-off for as long as the node lives. */
-final class NodeGuardian extends AbstractBehavior<Spawn<?>> {
+public final class NodeGuardian extends AbstractBehavior<Spawn<?>> {
 
     private static final Duration MIN_BACKOFF = Duration.ofMillis(200);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
     private static final double BACKOFF_JITTER = 0.2;
 
     /** Starts {@code behavior} as the child {@code name}. */
-    record Spawn<T>(Behavior<T> behavior, String name, Props props, ActorRef<ActorRef<T>> replyTo) {}
+    public record Spawn<T>(Behavior<T> behavior, String name, Props props, ActorRef<ActorRef<T>> replyTo) {}
 
-    static Behavior<Spawn<?>> create() {
+    public static Behavior<Spawn<?>> create() {
         return Behaviors.setup(NodeGuardian::new);
     }
 

@@ -1,4 +1,4 @@
-package io.lazuli.node.backup;
+package io.lazuli.service.backup;
 
 import io.lazuli.storage.store.RowStore;
 import java.util.List;
@@ -10,4 +10,4 @@ import java.util.List;
  * @param groups all that group 0's checkpoint knows
  * @param epochMillis the cloud's date just before the first checkpoint
  */
-record FrozenRows(RowStore store, List<Integer> groups, long epochMillis) {}
+public record FrozenRows(RowStore store, List<Integer> groups, long epochMillis) {}

@@ -1,4 +1,4 @@
-package io.lazuli.backup.api;
+package io.lazuli.api.backup;
 
 /** A backup or restore cannot go on. The message is one line for a person, and names the cause. */
 public final class BackupException extends RuntimeException {

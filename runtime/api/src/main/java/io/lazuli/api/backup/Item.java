@@ -1,4 +1,4 @@
-package io.lazuli.backup.api;
+package io.lazuli.api.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 

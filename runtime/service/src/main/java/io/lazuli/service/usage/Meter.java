@@ -1,4 +1,4 @@
-package io.lazuli.meter;
+package io.lazuli.service.usage;
 
 import java.util.Arrays;
 import java.util.Optional;

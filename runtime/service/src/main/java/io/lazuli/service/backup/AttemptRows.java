@@ -1,7 +1,7 @@
-package io.lazuli.node.backup;
+package io.lazuli.service.backup;
 
-import io.lazuli.backup.api.BackupException;
-import io.lazuli.backup.api.BackupException.Reason;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.journal.ClaimedRows;
 import io.lazuli.storage.model.PartitionId;
@@ -26,20 +26,20 @@ import java.util.UUID;
  * 'n' ...  the restore's notes
  * </pre>
  */
-final class AttemptRows {
+public final class AttemptRows {
 
     private static final byte VERSION = 1;
     private static final byte[] KEY = {'a'};
     private static final byte[] NOTES = {'n'};
 
     /** The names are stored. */
-    enum Phase { FILLING, PUBLISHING, FINISHED }
+    public enum Phase { FILLING, PUBLISHING, FINISHED }
 
     /**
      * @param attempt empty if there is none
      * @param revision of a deployment's name when publishing began
      */
-    record Progress(String attempt, Phase phase, long revision) {
+    public record Progress(String attempt, Phase phase, long revision) {
 
         static final Progress NONE = new Progress("", Phase.FILLING, 0);
     }
@@ -50,7 +50,7 @@ final class AttemptRows {
     private Progress progress;
 
     /** @param item names the partition */
-    AttemptRows(RowStore store, String item) {
+    public AttemptRows(RowStore store, String item) {
         this.store = store;
         this.partition = partition(item);
         this.rows = Blocking.await(ClaimedRows.claim(store, partition, Thread::startVirtualThread));
@@ -58,48 +58,48 @@ final class AttemptRows {
     }
 
     /** Without a claim. */
-    static Progress peek(RowStore store, String item) {
+    public static Progress peek(RowStore store, String item) {
         return decode(Blocking.await(store.get(partition(item), KEY, ReadPoint.latest())));
     }
 
     /** Does not fence a later attempt. @throws BackupException if this one has ended */
-    static AttemptRows of(RowStore store, String item, String attempt) {
+    public static AttemptRows of(RowStore store, String item, String attempt) {
         return find(store, item, attempt)
                 .orElseThrow(() -> new BackupException(Reason.GONE, "the restore of " + item + " was begun anew or given up"));
     }
 
-    static Optional<AttemptRows> find(RowStore store, String item, String attempt) {
+    public static Optional<AttemptRows> find(RowStore store, String item, String attempt) {
         return Optional.of(peek(store, item)).filter(seen -> seen.attempt().equals(attempt))
                 .map(seen -> new AttemptRows(store, item)).filter(claimed -> claimed.progress.attempt().equals(attempt));
     }
 
-    Progress progress() {
+    public Progress progress() {
         return progress;
     }
 
-    ClaimedRows notes() {
+    public ClaimedRows notes() {
         return rows.below(NOTES);
     }
 
     /** Adds to the counters of group 0, unless a later call has claimed the rows. */
-    void add(List<Increment> increments) {
+    public void add(List<Increment> increments) {
         Blocking.await(store.commit(new RowBatch(partition, rows.epoch(), List.of(), increments)));
     }
 
     /** Ends the attempt before, lets {@code cleanUp} remove what that has left, and returns the id of a new one. */
-    String restart(Runnable cleanUp) {
+    public String restart(Runnable cleanUp) {
         set(new Progress("", progress.phase(), progress.revision()));
         cleanUp.run();
         set(new Progress(UUID.randomUUID().toString(), Phase.FILLING, 0));
         return progress.attempt();
     }
 
-    void advance(Phase phase, long revision) {
+    public void advance(Phase phase, long revision) {
         set(new Progress(progress.attempt(), phase, revision));
     }
 
     /** @throws BackupException once {@code finish} has begun to publish */
-    void requireFilling() {
+    public void requireFilling() {
         if (progress.phase() != Phase.FILLING) {
             throw new BackupException(Reason.GONE, "the restore takes no more entries");
         }

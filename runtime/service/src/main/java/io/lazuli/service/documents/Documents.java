@@ -1,4 +1,4 @@
-package io.lazuli.meter;
+package io.lazuli.service.documents;
 
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

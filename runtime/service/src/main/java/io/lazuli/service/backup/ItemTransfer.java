@@ -1,12 +1,12 @@
-package io.lazuli.node.backup;
+package io.lazuli.service.backup;
 
-import io.lazuli.backup.api.Checkpoint;
-import io.lazuli.backup.api.Content;
-import io.lazuli.backup.api.Entry;
-import io.lazuli.backup.api.Item;
-import io.lazuli.backup.api.Page;
-import io.lazuli.backup.api.RestoreOptions;
-import io.lazuli.backup.api.RestoreTarget;
+import io.lazuli.api.backup.Checkpoint;
+import io.lazuli.api.backup.Content;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.backup.RestoreTarget;
 import java.io.InputStream;
 import java.util.List;
 
@@ -15,7 +15,7 @@ import java.util.List;
  * They block, on virtual threads, and keep no state between calls: the next call may go to another node. Failures of the store
  * and of the services may pass through.
  */
-interface ItemTransfer {
+public interface ItemTransfer {
 
     /** False if something moved between two groups' checkpoints, so that its rows are in neither. New ones are then taken. */
     default boolean isWhole(FrozenRows rows, String account) {

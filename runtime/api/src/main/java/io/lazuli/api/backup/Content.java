@@ -1,4 +1,4 @@
-package io.lazuli.backup.api;
+package io.lazuli.api.backup;
 
 /**
  * Bulk bytes that an entry names. The same id means the same bytes for ever, in all clouds.
