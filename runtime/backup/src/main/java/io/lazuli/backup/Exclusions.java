@@ -22,7 +22,7 @@ final class Exclusions {
 
     /** What leaves this item out, such as {@code table:shop/orders}. */
     static String nameOf(Item item) {
-        return item.kind() == ItemKind.BILLING ? "billing" : StoredItem.describe(item).replaceFirst(" ", ":");
+        return item.kind().equals(ItemKind.BILLING) ? "billing" : StoredItem.describe(item).replaceFirst(" ", ":");
     }
 
     /** @param item as the backup has it */

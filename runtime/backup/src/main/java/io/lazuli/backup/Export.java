@@ -11,12 +11,12 @@ import io.lazuli.api.backup.Page;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.api.backup.TransferLimits;
 import io.lazuli.backup.work.Workers;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,8 +35,8 @@ final class Export implements AutoCloseable {
     private final LongAdder readBytes;
     private final Workers itemReaders = new Workers(PARALLEL_ITEMS);
     private final Workers partReaders = new Workers(PARALLEL_PARTS);
-    private final Map<ItemKind, Totals> totals = new EnumMap<>(ItemKind.class);
-    private final Map<ItemKind, List<String>> lists = new EnumMap<>(ItemKind.class);
+    private final Map<ItemKind, Totals> totals = new TreeMap<>();
+    private final Map<ItemKind, List<String>> lists = new TreeMap<>();
 
     Export(RunContext context, Checkpoint checkpoint, PieceSink sink, Optional<SecretBox> box, LongAdder readBytes) {
         this.context = context;
@@ -49,7 +49,7 @@ final class Export implements AutoCloseable {
     /** Returns when the sink has all pieces that the manifest names. */
     Manifest run(String run, Checkpoint.Info info, List<String> selection) {
         List<String> accounts = selection.isEmpty() ? info.accounts() : selection;
-        for (ItemKind kind : ItemKind.values()) {
+        for (ItemKind kind : info.kinds()) {
             if (kind.hasAccount() || selection.isEmpty()) {
                 exportKind(kind, kind.hasAccount() ? accounts : List.of(""));
             }

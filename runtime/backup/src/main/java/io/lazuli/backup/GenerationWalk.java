@@ -34,7 +34,7 @@ final class GenerationWalk {
     boolean walk(Manifest manifest, Consumer<String> onLost) {
         this.onLost = onLost;
         long lostBefore = lostPieces;
-        for (ItemKind kind : ItemKind.values()) {
+        for (ItemKind kind : manifest.kinds()) {
             manifest.listsOf(kind).forEach(list -> stretch(list, this::item));
         }
         return lostPieces == lostBefore;

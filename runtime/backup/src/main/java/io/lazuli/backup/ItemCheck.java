@@ -30,7 +30,7 @@ record ItemCheck(RunContext context, Catalog catalog, RestoreTarget target) {
     Optional<String> thorough(StoredItem stored, Item item, RestoreOptions options) {
         try {
             List<Content> last = readAll(stored, "checking " + StoredItem.describe(item));
-            boolean hasPackage = item.kind() == ItemKind.DEPLOYMENT && !last.isEmpty();
+            boolean hasPackage = item.kind().equals(ItemKind.DEPLOYMENT) && !last.isEmpty();
             return hasPackage ? withPackage(last.getFirst(), item, options) : Optional.empty();
         } catch (DamageException e) {
             return Optional.of("the backup is damaged: " + e.getMessage());

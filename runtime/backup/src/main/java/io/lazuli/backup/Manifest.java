@@ -33,6 +33,11 @@ record Manifest(String format, int version, String run, String cloud, String fro
         return Instant.parse(to);
     }
 
+    /** In the order of a restore. */
+    List<ItemKind> kinds() {
+        return items.keySet().stream().sorted().toList();
+    }
+
     /** The names of the pieces that list the items of this kind. */
     List<String> listsOf(ItemKind kind) {
         return items.getOrDefault(kind, List.of()).stream().map(Pieces::items).toList();

@@ -31,7 +31,7 @@ final class RestoreChanges {
             finish.run();
         } catch (BackupException e) {
             // A deployment and the billing change in several steps, so a refusal may come after the first.
-            boolean isAtomic = item.kind().hasAccount() && (item.kind() != ItemKind.ACCOUNT || e.reason() == Reason.EXISTS);
+            boolean isAtomic = item.kind().hasAccount() && (!item.kind().equals(ItemKind.ACCOUNT) || e.reason() == Reason.EXISTS);
             if (wasCertain && isAtomic && e.reason() != Reason.BUSY && !Thread.currentThread().isInterrupted()) {
                 settle(item);
             }

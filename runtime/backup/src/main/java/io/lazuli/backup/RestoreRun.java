@@ -17,10 +17,10 @@ import io.lazuli.backup.work.Retry;
 import io.lazuli.backup.work.Workers;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
@@ -65,7 +65,7 @@ final class RestoreRun {
     private final Examples conflicts = new Examples();
     private final Examples needingPassphrase = new Examples();
     private final Examples damaged = new Examples();
-    private final Map<ItemKind, Totals> restored = new EnumMap<>(ItemKind.class);
+    private final Map<ItemKind, Totals> restored = new TreeMap<>();
     private final List<String> keptAccounts = new ArrayList<>();
     private final List<String> withoutSecrets = new ArrayList<>();
     private final List<String> deployments = new ArrayList<>();
@@ -151,7 +151,7 @@ final class RestoreRun {
         context.reporter().begin(totalBytes);
         passedItems = 0;
         try (Workers workers = new Workers(PARALLEL_ITEMS)) {
-            for (ItemKind kind : ItemKind.values()) {
+            for (ItemKind kind : generation.manifest().kinds()) {
                 forEachWanted(kind, stored -> {
                     int place = passedItems++;
                     if (toRestore.get(place)) {
@@ -166,7 +166,7 @@ final class RestoreRun {
     private void survey() {
         try (Workers workers = new Workers(PARALLEL_QUESTIONS)) {
             Workers.InOrder<Answer> answers = workers.inOrder(PARALLEL_QUESTIONS, this::decide);
-            for (ItemKind kind : ItemKind.values()) {
+            for (ItemKind kind : generation.manifest().kinds()) {
                 forEachWanted(kind, stored -> answers.add(() -> ask(stored)));
             }
             answers.finish();
@@ -228,7 +228,7 @@ final class RestoreRun {
             if (!answer.stored().encryptedSecrets().isEmpty() && box.isEmpty() && !request.withoutSecrets() && !isRenamed(item)) {
                 needingPassphrase.add(StoredItem.describe(item));
             }
-        } else if (item.kind() == ItemKind.ACCOUNT) {
+        } else if (item.kind().equals(ItemKind.ACCOUNT)) {
             noteKept(item);
         } else {
             conflicts.add(StoredItem.describe(item));
@@ -248,7 +248,7 @@ final class RestoreRun {
         } catch (DamageException e) {
             damaged.add(StoredItem.describe(item) + " (" + e.getMessage() + ")");
         } catch (BackupException e) {
-            if (e.reason() != Reason.EXISTS || item.kind() != ItemKind.ACCOUNT) {
+            if (e.reason() != Reason.EXISTS || !item.kind().equals(ItemKind.ACCOUNT)) {
                 throw new BackupException(e.reason(), StoredItem.describe(item) + ": " + e.getMessage(), e);
             }
             noteKept(item);
@@ -290,7 +290,7 @@ final class RestoreRun {
 
     /** The account of a single item is never replaced. */
     private RestoreOptions optionsOf(Item item) {
-        boolean isProtected = item.kind() == ItemKind.ACCOUNT && selection.isOfSingleItems();
+        boolean isProtected = item.kind().equals(ItemKind.ACCOUNT) && selection.isOfSingleItems();
         return new RestoreOptions(id, generation.manifest().end(), request.replace() && !isProtected);
     }
 
@@ -298,7 +298,7 @@ final class RestoreRun {
     private Item open(StoredItem stored) {
         Item item = stored.item();
         if (isRenamed(item)) {
-            String name = item.kind() == ItemKind.ACCOUNT ? newName.orElseThrow() : item.name();
+            String name = item.kind().equals(ItemKind.ACCOUNT) ? newName.orElseThrow() : item.name();
             return new Item(item.kind(), newName.orElseThrow(), name, item.properties(), TransferJson.object(), "");
         }
         boolean canDecrypt = box.isPresent() && !stored.encryptedSecrets().isEmpty();
@@ -318,7 +318,7 @@ final class RestoreRun {
         if (stored.hasSecrets() && item.secrets().isEmpty()) {
             withoutSecrets.add(StoredItem.describe(item));
         }
-        if (item.kind() == ItemKind.DEPLOYMENT) {
+        if (item.kind().equals(ItemKind.DEPLOYMENT)) {
             deployments.add(item.name());
         }
     }

@@ -66,7 +66,7 @@ final class Selection {
         if (named.isEmpty()) {
             return kind.hasAccount() || askedAccounts.isEmpty();
         }
-        return kind == ItemKind.ACCOUNT || named.keySet().stream().anyMatch(name -> name.kind() == kind);
+        return kind.equals(ItemKind.ACCOUNT) || named.keySet().stream().anyMatch(name -> name.kind().equals(kind));
     }
 
     private boolean includes(Item item) {
@@ -74,7 +74,7 @@ final class Selection {
             return false;
         }
         return named.isEmpty() || named.containsKey(normalize(item.kind(), item.name()))
-                || (item.kind() == ItemKind.ACCOUNT && accountsOfNamed.contains(item.account()));
+                || (item.kind().equals(ItemKind.ACCOUNT) && accountsOfNamed.contains(item.account()));
     }
 
     private void requireOne(ItemName name) {
@@ -93,6 +93,6 @@ final class Selection {
     }
 
     private static ItemName normalize(ItemKind kind, String name) {
-        return new ItemName(kind, kind == ItemKind.TABLE ? name.toLowerCase(Locale.ROOT) : name);
+        return new ItemName(kind, kind.equals(ItemKind.TABLE) ? name.toLowerCase(Locale.ROOT) : name);
     }
 }

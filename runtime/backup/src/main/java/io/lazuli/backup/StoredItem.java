@@ -42,7 +42,7 @@ record StoredItem(Item item, boolean hasSecrets, String encryptedSecrets, List<S
 
     /** For a person, such as {@code table shop/orders}. */
     static String describe(Item item) {
-        boolean isInAccount = item.kind().hasAccount() && item.kind() != ItemKind.ACCOUNT;
+        boolean isInAccount = item.kind().hasAccount() && !item.kind().equals(ItemKind.ACCOUNT);
         return describe(item.kind(), isInAccount ? item.account() + "/" + item.name() : item.name());
     }
 

@@ -72,7 +72,7 @@ final class MemoryCloud implements BackupSource, RestoreTarget {
     }
 
     void put(ItemKind kind, String account, String itemName, List<Entry> entries) {
-        boolean hasSecrets = kind == ItemKind.ACCOUNT || kind == ItemKind.DEPLOYMENT;
+        boolean hasSecrets = kind.equals(ItemKind.ACCOUNT) || kind.equals(ItemKind.DEPLOYMENT);
         Item item = new Item(kind, account, itemName, TransferJson.object().put("of", name),
                 hasSecrets ? TransferJson.object().put("key", "secret of " + name) : TransferJson.object(), "");
         items.put(StoredItem.keyOf(item), new Held(item, entries));
@@ -97,7 +97,8 @@ final class MemoryCloud implements BackupSource, RestoreTarget {
         before.accept("checkpoint");
         Map<String, Held> frozen = new TreeMap<>(items);
         List<String> accounts =
-                frozen.values().stream().map(Held::item).filter(item -> item.kind() == ItemKind.ACCOUNT).map(Item::name).toList();
+                frozen.values().stream().map(Held::item).filter(item -> item.kind().equals(ItemKind.ACCOUNT)).map(Item::name)
+                        .toList();
         ticker.sleep(Duration.ofSeconds(1));
         openCheckpoints.incrementAndGet();
         return new Frozen(new Checkpoint.Info(name, ticker.now().minusSeconds(1), ticker.now(), accounts), frozen);
@@ -122,7 +123,7 @@ final class MemoryCloud implements BackupSource, RestoreTarget {
         public Page<Item> items(ItemKind kind, String account, String cursor) {
             before.accept("items");
             return page(frozen.values().stream().map(Held::item)
-                    .filter(item -> item.kind() == kind && item.account().equals(account))
+                    .filter(item -> item.kind().equals(kind) && item.account().equals(account))
                     .map(item -> new Item(kind, account, item.name(), item.properties(), item.secrets(), StoredItem.keyOf(item)))
                     .toList(), cursor);
         }
@@ -173,7 +174,7 @@ final class MemoryCloud implements BackupSource, RestoreTarget {
 
     @Override
     public Optional<String> obstacle(Item item, RestoreOptions options) {
-        boolean lacksPackage = item.kind() == ItemKind.DEPLOYMENT && uploadedBytes.get() == 0;
+        boolean lacksPackage = item.kind().equals(ItemKind.DEPLOYMENT) && uploadedBytes.get() == 0;
         return lacksPackage ? Optional.empty() : Optional.ofNullable(obstacles.get(item.name()));
     }
 
@@ -181,7 +182,7 @@ final class MemoryCloud implements BackupSource, RestoreTarget {
     public String begin(Item item, RestoreOptions options) {
         before.accept("begin " + item.name());
         assertTrue(options.replace() || !items.containsKey(StoredItem.keyOf(item)), "begun over " + item.name());
-        assertTrue(item.kind() == ItemKind.ACCOUNT || !item.kind().hasAccount()
+        assertTrue(item.kind().equals(ItemKind.ACCOUNT) || !item.kind().hasAccount()
                 || items.containsKey(String.format(Locale.ROOT, "ACCOUNT/%1$s/%1$s", item.account())), "the account comes first");
         begun.put(StoredItem.keyOf(item), new ArrayList<>());
         return StoredItem.keyOf(item);

@@ -1,7 +1,9 @@
 package io.lazuli.meter;
 
+import io.lazuli.kernel.ServiceRefusal;
+
 /** A request is refused. The message is for the user. */
-public final class MeterException extends RuntimeException {
+public final class MeterException extends RuntimeException implements ServiceRefusal {
     public enum Reason {
         INVALID,
         NOT_FOUND,
@@ -22,5 +24,10 @@ public final class MeterException extends RuntimeException {
 
     public Reason reason() {
         return reason;
+    }
+
+    @Override
+    public boolean isTemporary() {
+        return reason == Reason.UNAVAILABLE;
     }
 }

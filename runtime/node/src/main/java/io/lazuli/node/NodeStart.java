@@ -61,7 +61,7 @@ import io.lazuli.monitor.metrics.Monitoring;
 import io.lazuli.node.backup.NodeBackups;
 import io.lazuli.node.billing.LogExpiry;
 import io.lazuli.node.billing.NodeBilling;
-import io.lazuli.node.billing.StoredDocuments;
+import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.node.usage.HourlyRows;
 import io.lazuli.node.usage.NodeUsage;
 import io.lazuli.node.usage.StoredQuotas;

@@ -9,8 +9,17 @@ import java.util.List;
  */
 public interface Checkpoint extends AutoCloseable {
 
-    /** @param accounts the names of all accounts, sorted */
-    record Info(String cloud, Instant from, Instant to, List<String> accounts) {}
+    /**
+     * @param accounts the names of all accounts, sorted
+     * @param kinds of the items that the cloud's services have, sorted
+     */
+    record Info(String cloud, Instant from, Instant to, List<String> accounts, List<ItemKind> kinds) {
+
+        /** Of a cloud with the {@link ItemKind#BUILT_IN} kinds. */
+        public Info(String cloud, Instant from, Instant to, List<String> accounts) {
+            this(cloud, from, to, accounts, ItemKind.BUILT_IN);
+        }
+    }
 
     Info info();
 

@@ -1,11 +1,61 @@
 package io.lazuli.api.backup;
 
-/** What an {@link Item} is. A restore goes through the kinds in this order. The names are part of the backup format. */
-public enum ItemKind {
-    ACCOUNT, QUEUE, TABLE, CONTAINER, DEPLOYMENT, BILLING;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * What an {@link Item} is. A service may define a kind of its own. The name is part of the backup format, and says all that a
+ * backup needs to know of the kind. A restore goes through the kinds in their natural order: the {@link #BUILT_IN} ones, then the
+ * others by name.
+ *
+ * @param name 1 to 40 of A-Z, 0-9 and _, with a letter first. It begins with {@code ACCOUNT_} if the items lie in accounts
+ */
+public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
+
+    private static final Pattern NAME = Pattern.compile("[A-Z][A-Z0-9_]{0,39}");
+
+    public static final ItemKind ACCOUNT = new ItemKind("ACCOUNT");
+    public static final ItemKind QUEUE = new ItemKind("QUEUE");
+    public static final ItemKind TABLE = new ItemKind("TABLE");
+    public static final ItemKind CONTAINER = new ItemKind("CONTAINER");
+    public static final ItemKind DEPLOYMENT = new ItemKind("DEPLOYMENT");
+    public static final ItemKind BILLING = new ItemKind("BILLING");
+
+    /** The kinds of a cloud that names none. */
+    public static final List<ItemKind> BUILT_IN = List.of(ACCOUNT, QUEUE, TABLE, CONTAINER, DEPLOYMENT, BILLING);
+
+    /** @throws IllegalArgumentException if that is no name of a kind */
+    public ItemKind {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException("'" + name + "' is no kind of item");
+        }
+    }
+
+    /** As the constructor. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public static ItemKind of(String name) {
+        return new ItemKind(name);
+    }
 
     /** Whether items of this kind are an account or lie in one. */
     public boolean hasAccount() {
-        return this != DEPLOYMENT && this != BILLING;
+        return rank() <= CONTAINER.rank() || name.startsWith("ACCOUNT_");
+    }
+
+    @Override
+    public int compareTo(ItemKind other) {
+        return Comparator.comparingInt(ItemKind::rank).thenComparing(ItemKind::name).compare(this, other);
+    }
+
+    private int rank() {
+        return BUILT_IN.contains(this) ? BUILT_IN.indexOf(this) : BUILT_IN.size();
+    }
+
+    @Override
+    public String toString() {
+        return name;
     }
 }

@@ -135,12 +135,16 @@ public final class TransferJson {
     public static ObjectNode toJson(Checkpoint.Info info) {
         ObjectNode json = object().put("cloud", info.cloud()).put("from", info.from().toString()).put("to", info.to().toString());
         info.accounts().forEach(json.putArray("accounts")::add);
+        if (!info.kinds().equals(ItemKind.BUILT_IN)) {
+            info.kinds().stream().map(ItemKind::name).forEach(json.putArray("kinds")::add);
+        }
         return json;
     }
 
     public static Checkpoint.Info info(JsonNode json) {
         return new Checkpoint.Info(
-                text(json, "cloud"), time(json, "from"), time(json, "to"), list(json.path("accounts"), JsonNode::asText));
+                text(json, "cloud"), time(json, "from"), time(json, "to"), list(json.path("accounts"), JsonNode::asText),
+                json.has("kinds") ? list(json.get("kinds"), name -> kind(name.asText())) : ItemKind.BUILT_IN);
     }
 
     public static ObjectNode toJson(RestoreOptions options) {
@@ -157,9 +161,9 @@ public final class TransferJson {
 
     public static ItemKind kind(String name) {
         try {
-            return ItemKind.valueOf(name);
+            return ItemKind.of(name);
         } catch (IllegalArgumentException e) {
-            throw malformed("kind", "one of " + List.of(ItemKind.values()));
+            throw malformed("kind", "one of " + ItemKind.BUILT_IN);
         }
     }
 

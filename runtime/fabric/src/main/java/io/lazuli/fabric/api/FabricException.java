@@ -1,7 +1,9 @@
 package io.lazuli.fabric.api;
 
+import io.lazuli.kernel.ServiceRefusal;
+
 /** A request that the fabric refused; the message is one line for the person who asked. */
-public final class FabricException extends RuntimeException {
+public final class FabricException extends RuntimeException implements ServiceRefusal {
 
     private final FabricErrorCode code;
 
@@ -17,5 +19,10 @@ public final class FabricException extends RuntimeException {
 
     public FabricErrorCode code() {
         return code;
+    }
+
+    @Override
+    public boolean isTemporary() {
+        return code() == FabricErrorCode.UNAVAILABLE;
     }
 }

@@ -10,7 +10,7 @@ import io.lazuli.api.backup.ItemKind;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.meter.MeterJson;
 import io.lazuli.meter.price.PriceVersions;
-import io.lazuli.node.billing.StoredDocuments;
+import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.storage.store.RowStore;
 import java.io.UncheckedIOException;
 import java.time.YearMonth;

@@ -54,7 +54,8 @@ final class CloudBackupSource implements BackupSource {
                 FrozenRows rows = new FrozenRows(taken.rows(), taken.groups(), fromMillis);
                 List<String> names = accounts.apply(rows);
                 requireWhole(rows, names);
-                return new Frozen(taken, rows, new Checkpoint.Info(name, Instant.ofEpochMilli(fromMillis), to, names));
+                return new Frozen(taken, rows, new Checkpoint.Info(name, Instant.ofEpochMilli(fromMillis), to, names,
+                        transfers.keySet().stream().sorted().toList()));
             } catch (RuntimeException e) {
                 taken.close();
                 throw e;
@@ -90,17 +91,17 @@ final class CloudBackupSource implements BackupSource {
 
         @Override
         public Page<Item> items(ItemKind kind, String account, String cursor) {
-            return calls.get(() -> transfers.get(kind).items(rows, account, cursor));
+            return calls.get(() -> CloudCalls.transferOf(transfers, kind).items(rows, account, cursor));
         }
 
         @Override
         public Page<Entry> entries(Item item, String cursor) {
-            return calls.get(() -> transfers.get(item.kind()).entries(rows, item, cursor));
+            return calls.get(() -> CloudCalls.transferOf(transfers, item.kind()).entries(rows, item, cursor));
         }
 
         @Override
         public byte[] read(ItemKind kind, Content content, long offset) {
-            return calls.get(() -> transfers.get(kind).read(rows, content, offset));
+            return calls.get(() -> CloudCalls.transferOf(transfers, kind).read(rows, content, offset));
         }
 
         @Override

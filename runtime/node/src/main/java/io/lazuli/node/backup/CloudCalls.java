@@ -2,16 +2,18 @@ package io.lazuli.node.backup;
 
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
-import io.lazuli.fabric.api.FabricErrorCode;
-import io.lazuli.fabric.api.FabricException;
+import io.lazuli.api.backup.ItemKind;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
-import io.lazuli.meter.MeterException;
+import io.lazuli.kernel.ServiceRefusal;
+import io.lazuli.service.backup.ItemTransfer;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.store.CheckpointGoneException;
 import io.lazuli.storage.store.FencedException;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -48,6 +50,12 @@ final class CloudCalls {
         });
     }
 
+    /** A backup may come from a cloud with a service that this one lacks. */
+    static ItemTransfer transferOf(Map<ItemKind, ItemTransfer> transfers, ItemKind kind) {
+        return Optional.ofNullable(transfers.get(kind)).orElseThrow(
+                () -> new BackupException(Reason.FAILED, "this cloud has no service for items of the kind " + kind));
+    }
+
     static BackupException translate(Throwable failure) {
         return switch (failure) {
             case BackupException known -> known;
@@ -61,10 +69,7 @@ final class CloudCalls {
                 case SERVER_BUSY, OPERATION_TIMED_OUT, INTERNAL_ERROR -> because(Reason.BUSY, refused);
                 default -> because(Reason.FAILED, refused);
             };
-            case FabricException refused ->
-                    because(refused.code() == FabricErrorCode.UNAVAILABLE ? Reason.BUSY : Reason.FAILED, refused);
-            case MeterException refused ->
-                    because(refused.reason() == MeterException.Reason.UNAVAILABLE ? Reason.BUSY : Reason.FAILED, refused);
+            case ServiceRefusal refused -> because(refused.isTemporary() ? Reason.BUSY : Reason.FAILED, failure);
             default -> {
                 LOG.error("a step of a backup or restore has failed", failure);
                 yield new BackupException(Reason.FAILED, "a node has failed with " + failure + "; its log says more", failure);

@@ -36,7 +36,7 @@ final class CloudRestoreTarget implements RestoreTarget {
     @Override
     public State state(Item item, RestoreOptions options) {
         return calls.get(() -> {
-            ItemTransfer transfer = transfers.get(item.kind());
+            ItemTransfer transfer = CloudCalls.transferOf(transfers, item.kind());
             Optional<Mark> appeared = progress.read(item, options).filter(mark -> hasAppeared(item, options, mark));
             if (!transfer.exists(item)) {
                 return State.ABSENT;
@@ -67,7 +67,7 @@ final class CloudRestoreTarget implements RestoreTarget {
             throw new BackupException(Reason.FAILED, "nothing was restored, because the disks of the cloud are full");
         }
         try {
-            calls.run(() -> transfers.get(item.kind()).check(item, options));
+            calls.run(() -> CloudCalls.transferOf(transfers, item.kind()).check(item, options));
             return Optional.empty();
         } catch (BackupException e) {
             if (e.reason() != Reason.FAILED) {
@@ -79,7 +79,7 @@ final class CloudRestoreTarget implements RestoreTarget {
 
     @Override
     public String begin(Item item, RestoreOptions options) {
-        return calls.get(() -> item.kind() + ":" + transfers.get(item.kind()).begin(item, options));
+        return calls.get(() -> item.kind() + ":" + CloudCalls.transferOf(transfers, item.kind()).begin(item, options));
     }
 
     @Override
@@ -112,7 +112,7 @@ final class CloudRestoreTarget implements RestoreTarget {
     }
 
     private ItemTransfer transferOf(String handle) {
-        return transfers.get(ItemKind.valueOf(handle.substring(0, Math.max(0, handle.indexOf(':')))));
+        return CloudCalls.transferOf(transfers, ItemKind.of(handle.substring(0, Math.max(0, handle.indexOf(':')))));
     }
 
     private static String inner(String handle) {

@@ -10,7 +10,7 @@ import io.lazuli.fabric.packages.StoredPackages;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeWarnings;
-import io.lazuli.node.billing.StoredDocuments;
+import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.backup.ItemTransfer;
 import io.lazuli.service.documents.Documents;

@@ -9,9 +9,11 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.meter.HourlyUsage;
+import io.lazuli.meter.MeterException;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.budget.BudgetWatch;
 import io.lazuli.meter.budget.Budgets;
+import io.lazuli.service.documents.DocumentException;
 import io.lazuli.service.documents.Documents;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.util.List;
@@ -93,6 +95,12 @@ public final class NodeBilling implements BillingOperations, AutoCloseable {
                 return work.get();
             } catch (StoreUnavailableException e) {
                 throw new AdminException(503, "Unavailable", "the store does not answer: " + e.getMessage());
+            } catch (DocumentException e) {
+                throw new MeterException(switch (e.reason()) {
+                    case TOO_LONG -> MeterException.Reason.INVALID;
+                    case NODES_TOO_OLD -> MeterException.Reason.CONFLICT;
+                    case CONTENDED -> MeterException.Reason.UNAVAILABLE;
+                }, e.getMessage());
             } finally {
                 calls.release();
             }

@@ -32,7 +32,7 @@ import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.bill.Scope;
 import io.lazuli.meter.budget.Budget;
 import io.lazuli.meter.budget.Budgets;
-import io.lazuli.node.billing.StoredDocuments;
+import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.node.usage.HourlyRows;
 import io.lazuli.node.usage.StoredQuotas;
 import io.lazuli.service.backup.AttemptRows;

@@ -13,7 +13,7 @@ public interface Documents {
 
     /**
      * Changes a document atomically and returns its new text. Fails with what {@code change} throws, and with
-     * {@link MeterException} if the text is too long or the cloud has nodes of a version without a meter.
+     * {@link DocumentException}.
      *
      * @param change free of side effects, because it is called again after a conflict with another writer
      */

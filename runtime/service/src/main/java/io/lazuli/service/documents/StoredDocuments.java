@@ -1,9 +1,8 @@
-package io.lazuli.node.billing;
+package io.lazuli.service.documents;
 
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
-import io.lazuli.meter.MeterException;
-import io.lazuli.service.documents.Documents;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.journal.JournalExport;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
@@ -26,10 +25,11 @@ import java.util.function.Function;
 /** Each document is one row in a partition of its own. A change claims the partition, which fences other writers. */
 public final class StoredDocuments implements Documents {
     private static final int GROUP = 0;
-    private static final String PREFIX = "lazuli-document|";
+    /** Of the names of all documents' partitions. */
+    public static final String PREFIX = "lazuli-document|";
     private static final byte[] KEY = {'d'};
     private static final int MAX_ATTEMPTS = 10;
-    private static final long BACKOFF_MILLIS = 100;
+    private static final Backoff BACKOFF = Backoff.linear(100, 1_000);
 
     private final RowStore store;
     private final Executor executor;
@@ -57,7 +57,7 @@ public final class StoredDocuments implements Documents {
     @Override
     public CompletionStage<String> update(String name, Function<Optional<String>, String> change) {
         if (!store.formatLevel().hasReached(FormatLevel.ROLE_STATE)) {
-            return CompletableFuture.failedFuture(new MeterException(MeterException.Reason.CONFLICT,
+            return CompletableFuture.failedFuture(new DocumentException(DocumentException.Reason.NODES_TOO_OLD,
                     "this needs format level " + FormatLevel.ROLE_STATE + "; upgrade all nodes first"));
         }
         return attempt(name, change, 1);
@@ -71,10 +71,10 @@ public final class StoredDocuments implements Documents {
                         return CompletableFuture.failedFuture(failure);
                     }
                     if (number == MAX_ATTEMPTS) {
-                        throw new MeterException(MeterException.Reason.UNAVAILABLE, "too many changes at once; try again");
+                        throw new DocumentException(DocumentException.Reason.CONTENDED, "too many changes at once; try again");
                     }
                     Executor later = CompletableFuture.delayedExecutor(
-                            ThreadLocalRandom.current().nextLong(number * BACKOFF_MILLIS), TimeUnit.MILLISECONDS, executor);
+                            BACKOFF.jitteredMillis(number, ThreadLocalRandom.current()), TimeUnit.MILLISECONDS, executor);
                     return CompletableFuture.supplyAsync(() -> attempt(name, change, number + 1), later)
                             .thenCompose(Function.identity());
                 });
@@ -83,7 +83,8 @@ public final class StoredDocuments implements Documents {
     private CompletionStage<String> write(String name, Claim claim, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > MAX_BYTES) {
-            throw MeterException.invalid("the " + name + " would take more than " + MAX_BYTES + " bytes");
+            throw new DocumentException(DocumentException.Reason.TOO_LONG,
+                    "the " + name + " would take more than " + MAX_BYTES + " bytes");
         }
         return store.commit(new RowBatch(partition(name), claim.epoch(), List.of(new RowOp.Put(KEY, bytes))))
                 .thenApplyAsync(at -> text, executor);

@@ -1,0 +1,63 @@
+package io.lazuli.service;
+
+import io.lazuli.api.Routes;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.kernel.NodeId;
+import io.lazuli.service.backup.FrozenRows;
+import io.lazuli.service.backup.ItemTransfer;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** What a service asks the node to call. {@link ServiceContext} registers them. None may block, unless it says so. */
+public final class Hooks {
+
+    private Hooks() {}
+
+    /** Deletes what a service keeps of a storage account. It is called again after a failure, and after a crash. */
+    public interface AccountPurge {
+        CompletionStage<Void> purge(String account);
+    }
+
+    /** Keeps a service's work away from a node, or lets it come back. It completes when the cloud remembers the order. */
+    public interface Drain {
+        CompletionStage<Void> setDrained(NodeId node, boolean drained);
+    }
+
+    /** Tells whether a service serves. A node with an obstacle is not ready. */
+    public interface HealthCheck {
+
+        /** Longer than a call takes in a cloud that serves. */
+        long PROBE_TIMEOUT_MILLIS = 3_000;
+
+        /**
+         * Completes within a few seconds, and never fails. Each obstacle is one line for people.
+         *
+         * @param storeServes whether all groups of the store have a leader; if not, the status says so already
+         */
+        CompletionStage<List<String>> obstacles(CompletionStage<Boolean> storeServes);
+
+        /** The obstacle that {@code what} cannot be served, unless the call succeeds in time. */
+        static CompletionStage<List<String>> probe(String what, CompletionStage<?> call) {
+            return call.toCompletableFuture().copy().orTimeout(PROBE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                    .handle((answer, failure) -> failure == null ? List.of() : List.of(what + " cannot be served yet"));
+        }
+    }
+
+    /** Adds a service's routes. Only edge nodes call it, after all other services have started. */
+    public interface RouteSource {
+        void addTo(Routes routes);
+    }
+
+    /** Reads a service's metrics during a scrape. The reader may block, and is never called twice at a time. */
+    public record MetricSource(String name, Consumer<Samples> reader) {}
+
+    /** Backs up and restores the items of one kind. */
+    public record BackupItems(ItemKind kind, ItemTransfer transfer) {}
+
+    /** Names the storage accounts that a checkpoint holds, sorted. It blocks. */
+    public interface FrozenAccounts {
+        List<String> in(FrozenRows rows);
+    }
+}

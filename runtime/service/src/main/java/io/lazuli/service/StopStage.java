@@ -1,0 +1,26 @@
+package io.lazuli.service;
+
+import org.apache.pekko.actor.CoordinatedShutdown;
+
+/** The steps of a node's orderly end, in their order. The tasks of one step run side by side, within its time limit. */
+public enum StopStage {
+
+    /** The node still serves. It says that it is not ready, and hands its work to other nodes. */
+    HAND_OVER(CoordinatedShutdown.PhaseBeforeServiceUnbind()),
+    /** Ports accept no more connections, and requests finish. */
+    UNBIND(CoordinatedShutdown.PhaseServiceUnbind()),
+    /** What is buffered is written. The store may have no majority any more. */
+    FLUSH(CoordinatedShutdown.PhaseServiceStop()),
+    /** The node has left the cluster. Its actors end next. */
+    LEFT(CoordinatedShutdown.PhaseBeforeActorSystemTerminate());
+
+    private final String phase;
+
+    StopStage(String phase) {
+        this.phase = phase;
+    }
+
+    String phase() {
+        return phase;
+    }
+}
