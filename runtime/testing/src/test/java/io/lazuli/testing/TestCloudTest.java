@@ -3,6 +3,7 @@ package io.lazuli.testing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.FormatLevel;
@@ -58,7 +59,7 @@ class TestCloudTest {
 
         cloud.heal(leader);
         cloud.awaitWhole();
-        assertNotEquals(firstLife, cloud.system(leader));
+        assertNotSame(firstLife, cloud.system(leader));
         assertEquals("before\nmeanwhile\n", cloud.command("queue", "get", "cut", "--count", "2").text());
         Await.until("it has fetched the bytes", () -> hasBytesOfBlob(leader));
     }
