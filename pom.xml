@@ -69,6 +69,10 @@
     <lazuli.test.patience>-Dpekko.actor.testkit.typed.single-expect-default=60s -Dpekko.actor.testkit.typed.default-timeout=60s -Dpekko.actor.testkit.typed.system-shutdown-default=60s -Dpekko.actor.testkit.typed.filter-leeway=60s -Dpekko.test.single-expect-default=60s -Dpekko.test.default-timeout=60s</lazuli.test.patience>
     <!-- RocksDB, Netty and Kryo use native memory or internal access that newer JDKs warn about. -->
     <lazuli.test.jvm>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:MaxDirectMemorySize=3g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow ${lazuli.test.patience}</lazuli.test.jvm>
+    <!-- The tag of the tests that do not run. -->
+    <lazuli.test.left-out>long</lazuli.test.left-out>
+    <!-- JUnit's mode for the classes of integration tests. -->
+    <lazuli.test.class-mode>concurrent</lazuli.test.class-mode>
   </properties>
 
   <dependencyManagement>
@@ -162,16 +166,23 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.4.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.0</version>
-          <configuration><compilerArgs><arg>-Xlint:all,-processing,-serial,-classfile,-this-escape</arg></compilerArgs><showWarnings>true</showWarnings></configuration></plugin>
+          <configuration>
+            <compilerArgs>
+              <arg>-Xlint:all,-processing,-serial,-classfile,-this-escape</arg>
+              <!-- A Maven on an older JDK starts a short-lived javac for each compilation. Otherwise the plug-in leaves these out. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg><arg>-J-XX:+UseSerialGC</arg><arg>-J-Xms256m</arg><arg>-J-XX:-UsePerfData</arg>
+            </compilerArgs>
+            <showWarnings>true</showWarnings>
+          </configuration></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.3</version>
-          <configuration><argLine>${lazuli.test.jvm}</argLine><trimStackTrace>false</trimStackTrace></configuration></plugin>
+          <configuration><argLine>${lazuli.test.jvm}</argLine><trimStackTrace>false</trimStackTrace><excludedGroups>${lazuli.test.left-out}</excludedGroups></configuration></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.3</version>
-          <configuration><argLine>${lazuli.test.jvm}</argLine><trimStackTrace>false</trimStackTrace></configuration></plugin>
+          <configuration><argLine>${lazuli.test.jvm}</argLine><trimStackTrace>false</trimStackTrace><excludedGroups>${lazuli.test.left-out}</excludedGroups></configuration></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -184,4 +195,28 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Adds the tests with the tag "long", and runs the long forms of the others. Classes take turns, since some measure. -->
+    <profile>
+      <id>long</id>
+      <activation><property><name>lazuli.fault.long</name></property></activation>
+      <properties>
+        <lazuli.test.left-out/>
+        <lazuli.test.class-mode>same_thread</lazuli.test.class-mode>
+      </properties>
+      <build><pluginManagement><plugins>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+          <configuration><systemPropertyVariables><lazuli.fault.long>true</lazuli.fault.long></systemPropertyVariables></configuration></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
+          <configuration><systemPropertyVariables><lazuli.fault.long>true</lazuli.fault.long></systemPropertyVariables></configuration></plugin>
+      </plugins></pluginManagement></build>
+    </profile>
+    <!-- All tests of a class that -Dit.test names run, whatever their tags. -->
+    <profile>
+      <id>named-tests</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><lazuli.test.left-out/></properties>
+    </profile>
+  </profiles>
 </project>

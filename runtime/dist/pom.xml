@@ -10,7 +10,7 @@
   <artifactId>lazuli-dist</artifactId>
   <packaging>pom</packaging>
   <name>Lazuli dist</name>
-  <description>The packages that install, made and tested in the profile dist.</description>
+  <description>The packages that install, made and tested in the profiles dist and long.</description>
 
   <dependencies>
     <!-- Makes the distribution be built before. The tests know nothing but the packages. -->
@@ -19,35 +19,50 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>
 
+  <properties>
+    <lazuli.packages.skip>true</lazuli.packages.skip>
+  </properties>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
+        <executions><execution>
+          <phase>package</phase>
+          <goals><goal>run</goal></goals>
+          <configuration>
+            <skip>${lazuli.packages.skip}</skip>
+            <target>
+              <exec executable="sh" dir="${project.basedir}" failonerror="true">
+                <arg value="make-packages"/><arg value="${project.version}"/>
+              </exec>
+            </target>
+          </configuration>
+        </execution></executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+        <executions><execution><goals><goal>testCompile</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
+        <executions><execution>
+          <goals><goal>integration-test</goal><goal>verify</goal></goals>
+          <configuration><skip>${lazuli.packages.skip}</skip></configuration>
+        </execution></executions>
+      </plugin>
+    </plugins>
+  </build>
+
   <profiles>
     <profile>
       <id>dist</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
-            <executions><execution>
-              <phase>package</phase>
-              <goals><goal>run</goal></goals>
-              <configuration>
-                <target>
-                  <exec executable="sh" dir="${project.basedir}" failonerror="true">
-                    <arg value="make-packages"/><arg value="${project.version}"/>
-                  </exec>
-                </target>
-              </configuration>
-            </execution></executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
-            <executions><execution><goals><goal>testCompile</goal></goals></execution></executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
-            <executions><execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution></executions>
-          </plugin>
-        </plugins>
-      </build>
+      <properties><lazuli.packages.skip>false</lazuli.packages.skip><lazuli.test.left-out/></properties>
+    </profile>
+    <profile>
+      <id>long</id>
+      <activation><property><name>lazuli.fault.long</name></property></activation>
+      <properties><lazuli.packages.skip>false</lazuli.packages.skip></properties>
     </profile>
   </profiles>
 </project>

@@ -35,30 +35,10 @@
         <executions><execution>
           <goals><goal>integration-test</goal><goal>verify</goal></goals>
         </execution></executions>
+        <configuration><systemPropertyVariables>
+          <junit.jupiter.execution.parallel.mode.classes.default>${lazuli.test.class-mode}</junit.jupiter.execution.parallel.mode.classes.default>
+        </systemPropertyVariables></configuration>
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <!-- Each of these fault runs takes minutes. -Dlazuli.fault.long adds them all; -Dit.test=NAME runs one. -->
-    <profile>
-      <id>without-long-fault-runs</id>
-      <activation><property><name>!lazuli.fault.long</name></property></activation>
-      <build><plugins><plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
-        <configuration><excludes>
-          <exclude>**/DamageRunIT.java</exclude>
-          <exclude>**/EntityIT.java</exclude>
-          <exclude>**/FaultRunIT.java</exclude>
-          <exclude>**/NodeFaultIT.java</exclude>
-          <exclude>**/UpdateIT.java</exclude>
-          <exclude>**/GrowAndShrinkIT.java</exclude>
-          <exclude>**/NodeExitIT.java</exclude>
-          <exclude>**/RecoverIT.java</exclude>
-          <exclude>**/WrongClockIT.java</exclude>
-          <!-- The plugin's default, which this list replaces. -->
-          <exclude>**/*$*</exclude>
-        </excludes></configuration>
-      </plugin></plugins></build>
-    </profile>
-  </profiles>
 </project>

@@ -10,11 +10,13 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the packages from a shell, as people do. The steps are in {@code src/test/sh}. */
+@Tag("long")
 class PackagesIT {
     private static final long MAX_MINUTES = 30;
 
