@@ -11,6 +11,7 @@ import com.azure.storage.queue.models.QueueAnalyticsLogging;
 import com.azure.storage.queue.models.QueueRetentionPolicy;
 import com.azure.storage.queue.models.QueueServiceProperties;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,6 @@ import java.util.stream.Collectors;
 
 /** The steps of {@link CommandLineIT} about bills and logs. */
 final class BillingSteps {
-    static final String NODE_OPTIONS = "-Dlazuli.billing.check-interval=1s -Dlazuli.analytics.flush-interval=1s";
 
     private BillingSteps() {}
 
@@ -30,15 +30,16 @@ final class BillingSteps {
         cloud.command("prices", "set", sheet.toString(), "--from", YearMonth.now(ZoneOffset.UTC).atDay(1).toString());
         cloud.command("tag", "deployment/wc", "team=words");
         cloud.command("budget", "set", "small", "1", "--for", "team=words", "--stop");
-        CommandLineIT.await("the budget stops it", () -> CommandLineIT.instances(cloud).isEmpty());
-        CommandLineIT.await("the status says why", () -> cloud.status().toString().contains("budget 'small' has reached 100%"));
-        CommandLineIT.await("each second costs one dollar", () -> {
+        Await.until("the budget stops it", () -> CommandLineIT.instances(cloud).isEmpty());
+        Await.until("the status says why", () -> cloud.status().toString().contains("budget 'small' has reached 100%"));
+        Await.until("each second costs one dollar", () -> {
             JsonNode used = cloud.command("usage", "--for", "deployment/wc", "--json").json();
             JsonNode bill = cloud.command("bill", "--for", "team=words", "--json").json();
             return bill.path("total").asText().equals(used.path("lines").path(0).path("quantity").asText() + ".00");
         });
         cloud.command("budget", "resume", "small");
-        CommandLineIT.await("it runs again", () -> CommandLineIT.instances(cloud).size() == 2);
+        Await.until("it runs again", () -> CommandLineIT.instances(cloud).size() == 2);
+        cloud.command("budget", "rm", "small");
     }
 
     static void theRequestsOfAllNodesAreLogged(LazuliCloud cloud) {
@@ -46,7 +47,7 @@ final class BillingSteps {
         BlobContainerClient logs = blobs.getBlobContainerClient("$logs");
         queues(cloud, "node-1").setProperties(new QueueServiceProperties().setAnalyticsLogging(new QueueAnalyticsLogging()
                 .setVersion("1.0").setRead(true).setRetentionPolicy(new QueueRetentionPolicy().setEnabled(true).setDays(1))));
-        CommandLineIT.await("each node has written a log", () -> {
+        Await.until("each node has written a log", () -> {
             cloud.nodeIds().forEach(node -> queues(cloud, node).getQueueClient("letters").peekMessage());
             String text = !logs.exists() ? "" : logs.listBlobs().stream()
                     .map(log -> logs.getBlobClient(log.getName()).downloadContent().toString()).collect(Collectors.joining());

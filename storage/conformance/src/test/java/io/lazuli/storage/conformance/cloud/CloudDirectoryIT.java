@@ -6,54 +6,55 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.LocalNode;
-import io.lazuli.cli.local.Processes;
 import io.lazuli.kernel.files.MirroredFile;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * A cloud is founded once, and the cloud in a directory is the one that is there, whatever became of a node's disk or
  * of the directory: with the shipped launcher and real processes.
  */
+@Order(4)
 class CloudDirectoryIT {
 
     private static final long PATIENCE_SECONDS = 120;
-    private static final String QUEUE = "letters";
+    private static final String QUEUE = "parcels";
 
     @Test
     void aNodeWhoseDiskWasReplacedWaitsForThoseThatHaveTheData() throws IOException, InterruptedException {
-        try (LazuliCloud cloud = LazuliCloud.start(3)) {
+        try (LazuliCloud cloud = SharedCloud.EVERYDAY.take()) {
             cloud.keepLogs();
             cloud.command("queue", "create", QUEUE);
             cloud.command("queue", "put", QUEUE, "kept");
-            cloud.command("down");
-            Path emptied = cloud.data().resolve("node-1");
-            emptyButFor(emptied, "node.conf");
-
-            // As 'up' starts it, while the others need longer.
-            Process alone = startAlone(cloud, emptied);
-            String waits = "node-1 has no data; waiting for node-2 or node-3";
-            await(waits, () -> says(emptied, waits));
-            assertNotEquals(0, cloud.run("queue", "create", "other").status(), "an empty node took a queue");
-            stop(alone);
-
-            cloud.awaitWhole(TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
-            assertTrue(cloud.command("queue", "peek", QUEUE).text().contains("kept"));
-            assertTrue(cloud.data().resolve("node-1/store").toFile().isDirectory());
+            Path first = cloud.data().resolve("node-1");
 
             // The node that would form the cluster again cannot start: the others do without it.
             cloud.command("down");
-            MirroredFile.write(emptied.resolve("node.id"), "node-7");
-            LazuliCloud.Output up = cloud.command("up");
+            MirroredFile.write(first.resolve("node.id"), "node-7");
+            Output up = cloud.command("up");
             assertTrue(up.error().contains("warning: node-1 ended while it started"), up.error());
             assertTrue(cloud.command("queue", "peek", QUEUE).text().contains("kept"));
-            cloud.deleteLogs();
+
+            cloud.command("down");
+            emptyButFor(first, "node.conf");
+            // As 'up' starts it, while the others need longer.
+            Process alone = startAlone(cloud, first);
+            String waits = "node-1 has no data; waiting for node-2 or node-3";
+            Await.until(waits, () -> says(first, waits));
+            assertNotEquals(0, cloud.run("queue", "create", "other").status(), "an empty node took a queue");
+            stop(alone);
+            cloud.awaitWhole();
+            assertTrue(cloud.command("queue", "peek", QUEUE).text().contains("kept"));
+            assertTrue(first.resolve("store").toFile().isDirectory());
+            SharedCloud.EVERYDAY.handOn(cloud);
         }
     }
 
@@ -65,8 +66,8 @@ class CloudDirectoryIT {
             original.command("queue", "put", QUEUE, "original");
             Path copied = original.data().resolveSibling(original.data().getFileName() + "-copy");
             copy(original.data(), copied);
-            try (LazuliCloud copy = new LazuliCloud(copied, 1, "-XX:TieredStopAtLevel=1")) {
-                LazuliCloud.Output refused = copy.run("up");
+            try (LazuliCloud copy = new LazuliCloud(copied, 1, "")) {
+                Output refused = copy.run("up");
                 assertNotEquals(0, refused.status());
                 assertTrue(refused.error().contains(original.data().toString()), refused.error());
                 copy.run("down");
@@ -82,7 +83,7 @@ class CloudDirectoryIT {
             Files.writeString(original.data().resolve("node-1/node.conf"), "");
             Path moved = original.data().resolveSibling(original.data().getFileName() + "-moved");
             Files.move(original.data(), moved);
-            try (LazuliCloud again = new LazuliCloud(moved, 1, "-XX:TieredStopAtLevel=1")) {
+            try (LazuliCloud again = new LazuliCloud(moved, 1, "")) {
                 again.up();
                 String messages = again.command("queue", "peek", QUEUE, "-n", "10").text();
                 assertTrue(messages.contains("original") && !messages.contains("copy"), messages);
@@ -108,14 +109,13 @@ class CloudDirectoryIT {
     }
 
     private static Process startAlone(LazuliCloud cloud, Path directory) throws IOException {
-        List<String> line = new ArrayList<>(
-                List.of(LazuliCloud.launcher().toString(), "node", "--config", directory + "/node.conf"));
+        List<String> line = new ArrayList<>(List.of("node", "--config", directory + "/node.conf"));
         for (LocalNode node : new CloudDirectory(cloud.data()).nodes()) {
             if (!node.directory().equals(directory)) {
                 line.addAll(List.of("--join", node.id() + "=" + node.conf().clusterAddress()));
             }
         }
-        return new ProcessBuilder(line).directory(directory.toFile()).redirectErrorStream(true)
+        return cloud.byHand(line.toArray(String[]::new)).directory(directory.toFile())
                 .redirectOutput(directory.resolve("terminal").toFile()).start();
     }
 
@@ -142,13 +142,5 @@ class CloudDirectoryIT {
 
     private static void run(String... command) throws IOException, InterruptedException {
         assertEquals(0, new ProcessBuilder(command).inheritIO().start().waitFor(), () -> String.join(" ", command));
-    }
-
-    private static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - end < 0, () -> "waited too long until " + what);
-            Processes.pause();
-        }
     }
 }

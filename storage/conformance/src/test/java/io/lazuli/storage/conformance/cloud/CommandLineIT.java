@@ -9,7 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.LocalNode;
-import io.lazuli.cli.local.Processes;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Output;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,21 +23,23 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command line as a user meets it: one cloud, from {@code up} to {@code down}, through the shipped launcher. */
+/**
+ * The command line as a user meets it: one cloud, from {@code up} to {@code down}. Where processes, exit statuses and the
+ * character set matter, commands go through the shipped launcher.
+ */
+@Order(1)
 class CommandLineIT {
 
-    private static final long PATIENCE_MILLIS = 300_000;
 
     @Test
     void aUserStartsUsesBreaksAndStopsACloud(@TempDir Path files) throws IOException, InterruptedException {
-        LazuliCloud cloud = LazuliCloud.start(3, BillingSteps.NODE_OPTIONS);
+        LazuliCloud cloud = SharedCloud.EVERYDAY.take();
         try (cloud) {
             cloud.keepLogs();
             statusNamesEveryNodeAndGroup(cloud);
@@ -51,8 +54,15 @@ class CommandLineIT {
             wrongUseIsRefusedInOneLine(cloud);
             aRunningCloudIsLeftAloneAndAKilledNodeStartsAgain(cloud);
             downStopsItWholeAndUpFindsTheDataAgain(cloud);
-            cloud.deleteLogs();
+            SharedCloud.EVERYDAY.handOn(cloud);
         }
+    }
+
+    /** What a command prints that runs through the launcher and must succeed. */
+    private static String launched(LazuliCloud cloud, String... arguments) {
+        Output output = cloud.launch(arguments);
+        assertEquals(0, output.status(), output.error());
+        return output.text();
     }
 
     private static void statusNamesEveryNodeAndGroup(LazuliCloud cloud) {
@@ -70,13 +80,13 @@ class CommandLineIT {
         for (JsonNode group : status.path("groups")) {
             assertEquals(3, group.path("replicas").size(), group.toString());
         }
-        assertTrue(cloud.command("status").text().contains("node-3"));
+        assertTrue(launched(cloud, "status").contains("node-3"));
     }
 
     /** Leaderships are still spread over the nodes when the cloud is ready, and of a group that is changing its leader nobody tells the replicas. */
     private static JsonNode wholeStatus(LazuliCloud cloud) {
         AtomicReference<JsonNode> status = new AtomicReference<>();
-        await("the cloud is whole", () -> {
+        Await.until("the cloud is whole", () -> {
             status.set(cloud.status());
             return cloud.isWhole(status.get());
         });
@@ -86,7 +96,7 @@ class CommandLineIT {
     private static void queuesTakeAndGiveMessages(LazuliCloud cloud) {
         cloud.command("queue", "create", "letters");
         cloud.command("queue", "put", "letters", "first");
-        cloud.command("queue", "put", "letters", "second <&> ünïcode");
+        launched(cloud, "queue", "put", "letters", "second <&> ünïcode");
         assertEquals("first\n", cloud.command("queue", "peek", "letters").text());
         assertEquals("first\n", cloud.command("queue", "get", "letters", "--delete").text());
         JsonNode rest = cloud.command("queue", "get", "letters", "-n", "32", "--json").json();
@@ -105,12 +115,10 @@ class CommandLineIT {
 
     private static void everyNodeSaysThatItIsReadyAndShowsInTop(LazuliCloud cloud) {
         for (LocalNode node : new CloudDirectory(cloud.data()).nodes()) {
-            await(node.id() + " says that it is ready", () -> {
-                Processes.pause();
-                return assertDoesNotThrow(() -> Files.readString(node.consoleLog())).contains(node.id() + " is ready: admin http://");
-            });
+            Await.until(node.id() + " says that it is ready", () -> assertDoesNotThrow(() -> Files.readString(node.consoleLog()))
+                    .contains(node.id() + " is ready: admin http://"));
         }
-        await("top shows the queue and the figures of all nodes", () -> {
+        Await.until("top shows the queue and the figures of all nodes", () -> {
             JsonNode frame = cloud.command("top", "--json", "--interval", "0.1").json();
             return frame.path("queues").findValuesAsText("name").contains("second/parcels")
                     && frame.path("nodes").findValues("heapBytes").stream().filter(JsonNode::isNumber).count() == 3;
@@ -127,8 +135,8 @@ class CommandLineIT {
             Files.createDirectories(source.resolve(content.getKey()).getParent());
             Files.write(source.resolve(content.getKey()), content.getValue());
         }
-        cloud.command("blob", "put", source.toString(), "photos");
-        String list = cloud.command("blob", "list", "photos", "-r").text();
+        launched(cloud, "blob", "put", source.toString(), "photos");
+        String list = launched(cloud, "blob", "list", "photos", "-r");
         contents.keySet().forEach(name -> assertTrue(list.contains("tree/" + name), list));
         String top = cloud.command("blob", "list", "photos/tree/").text();
         assertTrue(top.contains("tree/deep/") && top.contains("tree/empty") && !top.contains("large.bin"), top);
@@ -176,9 +184,10 @@ class CommandLineIT {
     }
 
     private static void rolesAreDeployedScaledRestartedAndRemoved(LazuliCloud cloud, Path files) throws IOException {
-        String warned = cloud.command("deploy", "word-count", "--name", "wc", "--count", "counter=3", "--set", "counter.line-queue=a")
-                .error();
-        assertTrue(warned.contains("did you mean 'lines-queue'?"), warned);
+        Output deployed =
+                cloud.launch("deploy", "word-count", "--name", "wc", "--count", "counter=3", "--set", "counter.line-queue=a");
+        assertEquals(0, deployed.status(), deployed.error());
+        assertTrue(deployed.error().contains("did you mean 'lines-queue'?"), deployed.error());
         JsonNode instances = instances(cloud);
         assertEquals(3, instances.size());
         Set<String> nodes = new HashSet<>();
@@ -193,7 +202,7 @@ class CommandLineIT {
         cloud.command("logs", "wc");
         BillingSteps.aBudgetStopsATaggedDeploymentUntilItIsResumed(cloud, files);
         cloud.command("rm", "wc");
-        assertEquals(1, cloud.run("ps", "wc").status());
+        assertEquals(1, cloud.launch("ps", "wc").status());
     }
 
     static JsonNode instances(LazuliCloud cloud) {
@@ -210,7 +219,7 @@ class CommandLineIT {
     }
 
     private static void assertRefusedInOneLine(LazuliCloud cloud, String... wrong) {
-        LazuliCloud.Output output = cloud.run(wrong);
+        Output output = cloud.run(wrong);
         assertEquals(1, output.status(), String.join(" ", wrong));
         assertEquals(1, output.error().strip().lines().count(), String.join(" ", wrong) + ": " + output.error());
     }
@@ -221,30 +230,23 @@ class CommandLineIT {
         cloud.up();
         assertEquals(second, cloud.pid("node-2"));
         cloud.kill("node-2");
-        await("a node that is left answers for it", () -> cloud.run("queue", "list").text().contains("letters"));
-        await("the killed node is known to be down", () -> cloud.status().path("nodes").path(1).path("state").asText().equals("down"));
+        Await.until("a node that is left answers for it", () -> cloud.run("queue", "list").text().contains("letters"));
+        Await.until("the killed node is known to be down", () -> cloud.status().path("nodes").path(1).path("state").asText().equals("down"));
         cloud.up();
         assertNotEquals(second, cloud.pid("node-2"));
         assertEquals(first, cloud.pid("node-1"));
     }
 
-    static void await(String what, BooleanSupplier condition) {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - start < TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS), () -> "waited too long until " + what);
-        }
-    }
-
     private static void downStopsItWholeAndUpFindsTheDataAgain(LazuliCloud cloud) {
-        await("the queue's place is found again after the kill", () -> cloud.run("queue", "put", "letters", "kept").status() == 0);
-        cloud.command("down");
+        Await.until("the queue's place is found again after the kill", () -> cloud.run("queue", "put", "letters", "kept").status() == 0);
+        launched(cloud, "down");
         cloud.status().path("nodes").forEach(node -> assertEquals("down", node.path("state").asText()));
         try (var processes = ProcessHandle.allProcesses()) {
             assertEquals(0, processes.filter(process -> process.info().commandLine()
                     .filter(line -> line.contains(cloud.data() + "/")).isPresent()).count(), "processes left behind");
         }
         assertTrue(Files.exists(cloud.data().resolve("node-1/node.conf")));
-        cloud.up();
+        launched(cloud, "up", "--timeout", "300");
         assertTrue(cloud.command("queue", "peek", "letters", "-n", "32").text().contains("kept"));
     }
 }

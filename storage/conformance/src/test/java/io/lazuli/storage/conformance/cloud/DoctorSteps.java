@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Output;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,8 +26,8 @@ final class DoctorSteps {
     /** A node may be too busy to answer in time, and is then asked again. */
     static void everyNodeIsExaminedThroughOneOfThem(LazuliCloud cloud, Path files) throws IOException {
         String endpoint = cloud.status().at("/nodes/0/endpoints/admin").asText();
-        CommandLineIT.await("the doctor has examined every node", () -> {
-            LazuliCloud.Output output = cloud.run("doctor", "--json", "--endpoint", endpoint, "--config", confOfFirst(cloud));
+        Await.until("the doctor has examined every node", () -> {
+            Output output = cloud.run("doctor", "--json", "--endpoint", endpoint, "--config", confOfFirst(cloud));
             assertTrue(List.of(0, 3, 4).contains(output.status()), output.error());
             JsonNode diagnosis = output.json();
             if (!diagnosis.path("unchecked").findValuesAsText("check").equals(List.of("certificates"))) {
@@ -36,7 +38,7 @@ final class DoctorSteps {
             return true;
         });
         Path archive = files.resolve("bundle.zip");
-        CommandLineIT.await("a bundle is whole", () -> {
+        Await.until("a bundle is whole", () -> {
             archive.toFile().delete();
             return !cloud.command("support-bundle", archive.toString(), "--endpoint", endpoint, "--config", confOfFirst(cloud))
                     .error().contains("Missing");

@@ -9,22 +9,23 @@ import com.azure.storage.queue.QueueClient;
 import com.azure.storage.queue.QueueClientBuilder;
 import com.azure.storage.queue.models.QueueStorageException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.cli.local.Processes;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Cloud;
+import io.lazuli.testing.TestCloud;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A full disk stops writes, not the cloud: real processes on small file systems of their own. */
+/** A full disk stops writes, not the cloud: nodes on small file systems of their own. */
 class FullDiskIT {
 
-    private static final long PATIENCE_SECONDS = 120;
     private static final int DISK_MIB = 240;
-    private static final int PORT_OFFSET = 1_800;
     private static final int MESSAGE_BYTES = 40_000;
     /** Together, so that one commit takes many. */
     private static final int MESSAGES_AT_ONCE = 16;
@@ -36,19 +37,18 @@ class FullDiskIT {
     @Test
     void onAFullDiskTheCloudReadsDeletesAndStartsAndUsesWhatComesFree() throws Exception {
         try (SmallDisk disk = SmallDisk.mount(DISK_MIB);
-                LazuliCloud cloud = LazuliCloud.startIn(
-                        Files.createDirectory(disk.root().resolve("cloud")), 1, PORT_OFFSET, "")) {
+                LazuliCloud cloud = LazuliCloud.startIn(Files.createDirectory(disk.root().resolve("cloud")), 1)) {
             QueueClient queue = queue(cloud, "node-1");
             queue.create();
             // The log's room comes free again after a while, so the first refusals pass.
-            await("the status warns", () -> {
+            Await.until("the status warns", () -> {
                 fill(queue);
                 return !warnings(cloud, "node-1").isEmpty();
             });
             assertEquals(1, queue.peekMessages(1, null, null).stream().count());
 
             queue.clearMessages();
-            await("messages are taken again", () -> takes(queue));
+            Await.until("messages are taken again", () -> takes(queue));
 
             fill(queue);
             cloud.kill("node-1");
@@ -57,42 +57,42 @@ class FullDiskIT {
             assertEquals(1, queue.peekMessages(1, null, null).stream().count());
             queue.clearMessages();
             disk.empty();
-            await("messages are taken again", () -> takes(queue));
+            Await.until("messages are taken again", () -> takes(queue));
         }
     }
 
     @Test
     void oneFullNodeOfThreeLeadsNothingAndStopsNobody() throws Exception {
-        Path data = Files.createTempDirectory("lazuli-cloud");
-        try (SmallDisk disk = SmallDisk.mount(DISK_MIB)) {
-            Files.createSymbolicLink(data.resolve("node-2"), Files.createDirectory(disk.root().resolve("node-2")));
-            try (LazuliCloud cloud = LazuliCloud.startIn(data, 3, PORT_OFFSET, "")) {
-                QueueClient queue = queue(cloud, "node-2");
-                queue.create();
-                disk.fillUp();
-                await("the full node leads nothing", () -> cloud.groupsLedBy("node-2").equals("[]"));
-                assertTrue(warnings(cloud, "node-2").contains("the disk of node-2 is full"));
-                IntStream.range(0, 2 * MESSAGES_AT_ONCE).forEach(number -> assertTrue(takes(queue)));
-
-                disk.empty();
-                await("the node leads again and has caught up",
-                        () -> !cloud.groupsLedBy("node-2").equals("[]") && hasCaughtUp(cloud));
-                assertEquals("", warnings(cloud, "node-2"));
-            }
+        try (SmallDisk disk = SmallDisk.mount(DISK_MIB); TestCloud cloud = TestCloud.start(1)) {
+            Files.createSymbolicLink(cloud.data().resolve("node-2"), Files.createDirectory(disk.root().resolve("node-2")));
+            cloud.growTo(3);
+            QueueClient queue = queue(cloud, "node-2");
+            queue.create();
+            cloud.awaitStatus("the node leads", status -> Cloud.isWhole(status, 3, 3) && leads(status, "node-2"));
+            disk.fillUp();
+            cloud.awaitStatus("the full node leads nothing", status -> !leads(status, "node-2"));
+            Await.until("the status warns", () -> warnings(cloud, "node-2").contains("the disk of node-2 is full"));
+            IntStream.range(0, 2 * MESSAGES_AT_ONCE).forEach(number -> assertTrue(takes(queue)));
+            disk.empty();
+            cloud.awaitStatus("the node leads again and has caught up", status -> leads(status, "node-2") && hasCaughtUp(status));
+            assertEquals("", warnings(cloud, "node-2"));
         }
     }
 
-    private static boolean hasCaughtUp(LazuliCloud cloud) {
-        JsonNode status = cloud.status();
-        return cloud.isWhole(status) && status.findValues("lagEntries").stream().allMatch(lag -> lag.asLong() == 0);
+    private static boolean leads(JsonNode status, String node) {
+        return status.path("groups").findValuesAsText("leader").contains(node);
     }
 
-    private static QueueClient queue(LazuliCloud cloud, String node) {
+    private static boolean hasCaughtUp(JsonNode status) {
+        return Cloud.isWhole(status, 3, 3) && status.findValues("lagEntries").stream().allMatch(lag -> lag.asLong() == 0);
+    }
+
+    private static QueueClient queue(Cloud cloud, String node) {
         return new QueueClientBuilder().connectionString(cloud.connectionString(node)).queueName("letters")
                 .retryOptions(ONE_TRY).buildClient();
     }
 
-    private static String warnings(LazuliCloud cloud, String nodeId) {
+    private static String warnings(Cloud cloud, String nodeId) {
         StringBuilder warnings = new StringBuilder();
         for (JsonNode node : cloud.status().path("nodes")) {
             if (node.path("id").asText().equals(nodeId)) {
@@ -104,9 +104,13 @@ class FullDiskIT {
 
     /** Puts messages until one is refused for want of room. */
     private static void fill(QueueClient queue) {
-        for (int sent = 0; sent < MAX_MESSAGES; sent += MESSAGES_AT_ONCE) {
-            if (!IntStream.range(0, MESSAGES_AT_ONCE).parallel().allMatch(number -> takes(queue))) {
-                return;
+        try (ExecutorService senders = Executors.newFixedThreadPool(MESSAGES_AT_ONCE)) {
+            for (int sent = 0; sent < MAX_MESSAGES; sent += MESSAGES_AT_ONCE) {
+                List<CompletableFuture<Boolean>> taken = IntStream.range(0, MESSAGES_AT_ONCE)
+                        .mapToObj(number -> CompletableFuture.supplyAsync(() -> takes(queue), senders)).toList();
+                if (!taken.stream().allMatch(CompletableFuture::join)) {
+                    return;
+                }
             }
         }
         throw new AssertionError("a disk of " + DISK_MIB + " MiB has taken " + MAX_MESSAGES + " messages");
@@ -122,14 +126,6 @@ class FullDiskIT {
         } catch (QueueStorageException e) {
             assertEquals(INSUFFICIENT_STORAGE, e.getStatusCode(), e.getMessage());
             return false;
-        }
-    }
-
-    private static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - end < 0, () -> "waited too long until " + what);
-            Processes.pause();
         }
     }
 }

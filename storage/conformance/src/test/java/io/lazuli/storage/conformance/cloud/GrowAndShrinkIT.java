@@ -73,8 +73,8 @@ class GrowAndShrinkIT {
 
     private static void await(LazuliCloud cloud, String what, Predicate<JsonNode> condition) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (cloud.askedStatus().filter(condition).isEmpty()) {
-            assertTrue(System.nanoTime() - end < 0, () -> "waited too long until " + what + ": " + cloud.askedStatus());
+        while (cloud.asked("/status").filter(condition).isEmpty()) {
+            assertTrue(System.nanoTime() - end < 0, () -> "waited too long until " + what + ": " + cloud.asked("/status"));
             Processes.pause();
         }
     }

@@ -1,63 +1,63 @@
 package io.lazuli.storage.conformance.cloud;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.local.PortPlan;
 import io.lazuli.cli.local.Processes;
-import io.lazuli.cli.terminal.CliException;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Cloud;
+import io.lazuli.testing.CommandLine;
+import io.lazuli.testing.Output;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
- * A real cloud for a test: processes of their own, started, asked and stopped through the shipped launcher as a user does,
- * in a directory and on ports of their own. Nodes can be killed, paused and continued. Closing stops everything; the
- * directory is kept, and its place printed, if the test called {@link #keepLogs()}.
+ * A cloud whose nodes are processes of their own, which {@code lazuli up} starts in a directory and on ports of their own. Nodes
+ * can be killed, paused and continued. Commands run in the test's JVM, unless {@link #launch} or {@link #use} says otherwise.
+ * Closing kills all nodes, and so does the end of the JVM.
  */
-public final class LazuliCloud implements AutoCloseable {
+public final class LazuliCloud implements Cloud {
 
-    /** The published account of development mode. */
-    public static final String ACCOUNT = "devstoreaccount1";
-    public static final String ACCOUNT_KEY =
-            "Eby8vdM02xNOcqFlqUwJPLlmEtlCDXJ1OUzFT50uSRZ6IFsuFq2UVErCz4I6tq/K1SZFPTOtr/KBHBeksoGMGw==";
-
-    /** As many groups as on machines of their own, so that every node leads one. Nodes that live for minutes are not worth the better compiler. */
-    private static final String NODE_OPTIONS = "-Dlazuli.store.max-groups=3 -XX:TieredStopAtLevel=1";
-    private static final int COMMAND_TIMEOUT_SECONDS = 1_200;
+    /** As many groups as on machines of their own, so that every node leads one. */
+    private static final String GROUPS = "-Dlazuli.store.max-groups=3";
     /** For each node: they share the cores of one machine, which may be busy. */
-    private static final int START_SECONDS = 50;
-    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(15);
-    private static final int PORT_ATTEMPTS = 5;
-    /** Away from the ports of a cloud that a developer may have running. */
-    private static final int FIRST_PORT_OFFSET = 900;
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int START_SECONDS = 100;
+    /** So many nodes can be added to a cloud without meeting the ports of another. */
+    private static final int SPARE_NODES = 2;
 
-    private Path launcher;
     private final Path data;
-    private final int nodes;
-    private final String nodeOptions;
-    private boolean keepLogs;
+    private final Map<String, String> nodeEnvironment;
+    private final Thread atExit = new Thread(this::end, "end-cloud");
+    private int nodes;
+    private Optional<Path> otherLauncher = Optional.empty();
+    private Optional<PortClaim> ports = Optional.empty();
+    private BooleanSupplier findsSuccessor = () -> false;
+    private volatile boolean keepLogs;
 
-    /** A cloud of so many nodes that is in {@code data} already; {@link #up} starts it, on the ports that it has. */
-    public LazuliCloud(Path data, int nodes, String nodeOptions) {
-        this.launcher = launcher();
+    /**
+     * A cloud of so many nodes that is in {@code data} already; {@link #up} starts it, on the ports that it has.
+     *
+     * @param options of the nodes' JVMs, after {@link Launcher#nodeOptions}
+     */
+    public LazuliCloud(Path data, int nodes, String options) {
+        Launcher.built();
         this.data = data;
         this.nodes = nodes;
-        this.nodeOptions = nodeOptions;
+        this.nodeEnvironment = Launcher.nodeEnvironment(Launcher.nodeOptions(nodes) + " " + options);
+        Runtime.getRuntime().addShutdownHook(atExit);
     }
 
     /** Starts a new cloud and returns when it is ready. */
@@ -66,7 +66,7 @@ public final class LazuliCloud implements AutoCloseable {
     }
 
     public static LazuliCloud start(int nodes, String options) {
-        return start(nodes, FIRST_PORT_OFFSET, options);
+        return start(nodes, PortClaim.FIRST_OFFSET, options);
     }
 
     /**
@@ -76,29 +76,33 @@ public final class LazuliCloud implements AutoCloseable {
      * @param options of the nodes' JVMs, e.g. {@code -Dlazuli.partition.table-directory.split-bytes=65536}; may be empty
      */
     public static LazuliCloud start(int nodes, int firstPortOffset, String options) {
-        try {
-            return startIn(Files.createTempDirectory("lazuli-cloud"), nodes, firstPortOffset, options);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return inNewDirectory(nodes, options).found(firstPortOffset, offset -> { });
     }
 
-    /** As {@link #start(int, int, String)}, in a directory of the test's choice. */
-    static LazuliCloud startIn(Path data, int nodes, int firstPortOffset, String options) {
-        LazuliCloud cloud = new LazuliCloud(data, nodes, (NODE_OPTIONS + " " + options).strip());
-        cloud.startOnFreePorts(firstPortOffset, offset -> { });
-        return cloud;
+    /** As {@link #start(int)}, in a directory of the test's choice. */
+    static LazuliCloud startIn(Path data, int nodes) {
+        return new LazuliCloud(data, nodes, GROUPS).found(PortClaim.FIRST_OFFSET, offset -> { });
+    }
+
+    /** As {@link #start(int)}, with the launcher of another distribution, which stays in {@link #use}. */
+    public static LazuliCloud startWith(Path launcher, int nodes) {
+        LazuliCloud cloud = inNewDirectory(nodes, "");
+        cloud.use(launcher);
+        return cloud.found(PortClaim.FIRST_OFFSET, offset -> { });
     }
 
     /** As {@link #start(int, String)}, with an admin token. It is in the nodes' files, where commands find it. */
-    public static LazuliCloud startWithToken(int nodes, String token, String options) throws IOException {
-        LazuliCloud cloud = new LazuliCloud(Files.createTempDirectory("lazuli-cloud"), nodes, (NODE_OPTIONS + " " + options).strip());
-        cloud.startOnFreePorts(FIRST_PORT_OFFSET, offset -> {
+    public static LazuliCloud startWithToken(int nodes, String token, String options) {
+        LazuliCloud cloud = inNewDirectory(nodes, options);
+        return cloud.found(PortClaim.FIRST_OFFSET, offset -> {
             for (int number = 1; number <= nodes; number++) {
                 cloud.writeConf(number, offset, token);
             }
         });
-        return cloud;
+    }
+
+    private static LazuliCloud inNewDirectory(int nodes, String options) {
+        return new LazuliCloud(Launcher.temporaryDirectory("lazuli-cloud"), nodes, GROUPS + " " + options);
     }
 
     private void writeConf(int number, int portOffset, String token) {
@@ -114,165 +118,97 @@ public final class LazuliCloud implements AutoCloseable {
         }
     }
 
-    private void startOnFreePorts(int firstOffset, IntConsumer prepare) {
-        int offset = firstOffset;
-        for (int attempt = 1; ; attempt++) {
-            offset = PortPlan.freeOffset("127.0.0.1", nodes, offset).orElseThrow(() -> new IllegalStateException("no free ports"));
-            prepare.accept(offset);
-            Output up = run("up", "--nodes", Integer.toString(nodes), "--port-offset", Integer.toString(offset),
-                    "--timeout", Integer.toString(START_SECONDS * nodes));
-            if (up.status() == 0) {
-                return;
-            }
-            if (attempt == PORT_ATTEMPTS || !up.error().contains("in use")) {
-                close();
-                throw new AssertionError("the cloud did not start:\n" + up.error());
-            }
-            offset += 100 * nodes;
+    private LazuliCloud found(int firstOffset, IntConsumer prepare) {
+        ports = Optional.of(PortClaim.of(nodes + SPARE_NODES, firstOffset));
+        int offset = ports.get().offset();
+        prepare.accept(offset);
+        Output up = run("up", "--nodes", Integer.toString(nodes), "--port-offset", Integer.toString(offset), timeout());
+        if (up.status() != 0) {
+            keepLogs();
+            close();
+            throw new AssertionError("the cloud did not start:\n" + up.error());
         }
+        return this;
     }
 
-    /** @param status the exit status; @param text standard output; @param error standard error */
-    public record Output(int status, String text, String error) {
-
-        public JsonNode json() {
-            try {
-                return JSON.readTree(text);
-            } catch (JsonProcessingException e) {
-                throw new AssertionError("no JSON: " + text, e);
-            }
-        }
+    private String timeout() {
+        return "--timeout=" + START_SECONDS * nodes;
     }
 
-    /** Runs a command of the command line on this cloud, whatever its exit status. */
-    public Output run(String... arguments) {
-        return run(Map.of(), arguments);
+    /** @param environment also added to that of the nodes which the command starts */
+    @Override
+    public Output run(Map<String, String> environment, String... arguments) {
+        Map<String, String> variables = new HashMap<>(nodeEnvironment);
+        variables.putAll(environment);
+        return otherLauncher.map(launcher -> Launcher.run(launcher, variables, line(arguments)))
+                .orElseGet(() -> CommandLine.run(variables, line(arguments).toArray(String[]::new)));
     }
 
-    private Output run(Map<String, String> environment, String... arguments) {
-        List<String> line = new ArrayList<>(List.of(launcher.toString()));
-        line.addAll(List.of(arguments));
-        line.add("--data");
-        line.add(data.toString());
-        try {
-            Path out = Files.createTempFile("lazuli", ".out");
-            Path err = Files.createTempFile("lazuli", ".err");
-            try {
-                ProcessBuilder builder = new ProcessBuilder(line).redirectOutput(out.toFile()).redirectError(err.toFile());
-                builder.environment().put("LAZULI_NODE_OPTS", nodeOptions);
-                builder.environment().putAll(environment);
-                Process process = builder.start();
-                process.getOutputStream().close();
-                if (!process.waitFor(COMMAND_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                    process.destroyForcibly();
-                    throw new AssertionError(String.join(" ", arguments) + " did not end within " + COMMAND_TIMEOUT_SECONDS + " s");
-                }
-                return new Output(process.exitValue(), Files.readString(out), Files.readString(err));
-            } finally {
-                Files.deleteIfExists(out);
-                Files.deleteIfExists(err);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted", e);
-        }
+    /** Runs a command on this cloud as a user does: through the launcher of this build, in a process of its own. */
+    public Output launch(String... arguments) {
+        return Launcher.run(Launcher.built(), nodeEnvironment, line(arguments));
     }
 
-    /** Runs a command that must succeed. */
-    public Output command(String... arguments) {
-        return command(Map.of(), arguments);
+    private List<String> line(String... arguments) {
+        return Stream.concat(Stream.of(arguments), Stream.of("--data", data.toString())).toList();
     }
 
-    /** @param environment added to the command's own, and to that of nodes which it starts */
-    public Output command(Map<String, String> environment, String... arguments) {
-        Output output = run(environment, arguments);
-        if (output.status() != 0) {
-            throw new AssertionError("lazuli " + String.join(" ", arguments) + " ended with " + output.status() + ":\n" + output.error());
-        }
-        return output;
+    /** Prepares a process of the launcher that gets the options of this cloud's nodes, such as {@code lazuli node}. */
+    ProcessBuilder byHand(String... arguments) {
+        ProcessBuilder builder = new ProcessBuilder(
+                Stream.concat(Stream.of(Launcher.built().toString()), Stream.of(arguments)).toList());
+        builder.environment().putAll(nodeEnvironment);
+        return builder.redirectErrorStream(true);
     }
 
-    public JsonNode status() {
-        return command("status", "--json").json();
+    /** From now on commands, and nodes that they start, are of the distribution with this launcher. */
+    public void use(Path launcher) {
+        otherLauncher = Optional.of(launcher).filter(other -> !other.equals(Launcher.built()));
     }
 
-    /** The ranges of all tables, as the cloud knows them now. */
-    public JsonNode ranges() {
-        return command("status", "--partitions", "--json").json();
-    }
-
+    @Override
     public Path data() {
         return data;
     }
 
-    /** Ids in their order: {@code node-1} first. */
+    @Override
     public List<String> nodeIds() {
         return Stream.iterate(1, number -> number + 1).limit(nodes).map(number -> "node-" + number).toList();
     }
 
-    /** The URL of a node's queue service, without the account. */
-    public String queueEndpoint(String nodeId) {
-        return node(nodeId).path("endpoints").path("queue").asText();
-    }
-
-    /** The URL of a node's table service, without the account. */
-    public String tableEndpoint(String nodeId) {
-        return node(nodeId).path("endpoints").path("table").asText();
-    }
-
-    /** The URL of a node's blob service, without the account. */
-    public String blobEndpoint(String nodeId) {
-        return node(nodeId).path("endpoints").path("blob").asText();
-    }
-
-    public String adminEndpoint(String nodeId) {
-        return node(nodeId).path("endpoints").path("admin").asText();
-    }
-
-    /** What an Azure SDK is given to use this node's services. */
-    public String connectionString(String nodeId) {
-        JsonNode endpoints = node(nodeId).path("endpoints");
-        return "DefaultEndpointsProtocol=http;AccountName=" + ACCOUNT + ";AccountKey=" + ACCOUNT_KEY
-                + ";BlobEndpoint=" + endpoints.path("blob").asText() + "/" + ACCOUNT
-                + ";QueueEndpoint=" + endpoints.path("queue").asText() + "/" + ACCOUNT
-                + ";TableEndpoint=" + endpoints.path("table").asText() + "/" + ACCOUNT + ";";
-    }
-
     /** For reports: the numbers of the store's groups that a node leads, e.g. {@code [0, 2]}. */
     public String groupsLedBy(String nodeId) {
-        List<Integer> led = new ArrayList<>();
-        askedStatus().map(status -> status.path("groups")).orElse(JSON.createArrayNode()).forEach(group -> {
-            if (group.path("leader").asText("").equals(nodeId)) {
-                led.add(group.path("group").asInt());
-            }
-        });
-        return led.toString();
+        return asked("/status").stream().flatMap(status -> status.path("groups").valueStream())
+                .filter(group -> group.path("leader").asText("").equals(nodeId))
+                .map(group -> group.path("group").asInt()).toList().toString();
     }
 
     public long pid(String nodeId) {
+        return process(nodeId).pid();
+    }
+
+    private ProcessHandle process(String nodeId) {
         return new CloudDirectory(data).nodes().stream().filter(node -> node.id().equals(nodeId)).findAny()
-                .flatMap(LocalNode::process).map(ProcessHandle::pid)
-                .orElseThrow(() -> new AssertionError(nodeId + " does not run"));
+                .flatMap(LocalNode::process).orElseThrow(() -> new AssertionError(nodeId + " does not run"));
     }
 
-    private JsonNode node(String nodeId) {
-        for (JsonNode node : status().path("nodes")) {
-            if (node.path("id").asText().equals(nodeId)) {
-                return node;
-            }
-        }
-        throw new AssertionError("there is no " + nodeId);
-    }
-
-    /** SIGKILL, and returns when the process is gone. */
+    /** SIGKILL. */
+    @Override
     public void kill(String nodeId) {
-        ProcessHandle process = ProcessHandle.of(pid(nodeId)).orElseThrow();
-        process.destroyForcibly();
-        while (Processes.isRunning(process)) {
-            Processes.pause();
-        }
+        killAll(List.of(process(nodeId)));
+    }
+
+    private static void killAll(List<ProcessHandle> processes) {
+        processes.forEach(ProcessHandle::destroyForcibly);
+        Await.until(processes + " have ended", () -> processes.stream().noneMatch(Processes::isRunning));
+    }
+
+    /** SIGTERM. */
+    @Override
+    public void stop(String nodeId) {
+        ProcessHandle process = process(nodeId);
+        process.destroy();
+        Await.until(nodeId + " has ended", () -> !Processes.isRunning(process));
     }
 
     /** SIGSTOP: the process stands still, its connections stay open. */
@@ -287,72 +223,53 @@ public final class LazuliCloud implements AutoCloseable {
 
     private static void signal(String name, long pid) {
         try {
-            int status = new ProcessBuilder("kill", "-" + name, Long.toString(pid)).inheritIO().start().waitFor();
-            if (status != 0) {
-                throw new AssertionError("kill -" + name + " " + pid + " failed");
-            }
+            SystemCommands.run("kill", "-" + name, Long.toString(pid));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted", e);
         }
     }
 
-    /** SIGTERM, and returns when the node has left in order. */
-    public void stop(String nodeId) {
-        ProcessHandle process = ProcessHandle.of(pid(nodeId)).orElseThrow();
-        process.destroy();
-        while (Processes.isRunning(process)) {
-            Processes.pause();
-        }
-    }
-
-    /** From now on commands, and nodes that they start, are of another distribution. */
-    public void use(Path otherLauncher) {
-        launcher = otherLauncher;
-    }
-
-    /** Starts what is missing and returns when every node is ready. */
+    @Override
     public void up() {
-        command("up");
+        command("up", timeout());
+    }
+
+    @Override
+    public void growTo(int count) {
+        nodes = count;
+        command("up", "--nodes", Integer.toString(count), timeout());
+    }
+
+    @Override
+    public void awaitWhole() {
+        awaitWhole(Await.PATIENCE.toMillis());
     }
 
     /** Starts again what has ended, and returns when every node and every replica of the store is there. */
     public void awaitWhole(long timeoutMillis) {
-        long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
-        Optional<JsonNode> status = Optional.empty();
+        AtomicReference<Optional<JsonNode>> status = new AtomicReference<>();
         up();
-        while (System.nanoTime() - deadline < 0) {
+        Await.until(() -> "the cloud is whole: " + status.get(), Duration.ofMillis(timeoutMillis), () -> {
             if (processes().size() < nodes) {
                 up();
             }
-            status = askedStatus();
-            if (status.filter(this::isWhole).isPresent()) {
-                return;
-            }
-            Processes.pause();
-        }
-        throw new AssertionError("not whole after " + timeoutMillis + " ms: " + status);
+            status.set(asked("/status"));
+            return status.get().filter(this::isWhole).isPresent();
+        });
     }
 
     /**
-     * Returns when every node has read all its bytes of blobs again, and compared with the others, since this was called, and lacks none: only
-     * then may the next node lose its own. The clouds that wait for it should scrub and compare often.
+     * Returns when every node has read all its bytes of blobs again, and compared with the others, since this was called, and
+     * lacks none: only then may the next node lose its own. The clouds that wait for it should scrub and compare often.
      */
     public void awaitBlobsWhole(long timeoutMillis) {
         long sinceMillis = System.currentTimeMillis();
-        long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
-        Optional<JsonNode> chunks = Optional.empty();
-        while (System.nanoTime() - deadline < 0) {
-            chunks = asked("/chunks");
-            if (chunks.filter(all -> areBlobsWhole(all, nodes, sinceMillis)).isPresent()) {
-                System.out.println("bytes of blobs: " + chunks.get());
-                return;
-            }
-            Processes.pause();
-        }
-        throw new AssertionError("bytes of blobs not whole after " + timeoutMillis + " ms: " + chunks);
+        AtomicReference<Optional<JsonNode>> chunks = new AtomicReference<>();
+        Await.until(() -> "the bytes of blobs are whole: " + chunks.get(), Duration.ofMillis(timeoutMillis), () -> {
+            chunks.set(asked("/chunks"));
+            return chunks.get().filter(all -> areBlobsWhole(all, nodes, sinceMillis)).isPresent();
+        });
+        System.out.println("bytes of blobs: " + chunks.get().orElseThrow());
     }
 
     /** Whether each of so many nodes has verified and compared its chunks since then, and lacks none. */
@@ -366,70 +283,43 @@ public final class LazuliCloud implements AutoCloseable {
         return chunks.path("nodes").size() == nodes;
     }
 
-    /** As {@link #status}, without a process for it; empty if no node answers. */
-    Optional<JsonNode> askedStatus() {
-        return asked("/status");
-    }
-
-    /** Of the management API, without a process for it; empty if no node answers. */
-    private Optional<JsonNode> asked(String path) {
-        CloudDirectory directory = new CloudDirectory(data);
-        try {
-            return Optional.of(CloudDirectory.admin(directory.nodes(), data.toString()).impatient(STATUS_TIMEOUT).get(path));
-        } catch (AdminException | CliException e) {
-            return Optional.empty();
-        }
-    }
-
     /** Whether a status tells of every node, and of every group's leader and replicas, that it is there. */
     boolean isWhole(JsonNode status) {
-        return isWhole(status, nodes, nodes);
+        return Cloud.isWhole(status, nodes, nodes);
     }
 
-    /** @param storageNodes so many of the {@code nodes} keep replicas */
-    static boolean isWhole(JsonNode status, int nodes, int storageNodes) {
-        if (status.path("nodes").size() < nodes) {
-            return false;
-        }
-        for (JsonNode node : status.path("nodes")) {
-            if (!node.path("state").asText().equals("up")) {
-                return false;
-            }
-        }
-        for (JsonNode group : status.path("groups")) {
-            if (group.path("leader").isNull() || group.path("replicas").size() < Math.min(3, storageNodes)) {
-                return false;
-            }
-            for (JsonNode replica : group.path("replicas")) {
-                if (!replica.path("alive").asBoolean()) {
-                    return false;
-                }
-            }
-        }
-        return status.path("groups").size() > 0;
-    }
-
-    /** From now on {@link #close()} leaves the directory with the nodes' logs: for a test that may fail. */
+    @Override
     public void keepLogs() {
         keepLogs = true;
     }
 
-    /** The test went well: {@link #close()} deletes the directory. */
+    @Override
     public void deleteLogs() {
         keepLogs = false;
     }
 
+    /** The next {@link #close} leaves the cloud running if this offer is taken. */
+    void offerAtClose(BooleanSupplier offer) {
+        findsSuccessor = offer;
+    }
+
     @Override
     public void close() {
-        for (ProcessHandle process : processes()) {
-            signal("CONT", process.pid());
+        BooleanSupplier offer = findsSuccessor;
+        findsSuccessor = () -> false;
+        if (!offer.getAsBoolean()) {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+            end();
         }
-        Output down = run("down");
-        boolean failed = down.status() != 0 && !down.error().contains("there is no cloud");
-        if (failed || keepLogs) {
-            System.out.println("the cloud's directory is kept: " + data + (failed ? "; down said: " + down.error() : ""));
+    }
+
+    private void end() {
+        killAll(processes().stream().flatMap(node -> Stream.concat(Stream.of(node), node.descendants())).toList());
+        ports.ifPresent(PortClaim::close);
+        if (keepLogs) {
+            System.out.println("the cloud's directory is kept: " + data);
         } else {
-            delete(data);
+            Launcher.delete(data);
         }
     }
 
@@ -437,27 +327,8 @@ public final class LazuliCloud implements AutoCloseable {
         return new CloudDirectory(data).nodes().stream().flatMap(node -> node.process().stream()).toList();
     }
 
-    private static void delete(Path directory) {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     /** Of the distribution that this build has made. */
     public static Path launcher() {
-        for (Path directory = Path.of("").toAbsolutePath(); directory != null; directory = directory.getParent()) {
-            Path launcher = directory.resolve("runtime/bin/lazuli");
-            if (Files.isExecutable(launcher)) {
-                if (!Files.exists(directory.resolve("runtime/node/target/lazuli/built"))) {
-                    throw new AssertionError("the distribution is not built; run 'mvn verify' or 'runtime/bin/lazuli build'");
-                }
-                return launcher;
-            }
-        }
-        throw new AssertionError("runtime/bin/lazuli not found above " + Path.of("").toAbsolutePath());
+        return Launcher.built();
     }
 }

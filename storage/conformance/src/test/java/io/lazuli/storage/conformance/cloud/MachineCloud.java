@@ -6,6 +6,10 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.testing.Cloud;
+import io.lazuli.testing.CommandLine;
+import io.lazuli.testing.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,12 +17,10 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * A cloud whose nodes are started one by one with {@code lazuli node}, as on machines of their own, with an account and a token
@@ -171,7 +173,7 @@ public final class MachineCloud implements AutoCloseable {
         line.addAll(options);
         ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(node.home.resolve("console.log").toFile()));
-        builder.environment().put("LAZULI_NODE_OPTS", nodeOptions);
+        builder.environment().putAll(Launcher.nodeEnvironment(nodeOptions));
         node.process = builder.start();
         node.process.getOutputStream().close();
         node.killed = false;
@@ -221,7 +223,7 @@ public final class MachineCloud implements AutoCloseable {
     /** The disk of a node that does not run is replaced by an empty one. */
     public void replaceDisk(String id) throws IOException {
         Path data = nodes.get(id).data;
-        delete(data);
+        DurableFiles.deleteTree(data);
         Files.createDirectory(data);
     }
 
@@ -254,7 +256,7 @@ public final class MachineCloud implements AutoCloseable {
 
     /** The disk of a node that does not run is put back to what {@link #saveDisk} has kept. */
     public void restoreDisk(String id) throws IOException {
-        delete(data(id));
+        DurableFiles.deleteTree(data(id));
         SystemCommands.run("cp", "-a", nodes.get(id).home.resolve("saved").toString(), data(id).toString());
     }
 
@@ -300,12 +302,15 @@ public final class MachineCloud implements AutoCloseable {
         return token;
     }
 
-    /** Runs a command of the command line that must succeed. */
+    /** Runs a command of the command line that must succeed, in this JVM unless the launcher is of another build. */
     public void command(String... arguments) throws IOException {
-        List<String> line = new ArrayList<>(List.of(launcher.toString()));
-        line.addAll(List.of(arguments));
+        List<String> line = new ArrayList<>(List.of(arguments));
         line.addAll(List.of("--endpoint", url("node-1", "admin"), "--token", token));
-        SystemCommands.run(line);
+        Output output = launcher.equals(Launcher.built())
+                ? CommandLine.run(Map.of(), line.toArray(String[]::new)) : Launcher.run(launcher, Map.of(), line);
+        if (output.status() != 0) {
+            throw new IOException("lazuli " + String.join(" ", arguments) + ": " + output.error());
+        }
     }
 
     /** What {@code lazuli status} says if it is asked of this node; empty if that does not answer. */
@@ -354,7 +359,7 @@ public final class MachineCloud implements AutoCloseable {
     private boolean seesAll(String id) {
         int storageNodes = (int) nodes.keySet().stream().filter(this::keepsReplicas).count();
         Optional<JsonNode> status = status(id);
-        if (status.isEmpty() || !LazuliCloud.isWhole(status.get(), nodes.size(), storageNodes)) {
+        if (status.isEmpty() || !Cloud.isWhole(status.get(), nodes.size(), storageNodes)) {
             return false;
         }
         for (JsonNode lag : status.get().findValues("lagEntries")) {
@@ -382,7 +387,7 @@ public final class MachineCloud implements AutoCloseable {
         if (keepLogs) {
             System.out.println("the nodes' directory is kept: " + directory);
         } else {
-            delete(directory);
+            DurableFiles.deleteTree(directory);
         }
     }
 
@@ -395,14 +400,6 @@ public final class MachineCloud implements AutoCloseable {
             }
         } catch (IOException e) {
             System.out.println("could not clean up: " + e.getMessage());
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 }

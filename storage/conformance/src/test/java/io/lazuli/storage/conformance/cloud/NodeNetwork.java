@@ -20,17 +20,16 @@ public interface NodeNetwork extends AutoCloseable {
 
     /** All nodes on one machine, at free ports of the loopback address. */
     static NodeNetwork loopback(int nodes, int firstPortOffset) {
-        int offset = PortPlan.freeOffset("127.0.0.1", nodes, firstPortOffset)
-                .orElseThrow(() -> new IllegalStateException("no free ports"));
+        PortClaim claim = PortClaim.of(nodes, firstPortOffset);
         return new NodeNetwork() {
             @Override
             public String host(int node) {
-                return "127.0.0.1";
+                return PortClaim.HOST;
             }
 
             @Override
             public Map<String, Integer> ports(int node) {
-                return PortPlan.ports(node, offset);
+                return PortPlan.ports(node, claim.offset());
             }
 
             @Override
@@ -40,7 +39,7 @@ public interface NodeNetwork extends AutoCloseable {
 
             @Override
             public void close() {
-                // Nothing was made.
+                claim.close();
             }
         };
     }

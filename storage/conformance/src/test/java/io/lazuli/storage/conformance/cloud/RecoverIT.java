@@ -16,8 +16,8 @@ import com.azure.storage.blob.BlobContainerClientBuilder;
 import com.azure.storage.queue.QueueClient;
 import com.azure.storage.queue.QueueClientBuilder;
 import com.azure.storage.queue.models.QueueMessageItem;
-import io.lazuli.cli.local.Processes;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -34,23 +34,22 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three disks are lost, one after the other and under load. The third makes a new cloud: with the shipped launcher. */
+@Order(12)
 class RecoverIT {
 
     private static final long PATIENCE_MILLIS = 600_000;
     /** Of each kind, so that every group has one. */
     private static final int ITEMS = 3;
-    private static final int ROUNDS = 30;
+    private static final int ROUNDS = LongForm.choose(4, 30);
     private static final int MAX_BLOB_BYTES = 3 << 19;
-    private static final String OPTIONS = "-XX:TieredStopAtLevel=1 -Dlazuli.chunk.replication.compare-interval=2s "
-            + "-Dlazuli.chunk.replication.settle=2s -Dlazuli.chunk.local.scrub-interval=10s";
     private static final HttpClient HTTP = new JdkHttpClientBuilder().build();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -60,33 +59,41 @@ class RecoverIT {
 
     @Test
     void theLastDiskHasAllThatWasAcknowledgedAndGrowsToThreeNodesAgain() throws Exception {
-        Path old = root.resolve("old");
-        writeAndKill(old);
+        try (LazuliCloud lost = SharedCloud.MENDING.take()) {
+            lost.keepLogs();
+            writeAndKill(lost);
+            recover(lost);
+            lost.deleteLogs();
+        }
+    }
+
+    private void recover(LazuliCloud lost) throws IOException, InterruptedException {
+        Path old = lost.data();
         Path survivor = old.resolve("node-3");
         Path target = root.resolve("new");
         Map<Path, String> before = digests(survivor);
 
-        String report = launch(0, "recover", "--from", survivor.toString(), "--to", target.toString());
+        String report = launch(lost, 0, "recover", "--from", survivor.toString(), "--to", target.toString());
         assertTrue(report.contains("Nothing was written") && report.contains("replicas found: 1 of 3"), report);
         assertFalse(Files.exists(target));
         long begin = System.nanoTime();
-        System.out.println(launch(0, "recover", "--from", survivor.toString(), "--to", target.toString(), "--confirm"));
+        System.out.println(launch(lost, 0, "recover", "--from", survivor.toString(), "--to", target.toString(), "--confirm"));
         long recoverMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
         assertEquals(before, digests(survivor));
 
-        try (LazuliCloud cloud = new LazuliCloud(target, 3, OPTIONS)) {
+        try (LazuliCloud cloud = new LazuliCloud(target, 1, SharedCloud.MENDING.nodeOptions())) {
             cloud.keepLogs();
-            cloud.command("up", "--timeout", "600");
+            cloud.up();
             long servesMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
             Set<String> found = read(cloud.connectionString("node-1"));
             System.out.printf("acknowledged %d, of them found %d, found in all %d; recovered in %d ms, serves after %d ms%n",
                     acknowledged.size(), acknowledged.stream().filter(found::contains).count(), found.size(), recoverMillis,
                     servesMillis);
             assertEquals(Set.of(), missing(found));
-            assertTrue(launch(1, "recover", "--from", target.resolve("node-1").toString()).contains("a node runs in"));
+            assertTrue(launch(lost, 1, "recover", "--from", target.resolve("node-1").toString()).contains("a node runs in"));
             assertRefused(old.resolve("node-2"), cloud);
 
-            cloud.command("up", "--nodes", "3", "--timeout", "600");
+            cloud.growTo(3);
             cloud.awaitWhole(PATIENCE_MILLIS);
             cloud.awaitBlobsWhole(PATIENCE_MILLIS);
             cloud.stop("node-1");
@@ -96,36 +103,33 @@ class RecoverIT {
         }
     }
 
-    private void writeAndKill(Path data) throws InterruptedException {
-        try (LazuliCloud cloud = LazuliCloud.startIn(data, 3, 900, OPTIONS)) {
-            cloud.keepLogs();
-            Clients clients = new Clients(cloud.connectionString("node-3"));
-            for (int item = 0; item < ITEMS; item++) {
-                clients.queue(item).create();
-                clients.table(item).createTable();
-                clients.container(item).create();
-            }
-            IntStream.range(0, ROUNDS).forEach(number -> write(clients, number));
-            cloud.awaitBlobsWhole(PATIENCE_MILLIS);
-            // From here on each acknowledged write needs node-3, and with it all that came before in its group.
-            cloud.kill("node-1");
-            AtomicBoolean killed = new AtomicBoolean();
-            Thread load = Thread.ofPlatform().daemon().start(() -> {
-                for (int number = ROUNDS; !killed.get(); number++) {
-                    try {
-                        write(clients, number);
-                    } catch (RuntimeException notAcknowledged) {
-                        System.out.println("round " + number + " failed: " + notAcknowledged);
-                    }
-                }
-            });
-            await("the load goes on", () -> acknowledged.size() >= 2 * ROUNDS * ITEMS * 3);
-            cloud.kill("node-2");
-            cloud.kill("node-3");
-            killed.set(true);
-            load.interrupt();
-            load.join();
+    private void writeAndKill(LazuliCloud cloud) throws InterruptedException {
+        Clients clients = new Clients(cloud.connectionString("node-3"));
+        for (int item = 0; item < ITEMS; item++) {
+            clients.queue(item).create();
+            clients.table(item).createTable();
+            clients.container(item).create();
         }
+        IntStream.range(0, ROUNDS).forEach(number -> write(clients, number));
+        cloud.awaitBlobsWhole(PATIENCE_MILLIS);
+        // From here on each acknowledged write needs node-3, and with it all that came before in its group.
+        cloud.kill("node-1");
+        AtomicBoolean killed = new AtomicBoolean();
+        Thread load = Thread.ofPlatform().daemon().start(() -> {
+            for (int number = ROUNDS; !killed.get(); number++) {
+                try {
+                    write(clients, number);
+                } catch (RuntimeException notAcknowledged) {
+                    System.out.println("round " + number + " failed: " + notAcknowledged);
+                }
+            }
+        });
+        Await.until("the load goes on", () -> acknowledged.size() >= 2 * ROUNDS * ITEMS * 3);
+        cloud.kill("node-2");
+        cloud.kill("node-3");
+        killed.set(true);
+        load.interrupt();
+        load.join();
     }
 
     private void write(Clients clients, int number) {
@@ -179,29 +183,23 @@ class RecoverIT {
 
     /** The recovered node has the addresses of the old first one, which the old second one calls. */
     private void assertRefused(Path oldNode, LazuliCloud cloud) throws IOException, InterruptedException {
-        Process process = start(root.resolve("old-node.out"), "node", "--config", oldNode.resolve("node.conf").toString());
+        Process process = cloud.byHand("node", "--config", oldNode.resolve("node.conf").toString())
+                .redirectOutput(root.resolve("old-node.out").toFile()).start();
         try {
             Path log = cloud.data().resolve("node-1/log/node.log");
-            await("the Raft port refuses it", () -> text(log).contains("a node of another cloud"));
-            await("the cluster port refuses it", () -> text(log).contains("addressed to unknown local address"));
+            Await.until("the Raft port refuses it", () -> text(log).contains("a node of another cloud"));
+            Await.until("the cluster port refuses it", () -> text(log).contains("addressed to unknown local address"));
             assertEquals(1, cloud.status().path("nodes").size());
         } finally {
             process.destroyForcibly().waitFor();
         }
     }
 
-    private String launch(int status, String... arguments) throws IOException, InterruptedException {
+    private String launch(LazuliCloud lost, int status, String... arguments) throws IOException, InterruptedException {
         Path output = root.resolve("command.out");
-        int ended = start(output, arguments).waitFor();
+        int ended = lost.byHand(arguments).redirectOutput(output.toFile()).start().waitFor();
         assertEquals(status, ended, text(output));
         return text(output);
-    }
-
-    private static Process start(Path output, String... arguments) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                Stream.concat(Stream.of(LazuliCloud.launcher().toString()), Stream.of(arguments)).toList());
-        builder.environment().put("LAZULI_NODE_OPTS", OPTIONS);
-        return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     }
 
     private static String text(Path file) {
@@ -220,14 +218,6 @@ class RecoverIT {
             }
         }
         return digests;
-    }
-
-    private static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - end < 0, "waited too long until " + what);
-            Processes.pause();
-        }
     }
 
     private record Clients(List<QueueClient> queues, List<TableClient> tables, List<BlobContainerClient> containers) {

@@ -18,16 +18,17 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One cloud of three real nodes comes back from a power cut, from damaged small files, and at other addresses. */
+@Order(5)
 class StoppedCloudIT {
 
     private static final long PATIENCE_MILLIS = 180_000;
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
-    private static final int FIRST_PORT_OFFSET = 3_300;
-    private static final String QUEUE = "letters";
+    private static final String QUEUE = "postcards";
     /** Large enough for chunks. */
     private static final int BLOB_BYTES = 1_500_000;
 
@@ -37,7 +38,7 @@ class StoppedCloudIT {
 
     @Test
     void aStoppedCloudSaysWhatItWaitsForAndKeepsAllCopiesAtOtherAddresses() throws IOException {
-        try (LazuliCloud started = LazuliCloud.start(NODES.size(), FIRST_PORT_OFFSET, "")) {
+        try (LazuliCloud started = SharedCloud.EVERYDAY.take()) {
             cloud = started;
             cloud.keepLogs();
             byte[] blob = new byte[BLOB_BYTES];
@@ -61,9 +62,8 @@ class StoppedCloudIT {
     }
 
     private void theFirstNodeSaysForWhomItWaits(List<String> addresses) throws IOException {
-        new ProcessBuilder(LazuliCloud.launcher().toString(), "node", "--config=node-1/node.conf")
-                .directory(cloud.data().toFile())
-                .redirectErrorStream(true).redirectOutput(files.resolve("terminal").toFile()).start();
+        cloud.byHand("node", "--config=node-1/node.conf").directory(cloud.data().toFile())
+                .redirectOutput(files.resolve("terminal").toFile()).start();
         String waits = "node-1 runs and waits for a majority: group 0 has 1 of its 3 copies and needs 1 of node-2 ("
                 + addresses.get(1) + "), node-3 (" + addresses.get(2) + ")";
         await(() -> cloud.command("status").text(), waits);

@@ -61,10 +61,10 @@ class WrongClockIT {
             cloud.command(monthAhead(), "up");
 
             String warning = "the clock of node-1 is 30 days ahead of the others'";
-            await("status warns", () -> cloud.askedStatus()
+            await("status warns", () -> cloud.asked("/status")
                     .filter(status -> status.path("nodes").toString().contains(warning)).isPresent());
             assertTrue(cloud.command("status").text().contains(warning), "for people, too");
-            await("the others lead everything", () -> cloud.askedStatus().filter(cloud::isWhole)
+            await("the others lead everything", () -> cloud.asked("/status").filter(cloud::isWhole)
                     .filter(status -> !status.path("groups").findValuesAsText("leader").contains("node-1"))
                     .isPresent());
             for (QueueClient queue : queues) {

@@ -14,6 +14,7 @@ import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Report;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Request;
+import io.lazuli.testing.Output;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -149,7 +150,7 @@ class BackupIT {
     private void assertOneTableComesBackAndNothingIsOverwritten(LazuliCloud cloud) {
         long entities = tables(cloud).getTableClient(NAME).listEntities().stream().count();
         tables(cloud).deleteTable(NAME);
-        LazuliCloud.Output refused = cloud.run("restore", backups.toString(), "--without-secrets");
+        Output refused = cloud.run("restore", backups.toString(), "--without-secrets");
         assertEquals(1, refused.status());
         assertTrue(refused.error().contains("--replace"), refused.error());
         assertEquals(1, tables(cloud).listTables().stream().count());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.storage.conformance.cloud.PowerDisk;
 import io.lazuli.storage.conformance.fault.DamagedFile.Case;
@@ -17,18 +18,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The long form of {@link DamagedDiskIT}: each damage of each kind of file, lost logs, an old disk, and power cuts.
+ * Goes on from {@link DamagedDiskIT}: lost logs and a power cut of a lone node. The long form adds each damage of each kind of
+ * file, an old disk, and power cuts of three nodes.
  *
  * <p>{@code -Dlazuli.fault.files=REGEX} chooses kinds of files, such as {@code chunks/.*}.
- * {@code -Dlazuli.fault.powerCuts} is 20.
+ * {@code -Dlazuli.fault.powerCuts} is 20, and 1 in the short form.
  */
 class DamageRunIT {
 
     private static final String FILES = System.getProperty("lazuli.fault.files", ".*");
-    private static final int POWER_CUTS = Integer.getInteger("lazuli.fault.powerCuts", 20);
+    private static final int POWER_CUTS = Integer.getInteger("lazuli.fault.powerCuts", LongForm.choose(1, 20));
     private static final int REQUESTS_PER_SECOND = 63;
     /** For so long a lone node may mend itself. After that it must have named what it lacks. */
     private static final Duration LONE_PATIENCE = DamageTrial.PATIENCE.dividedBy(3);
@@ -38,6 +41,7 @@ class DamageRunIT {
     private final Map<String, String> outcomes = new TreeMap<>();
 
     @Test
+    @Tag("long")
     void aReplicaWithAShortenedLogHelpsNobodyToAMajority() throws Exception {
         DamageTrial.run(3, "", trial -> {
             trial.data.putMessages("node-1", 25);
@@ -83,6 +87,7 @@ class DamageRunIT {
     }
 
     @Test
+    @Tag("long")
     void writesThatAMajorityHasForgottenAreKeptAndNeverServed() throws Exception {
         DamageTrial.run(3, "", trial -> {
             MachineCloud cloud = trial.cloud;
@@ -113,6 +118,7 @@ class DamageRunIT {
     }
 
     @Test
+    @Tag("long")
     void aLoneNodeServesAllOrNamesTheFile() throws Exception {
         DamageTrial.run(1, DamageTrial.MANY_SNAPSHOTS, trial -> {
             List<Case> cases = casesAfterAKill(trial, LONE);
@@ -154,6 +160,7 @@ class DamageRunIT {
     }
 
     @Test
+    @Tag("long")
     void threeNodesAlwaysEndWithAllDataAndThreeCopies() throws Exception {
         DamageTrial.run(3, DamageTrial.MANY_SNAPSHOTS, trial -> {
             String node = trial.cloud.ids().get(trial.random.nextInt(3));
@@ -221,7 +228,7 @@ class DamageRunIT {
     void powerCutsLoseNoWriteAndRaiseNoAlarm() throws Exception {
         Optional<String> obstacle = PowerDisk.obstacle();
         assumeTrue(obstacle.isEmpty(), obstacle::orElseThrow);
-        DamageTrial.run(3, DamageTrial.MANY_SNAPSHOTS, Optional.of(PowerDisk.mount()), trial -> {
+        DamageTrial.run(LongForm.choose(1, 3), DamageTrial.MANY_SNAPSHOTS, Optional.of(PowerDisk.mount()), trial -> {
             RatedWork work = trial.ratedWork();
             for (int cut = 1; cut <= POWER_CUTS; cut++) {
                 cutPowerUnderLoad(trial, work);

@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.cli.local.Processes;
 import io.lazuli.security.AccountSas;
 import io.lazuli.security.SigningKey;
+import io.lazuli.storage.conformance.cloud.Launcher;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.storage.conformance.cloud.NodeNetwork;
 import io.lazuli.storage.conformance.cloud.PowerDisk;
@@ -24,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** A cloud of one group whose files a test damages, with data that it must keep. It scrubs and compares often. */
@@ -35,9 +37,11 @@ final class DamageTrial {
     static final String ROWS = "store/group-N/rows/rows-N/N.sst";
     static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("lazuli.fault.patienceSeconds", 180));
 
-    private static final String OPTIONS = "-XX:TieredStopAtLevel=1 -Dlazuli.store.max-groups=1 -Dlazuli.store.scrub.interval=10s"
+    private static final String OPTIONS = " -Dlazuli.store.max-groups=1 -Dlazuli.store.scrub.interval=10s"
             + " -Dlazuli.store.digest-interval=10s -Dlazuli.chunk.local.scrub-interval=1s"
             + " -Dlazuli.chunk.replication.compare-interval=2s -Dlazuli.chunk.replication.settle=1s ";
+    /** Each look asks all nodes. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
     private static final int FIRST_PORT_OFFSET = 3_300;
 
     final MachineCloud cloud;
@@ -55,9 +59,7 @@ final class DamageTrial {
     }
 
     private DamageTrial(MachineCloud cloud) throws IOException {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        this.random = new Random(seed);
+        this.random = new Random(LongForm.seed());
         this.cloud = cloud;
         cloud.form(false);
         await("the cloud is whole", cloud::isWhole);
@@ -71,7 +73,7 @@ final class DamageTrial {
     /** The nodes' directories are kept if the steps fail. */
     static void run(int nodes, String options, Optional<PowerDisk> disk, Steps steps) throws Exception {
         try (MachineCloud cloud = new MachineCloud(LazuliCloud.launcher(), Collections.nCopies(nodes, MachineCloud.STORAGE),
-                NodeNetwork.loopback(nodes, FIRST_PORT_OFFSET), disk, OPTIONS + options)) {
+                NodeNetwork.loopback(nodes, FIRST_PORT_OFFSET), disk, Launcher.nodeOptions(nodes) + OPTIONS + options)) {
             try {
                 steps.run(new DamageTrial(cloud));
             } catch (Exception | AssertionError e) {
@@ -88,7 +90,7 @@ final class DamageTrial {
             if (System.nanoTime() - beganNanos > patience.toNanos()) {
                 return false;
             }
-            Processes.pause();
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         return true;
     }

@@ -3,7 +3,9 @@ package io.lazuli.storage.conformance.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.lazuli.storage.conformance.cloud.Launcher;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.LongForm;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
@@ -22,29 +24,30 @@ import org.junit.jupiter.api.Test;
  *
  * <p>Versions are compared with {@code -Dlazuli.fault.run=kill:20,pause:10,partition:10,disk:3,power:10} (see {@link FaultKind})
  * and {@code -Dlazuli.fault.launcher=DIR/bin/lazuli} of another build. More:
- * {@code lazuli.fault.requestsPerSecond} (100; short form: 40), {@code groups} of the store (1), {@code wholeSeconds} until a
- * cloud counts as one that does not heal (120; short form: 30), {@code deadSeconds} of a killed node (10),
- * {@code warmUpSeconds} of each new cloud (30; short form: 0), and {@code nodeOptions} of the nodes' JVMs.
+ * {@code lazuli.fault.requestsPerSecond} (100; without a plan: 40), {@code groups} of the store (1), {@code wholeSeconds} until a
+ * cloud counts as one that does not heal (120), {@code deadSeconds} of a killed node (10; short form: 2),
+ * {@code warmUpSeconds} of each new cloud (30; without a plan: 0), and {@code nodeOptions} of the nodes' JVMs.
  */
 class FaultRunIT {
 
-    private static final String SHORT_FORM = "disk:1";
+    private static final String FIXED_PLAN = LongForm.choose("disk:1", "kill-leader:1,pause:1,partition:1,disk:1,power:1");
 
     @Test
     void nothingIsLostComesBackOrIsGivenToTwoWhateverHappensToAMachine() throws Exception {
         String plan = System.getProperty("lazuli.fault.run", "");
-        int wholeSeconds = Integer.getInteger("lazuli.fault.wholeSeconds", plan.isEmpty() ? 30 : 120);
+        boolean isShort = plan.isEmpty() && !LongForm.isOn();
+        int wholeSeconds = Integer.getInteger("lazuli.fault.wholeSeconds", 120);
         String given = System.getProperty("lazuli.fault.launcher", "");
         Path launcher = given.isEmpty() ? LazuliCloud.launcher() : Path.of(given).toAbsolutePath();
         FaultRun.Settings settings = new FaultRun.Settings(
                 launcher, Integer.getInteger("lazuli.fault.requestsPerSecond", plan.isEmpty() ? 40 : 100),
                 Integer.getInteger("lazuli.fault.groups", 1), wholeSeconds * 1_000L,
-                System.getProperty("lazuli.fault.nodeOptions", "-XX:TieredStopAtLevel=1"),
-                Duration.ofSeconds(Integer.getInteger("lazuli.fault.deadSeconds", 10)),
+                System.getProperty("lazuli.fault.nodeOptions", isShort ? Launcher.nodeOptions(3) : "-XX:TieredStopAtLevel=1"),
+                Duration.ofSeconds(Integer.getInteger("lazuli.fault.deadSeconds", isShort ? 2 : 10)),
                 Duration.ofSeconds(Integer.getInteger("lazuli.fault.warmUpSeconds", plan.isEmpty() ? 0 : 30)));
         try (Writer requests = Files.newBufferedWriter(Path.of("target", "fault-run.csv"))) {
             FaultRun run = new FaultRun(settings, requests);
-            for (Map.Entry<FaultKind, Integer> entry : FaultKind.plan(plan.isEmpty() ? SHORT_FORM : plan).entrySet()) {
+            for (Map.Entry<FaultKind, Integer> entry : FaultKind.plan(plan.isEmpty() ? FIXED_PLAN : plan).entrySet()) {
                 run.run(entry.getKey(), entry.getValue());
                 publish(settings, run.report());
             }

@@ -47,12 +47,12 @@ final class FutureVersion {
                 "FormatRange(" + lowest + ", " + LEVEL + ")",
                 "public void learn(int level) {",
                 "public static volatile int learned; public void learn(int level) { learned = Math.max(learned, level);");
-        change(checkout, sources, STORE + "LeaderBoardActor.java",
+        change(checkout, sources, STORE + "keeper/LeaderBoardActor.java",
                 "record Leadership(int group, long term, int voters, List<String> nodes)",
                 "record Leadership(int group, long term, int voters, List<String> nodes, String added)",
                 "new Leadership(group, term, voters.size(), nodes)",
                 "new Leadership(group, term, voters.size(), nodes, \"by the future\")");
-        change(checkout, sources, STORE + "EntryFormat.java",
+        change(checkout, sources, STORE + "format/EntryFormat.java",
                 "target.put(BATCH)",
                 "target.put(io.lazuli.kernel.FormatLevel.learned >= " + LEVEL + " ? (byte) 99 : BATCH)",
                 "case BATCH ->", "case BATCH, 99 ->");

@@ -19,15 +19,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * A cloud of many nodes on one machine: it forms, serves while as many nodes are dead as every group's majority allows, and
- * becomes whole again. {@code -Dlazuli.fault.nodes=20} says how many; without it nothing runs.
+ * becomes whole again. {@code -Dlazuli.fault.nodes=20} says how many (5).
  * {@code lazuli.fault.nodeOptions} are more options of their JVMs.
  */
-@EnabledIfSystemProperty(named = "lazuli.fault.nodes", matches = "\\d+")
+@Tag("long")
 class ManyNodesIT {
 
     private static final int NODES = Integer.getInteger("lazuli.fault.nodes", 5);

@@ -3,12 +3,15 @@ package io.lazuli.storage.conformance.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.LongForm;
+import io.lazuli.storage.conformance.cloud.SharedCloud;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,28 +20,26 @@ import org.junit.jupiter.api.Test;
  * two readers within its visibility timeout. One cloud bears all traffic and all faults: a cloud takes longer to start than a node to
  * come back.
  *
- * <p>What releases are tested with: {@code -Dlazuli.fault.pauseSeconds=30} (10), {@code -Dlazuli.fault.pauses=3} nodes that stand still (1),
+ * <p>What releases are tested with: {@code -Dlazuli.fault.pauseSeconds=30} (10; short form: 7), {@code -Dlazuli.fault.pauses=3} nodes that stand still (1),
  * {@code -Dlazuli.fault.maxBlobBytes=268435456} (3 MB).
  */
+@Order(11)
 class NodeFaultIT {
 
-    private static final int NODES = 3;
     /** New queues go to the groups of the store in turn, so each group has one. */
     private static final int QUEUES = 3;
     private static final int BLOB_PAIRS = 2;
-    private static final long SPLIT_BYTES = 512 * 1024;
     private static final long WHOLE_TIMEOUT_MILLIS = 300_000;
-    private static final int PAUSE_SECONDS = Integer.getInteger("lazuli.fault.pauseSeconds", 10);
+    private static final int PAUSE_SECONDS = Integer.getInteger("lazuli.fault.pauseSeconds", LongForm.choose(7, 10));
     private static final int PAUSES = Integer.getInteger("lazuli.fault.pauses", 1);
     private static final long MAX_BLOB_BYTES = Long.getLong("lazuli.fault.maxBlobBytes", 3_000_000L);
-    private static final long BLOB_TRAFFIC_TIMES = 20;
+    private static final long BLOB_TRAFFIC_TIMES = LongForm.choose(3, 20);
+    /** Of the clients of queues. In the long form they take all that the cloud can give. */
+    private static final Duration REST = Duration.ofMillis(LongForm.choose(40, 0));
     private static final Duration BLOB_TRY_TIMEOUT = Duration.ofSeconds(10 + MAX_BLOB_BYTES / 2_000_000);
 
     private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(PAUSE_SECONDS + 10L);
 
-    /** Nodes look after their bytes of blobs all the time, and small files make more of them. */
-    private static final String BLOB_OPTIONS = " -Dlazuli.chunk.replication.compare-interval=2s -Dlazuli.chunk.replication.settle=2s"
-            + " -Dlazuli.chunk.local.scrub-interval=2s -Dlazuli.chunk.local.scrub-per-second=256MiB -Dlazuli.chunk.local.extent-size=64MiB";
 
     private interface Fault {
         void happen(LazuliCloud cloud, String node) throws IOException;
@@ -47,13 +48,13 @@ class NodeFaultIT {
     @Test
     void nothingIsLostChangedOrSeenTwiceWhenNodesAreKilledLoseBytesOfBlobsAndStandStill() throws Exception {
         List<Traffic> traffics = new ArrayList<>();
-        try (LazuliCloud cloud = LazuliCloud.start(NODES, TableSplitFire.cloudOptions(SPLIT_BYTES) + BLOB_OPTIONS)) {
+        try (LazuliCloud cloud = SharedCloud.MENDING.take()) {
             cloud.keepLogs();
             for (int i = 0; i < QUEUES; i++) {
-                traffics.add(new QueueTraffic(cloud, "faults-" + i, VISIBILITY_TIMEOUT));
+                traffics.add(new QueueTraffic(cloud, "faults-" + i, VISIBILITY_TIMEOUT, REST));
             }
             traffics.add(new TableSplitFire(cloud));
-            traffics.add(new BlobTraffic(cloud, "faults", BLOB_PAIRS, blobSizes(), BLOB_TRAFFIC_TIMES * MAX_BLOB_BYTES, System.nanoTime(), BLOB_TRY_TIMEOUT));
+            traffics.add(new BlobTraffic(cloud, "faults", BLOB_PAIRS, blobSizes(), BLOB_TRAFFIC_TIMES * MAX_BLOB_BYTES, LongForm.seed(), BLOB_TRY_TIMEOUT));
             traffics.forEach(Traffic::start);
             List<String> nodes = cloud.nodeIds();
             suffer("kill -9 and flipped bytes", true, cloud, nodes.get(1), traffics, (one, node) -> {
@@ -74,7 +75,7 @@ class NodeFaultIT {
                 problems.addAll(traffic.problems());
             }
             assertEquals(List.of(), problems);
-            cloud.deleteLogs();
+            SharedCloud.MENDING.handOn(cloud);
         } finally {
             traffics.forEach(Traffic::askToStop);
         }

@@ -10,6 +10,7 @@ import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
+import io.lazuli.testing.Output;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.InputStream;
@@ -133,7 +134,7 @@ class UpdateIT {
     }
 
     private void assertFails(String reason, String... arguments) {
-        LazuliCloud.Output output = cloud.run(arguments);
+        Output output = cloud.run(arguments);
         assertEquals(1, output.status(), output.toString());
         assertTrue(output.error().lines().toList().getLast().contains(reason), output.error());
     }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.LongForm;
+import io.lazuli.testing.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +30,7 @@ class UpgradeIT {
     private static final int NODES = 3;
     private static final int NOW = FormatLevel.UNDERSTOOD.highest();
     /** New nodes start beside the clients, on the same machine. */
-    private static final Duration REST = Duration.ofMillis(20);
+    private static final Duration REST = Duration.ofMillis(LongForm.choose(50, 20));
     private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(20);
     private static final long[] BLOB_SIZES = {40_000, 300_001};
     private static final long MAX_BLOB_BYTES = 10_000_000;
@@ -46,7 +48,7 @@ class UpgradeIT {
         try (LazuliCloud cloud = LazuliCloud.start(NODES)) {
             cloud.keepLogs();
             traffics.add(new QueueTraffic(cloud, "upgrade", VISIBILITY_TIMEOUT, REST));
-            long seed = System.nanoTime();
+            long seed = LongForm.seed();
             traffics.add(new BlobTraffic(cloud, "upgrade", 1, BLOB_SIZES, MAX_BLOB_BYTES, seed, BLOB_TRY_TIMEOUT));
             traffics.forEach(Traffic::start);
             awaitService(traffics);
@@ -73,7 +75,7 @@ class UpgradeIT {
     private static void thisVersionIsRefused(LazuliCloud cloud) throws Exception {
         cloud.stop("node-1");
         cloud.use(LazuliCloud.launcher());
-        LazuliCloud.Output up = cloud.run("up", "--nodes", Integer.toString(NODES + 1));
+        Output up = cloud.run("up", "--nodes", Integer.toString(NODES + 1));
         assertTrue(up.error().contains("understands the formats of level " + FormatLevel.UNDERSTOOD), up.error());
         String tooOld = "the cloud is at level " + FutureVersion.LEVEL + ": it is too old";
         for (String name : List.of("console.log", "node.log")) {

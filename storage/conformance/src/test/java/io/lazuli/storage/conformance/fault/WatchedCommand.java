@@ -2,6 +2,7 @@ package io.lazuli.storage.conformance.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.testing.Output;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +54,7 @@ final class WatchedCommand implements AutoCloseable {
         }
         System.out.printf("%s: %.1f s, peak resident memory %d MiB%n", name, (System.nanoTime() - startNanos) / 1e9,
                 peakKibibytes / 1024);
-        return new LazuliCloud.Output(0, Files.readString(out), last).json();
+        return new Output(0, Files.readString(out), last).json();
     }
 
     /** 0 if the process has ended, or on a system without {@code /proc}. */

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.LongForm;
+import io.lazuli.storage.conformance.cloud.SharedCloud;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
+import io.lazuli.testing.Await;
 import io.vertx.core.http.HttpMethod;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,24 +25,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Web roles on three nodes under requests at a constant rate through the shared port. Planned changes fail none. Deaths fail
  * none for a client that connects again and repeats once. Times are printed, not asserted.
- * {@code -Dlazuli.fault.webRequestsPerSecond=300} sets the rate and adds the deaths that take long to prepare.
+ * {@code -Dlazuli.fault.webRequestsPerSecond=300} sets the rate. It and the long form add a death that takes long to prepare.
  */
+@Order(2)
 class WebFaultIT {
 
     private static final String RATE = "lazuli.fault.webRequestsPerSecond";
     private static final int REQUESTS_PER_SECOND = Integer.getInteger(RATE, 40);
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final int INSTANCES = 4;
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
@@ -52,14 +54,14 @@ class WebFaultIT {
     @Test
     void webRolesAnswerWhateverStopsOrDies(@TempDir Path files) throws Exception {
         String jar = EchoRole.writePackage(files.resolve("echo.jar")).toString();
-        try (LazuliCloud started = LazuliCloud.start(3)) {
+        try (LazuliCloud started = SharedCloud.EVERYDAY.take()) {
             cloud = started;
             cloud.keepLogs();
-            admin = CloudDirectory.admin(new CloudDirectory(cloud.data()).nodes(), "the test");
+            admin = cloud.admin();
             JsonNode deployed =
                     cloud.command("deploy", jar, "--json", "--set", "program.GREETING=Hi", "--route", "echo.test").json();
             gateway = "http://127.0.0.1:" + URI.create(deployed.findPath("urls").path(0).asText()).getPort();
-            await("one role reaches the other", () -> get(gateway + "/.lazuli/roles/echo/web/relay").equals("200 Hi"));
+            Await.until("one role reaches the other", () -> get(gateway + "/.lazuli/roles/echo/web/relay").equals("200 Hi"));
             String log = cloud.command("logs", "echo", "--requests").text();
             assertTrue(log.lines().anyMatch(line -> line.matches(".* GET .*/greeting +200 .* ms +program/[01] +\\S+")), log);
             String clash = cloud.run("deploy", jar, "--name", "other", "--route", "ECHO.test").error();
@@ -68,7 +70,8 @@ class WebFaultIT {
             plannedChanges();
             deaths();
             assertEquals(List.of(), problems);
-            cloud.deleteLogs();
+            Await.until("the deployment is removed", () -> cloud.run("rm", "echo").status() == 0);
+            SharedCloud.EVERYDAY.handOn(cloud);
         }
     }
 
@@ -81,9 +84,9 @@ class WebFaultIT {
         String ready = cloud.adminEndpoint(drained) + "/ready";
         observe("node drain", true, () -> cloud.command("node", "drain", drained));
         assertFalse(instances().anyMatch(instance -> instance.path("node").asText().equals(drained)));
-        await("a drained node is not ready", () -> get(ready).startsWith("503"));
+        Await.until("a drained node is not ready", () -> get(ready).startsWith("503"));
         cloud.command("node", "resume", drained);
-        await("a resumed node is ready", () -> get(ready).startsWith("200"));
+        Await.until("a resumed node is ready", () -> get(ready).startsWith("200"));
         String stopped = instance("web").path("node").asText();
         observe("SIGTERM of a node", true, () -> cloud.stop(stopped));
         observe("start of that node", true, cloud::up);
@@ -93,7 +96,7 @@ class WebFaultIT {
         observe("kill -9 of an instance", false, () -> kill(instance("program").path("pid").asLong()));
         observe("kill -9 of a role host", false, () -> kill(instance("web").path("pid").asLong()));
         String oldest = FaultKind.KILL_OLDEST.victim(cloud.status());
-        if (System.getProperty(RATE) != null) {
+        if (System.getProperty(RATE) != null || LongForm.isOn()) {
             String other = instances().map(instance -> instance.path("node").asText()).filter(node -> !node.equals(oldest))
                     .findFirst().orElseThrow();
             observe("kill -9 of a node", false, () -> killNode(other));
@@ -138,12 +141,12 @@ class WebFaultIT {
     private void killNode(String node) {
         List<ProcessHandle> children = ProcessHandle.of(cloud.pid(node)).orElseThrow().descendants().toList();
         cloud.kill(node);
-        await("its processes end with the node", () -> children.stream().noneMatch(Processes::isRunning));
+        Await.until("its processes end with the node", () -> children.stream().noneMatch(Processes::isRunning));
         awaitReady(instance -> !instance.path("node").asText().equals(node));
     }
 
     private void awaitReady(Predicate<JsonNode> counts) {
-        await("all instances are Ready", () -> {
+        Await.until("all instances are Ready", () -> {
             try {
                 return instances().filter(counts).filter(one -> one.path("state").asText().equals("Ready")).count() == INSTANCES;
             } catch (AdminException | CliException controllerMoves) {
@@ -160,17 +163,13 @@ class WebFaultIT {
         return StreamSupport.stream(admin.get("/instances").path("instances").spliterator(), false);
     }
 
+    static void await(String what, BooleanSupplier condition) {
+        Await.until(what, condition);
+    }
+
     private static String get(String url) {
         return HTTP.sendAsync(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString())
                 .handle((answer, failure) -> failure == null ? answer.statusCode() + " " + answer.body() : failure.toString())
                 .join();
-    }
-
-    static void await(String what, BooleanSupplier condition) {
-        long beganNanos = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - beganNanos < PATIENCE_NANOS, () -> "waited too long until " + what);
-            Processes.pause();
-        }
     }
 }

@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 final class ReleasedCloud {
 
     private static final int UNPACK_TIMEOUT_SECONDS = 120;
-    /** Nodes that live for a minute are not worth the better compiler. */
-    private static final String NODE_OPTIONS = "-XX:TieredStopAtLevel=1";
 
     private ReleasedCloud() {}
 
@@ -34,7 +32,7 @@ final class ReleasedCloud {
         try (Stream<Path> directories = Files.list(data)) {
             nodes = directories.filter(directory -> Files.exists(directory.resolve("node.conf"))).toList();
         }
-        return new LazuliCloud(data, nodes.size(), NODE_OPTIONS);
+        return new LazuliCloud(data, nodes.size(), "");
     }
 
     static void extract(String name, Path data) throws IOException, InterruptedException {

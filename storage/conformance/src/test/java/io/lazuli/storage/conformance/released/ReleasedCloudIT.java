@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.testing.Cloud;
+import io.lazuli.testing.Output;
+import io.lazuli.testing.TestCloud;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,7 +62,7 @@ class ReleasedCloudIT {
     @Test
     void aBackupOfFormat7BringsAllOfItsCloudBack(@TempDir Path backup) throws IOException, InterruptedException {
         ReleasedCloud.extract("backup-of-format-7.tar.gz", backup);
-        try (LazuliCloud cloud = LazuliCloud.start(1)) {
+        try (Cloud cloud = TestCloud.start(1)) {
             cloud.keepLogs();
             // The development account exists already, and would keep its settings without --replace.
             cloud.command(Map.of("LAZULI_BACKUP_PASSPHRASE", "a passphrase for the sample"),
@@ -72,14 +75,14 @@ class ReleasedCloudIT {
         }
     }
 
-    private static void checkContentOfFormat7(LazuliCloud cloud) throws IOException {
+    private static void checkContentOfFormat7(Cloud cloud) throws IOException {
         new SampleQueues(cloud.connectionString(cloud.nodeIds().getLast())).check("guestbook", "lines", "orders", "totals");
         checkBlobsTableAndAccounts(cloud);
         new SampleRuntime(cloud).check();
     }
 
     /** The deployment has just worked with this very package, so only its upload and its checks are left to try. */
-    private static void deployAgain(LazuliCloud cloud, String deployment, String rolePackage) throws IOException {
+    private static void deployAgain(Cloud cloud, String deployment, String rolePackage) throws IOException {
         Path jar = ReleasedCloud.file(rolePackage);
         String history = cloud.command("history", deployment, "--json").text();
         assertTrue(history.contains(FileDigest.of(jar)), history);
@@ -87,7 +90,7 @@ class ReleasedCloudIT {
     }
 
     private static void start(LazuliCloud cloud) {
-        LazuliCloud.Output up = cloud.run("up");
+        Output up = cloud.run("up");
         assertEquals(0, up.status(),
                 () -> "the cloud did not start; it can have no other ports, for they are its replicas' names:\n" + up.error());
         cloud.awaitWhole(WHOLE_TIMEOUT_MILLIS);
@@ -102,7 +105,7 @@ class ReleasedCloudIT {
         assertTrue(updated.path("overridden").toString().contains("counter.settings.visibility-seconds"), updated.toString());
     }
 
-    private static void checkBlobsTableAndAccounts(LazuliCloud cloud) {
+    private static void checkBlobsTableAndAccounts(Cloud cloud) {
         List<String> nodes = cloud.nodeIds();
         new SampleBlobs(cloud.connectionString(nodes.getFirst())).check();
         new SampleTable(cloud.connectionString(nodes.get(nodes.size() / 2))).check();

@@ -1,22 +1,18 @@
 package io.lazuli.storage.conformance.released;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import com.azure.core.http.HttpClient;
 import com.azure.core.http.jdk.httpclient.JdkHttpClientBuilder;
 import com.azure.storage.common.policy.RequestRetryOptions;
 import com.azure.storage.common.policy.RetryPolicyType;
-import io.lazuli.cli.local.Processes;
+import io.lazuli.testing.Await;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** What all checks of the sample content share; {@code js/sample.mjs} writes that content and is its specification. */
 final class Sample {
 
-    private static final long PATIENCE_SECONDS = 240;
     private static final int TRY_TIMEOUT_SECONDS = 30;
 
     private Sample() {}
@@ -46,11 +42,6 @@ final class Sample {
     }
 
     static void await(String what, BooleanSupplier condition) {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - start < TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS),
-                    () -> "waited " + PATIENCE_SECONDS + " s until " + what);
-            Processes.pause();
-        }
+        Await.until(what, condition);
     }
 }

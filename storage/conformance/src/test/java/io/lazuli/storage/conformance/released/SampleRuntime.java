@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.testing.Cloud;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,9 +26,9 @@ final class SampleRuntime {
     private static final int PICTURE_PIXELS = 16;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final LazuliCloud cloud;
+    private final Cloud cloud;
 
-    SampleRuntime(LazuliCloud cloud) {
+    SampleRuntime(Cloud cloud) {
         this.cloud = cloud;
     }
 

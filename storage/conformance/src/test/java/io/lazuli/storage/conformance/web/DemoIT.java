@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.testing.Output;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** {@code lazuli demo}, the first command of the README. */
-@EnabledIfSystemProperty(named = "lazuli.demo", matches = "true", disabledReason = "takes minutes; give -Dlazuli.demo=true")
+/** {@code lazuli demo}, the first command of the README. The long form adds its other demonstration. */
 class DemoIT {
 
     @Test
@@ -25,16 +25,18 @@ class DemoIT {
     }
 
     @Test
+    @Tag("long")
     void theWordsOfAFileAreCountedAlthoughANodeIsKilled() throws IOException {
         String file = LazuliCloud.launcher().resolveSibling("../../LICENSE").toString();
         assertTrue(demo("demo", file, "--json").get("equal").asBoolean());
     }
 
     private static JsonNode demo(String... command) throws IOException {
-        try (LazuliCloud cloud = new LazuliCloud(Files.createTempDirectory("lazuli-demo"), 3, "-XX:TieredStopAtLevel=1")) {
+        try (LazuliCloud cloud = new LazuliCloud(Files.createTempDirectory("lazuli-demo"), 3, "")) {
             cloud.keepLogs();
-            LazuliCloud.Output output = cloud.command(command);
+            Output output = cloud.launch(command);
             System.out.println(output.error());
+            assertEquals(0, output.status(), output.error());
             cloud.deleteLogs();
             return output.json();
         }
