@@ -16,6 +16,7 @@
     <module>runtime/security</module>
     <module>runtime/api</module>
     <module>storage/model</module>
+    <module>storage/client</module>
     <module>storage/store</module>
     <module>storage/chunk</module>
     <module>storage/journal</module>
@@ -91,6 +92,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-chunk</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-journal</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-partition</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-protocol</artifactId><version>${project.version}</version></dependency>

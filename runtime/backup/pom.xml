@@ -18,6 +18,7 @@
       <artifactId>lazuli-kernel</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
   </dependencies>

@@ -6,6 +6,7 @@ import io.lazuli.api.backup.Page;
 import io.lazuli.backup.work.Interrupts;
 import io.lazuli.backup.work.Retry;
 import io.lazuli.backup.work.Ticker;
+import io.lazuli.storage.client.AccountSignature;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,8 +1,8 @@
 package io.lazuli.cli.blob;
 
-import io.lazuli.backup.destination.AccountSignature;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.storage.client.AccountSignature;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;

@@ -12,6 +12,7 @@ import io.lazuli.security.SharedKeyScheme;
 import io.lazuli.security.SharedKeySigner;
 import io.lazuli.security.SigningKey;
 import io.lazuli.security.StorageService;
+import io.lazuli.storage.client.BoundedBody;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,4 +1,4 @@
-package io.lazuli.backup.destination;
+package io.lazuli.storage.client;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
