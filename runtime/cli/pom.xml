@@ -12,12 +12,13 @@
   <description>The command line.</description>
 
   <dependencies>
-    <!-- Its package io.lazuli.kernel.files only, which needs none of its libraries: the command line starts fast. -->
+    <!-- Only what needs none of its libraries: the command line starts fast. -->
     <dependency>
       <groupId>io.lazuli</groupId>
       <artifactId>lazuli-kernel</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-backup</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

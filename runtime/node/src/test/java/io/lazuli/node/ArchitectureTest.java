@@ -21,6 +21,7 @@ class ArchitectureTest {
     private static final String OURS = "io.lazuli..";
     private static final String NODE = "io.lazuli.node..";
     private static final String STORAGE = "io.lazuli.storage..";
+    private static final String CLIENT = "io.lazuli.storage.client..";
 
     private static JavaClasses ours;
 
@@ -51,13 +52,14 @@ class ArchitectureTest {
 
     @Test
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
-        check(importsOnlyOurs("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..", "io.lazuli.api..",
-                "io.lazuli.kernel.pacing..", "io.lazuli.backup.."));
+        check(importsOnlyOurs("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
+                "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", CLIENT));
     }
 
     @Test
     void backupKnowsNoPartOfACloud() {
-        check(importsOnlyOurs("io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.kernel.files..", "io.lazuli.kernel.pacing.."));
+        check(importsOnlyOurs(
+                "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.kernel.files..", "io.lazuli.kernel.pacing..", CLIENT));
     }
 
     @Test
@@ -73,6 +75,12 @@ class ArchitectureTest {
     @Test
     void storageImportsOfTheRuntimeOnlyKernelAndSecurity() {
         check(importsOnlyOurs(STORAGE, "io.lazuli.kernel..", "io.lazuli.security.."));
+    }
+
+    @Test
+    void storageClientNeedsNoLibrary() {
+        check(noClasses().that().resideInAPackage(CLIENT).should().dependOnClassesThat().resideOutsideOfPackages(
+                CLIENT, "io.lazuli.kernel..", "io.lazuli.security..", "java..", "javax..", "org.w3c..", "org.xml.."));
     }
 
     @Test
@@ -97,7 +105,7 @@ class ArchitectureTest {
     void runtimeImportsNoStorageExceptNode() {
         check(noClasses()
                 .that(resideInAPackage(OURS).and(not(resideInAnyPackage(STORAGE, NODE))))
-                .should().dependOnClassesThat().resideInAPackage(STORAGE));
+                .should().dependOnClassesThat(resideInAPackage(STORAGE).and(not(resideInAPackage(CLIENT)))));
     }
 
     @Test

@@ -2,10 +2,9 @@ package io.lazuli.backup.destination;
 
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.storage.client.BlobCalls;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -66,26 +65,19 @@ record ContainerAddress(String url, String account, String prefix, String signat
         }
         String account = container == 0 ? host.replaceFirst("(-secondary)?\\..*", "") : segments.getFirst();
         String prefix = String.join("/", segments.subList(container + 1, segments.size()));
-        String path = encodePath(String.join("/", segments.subList(0, container + 1)));
+        String path = BlobCalls.path(String.join("/", segments.subList(0, container + 1)));
         return new ContainerAddress(
-                scheme + "://" + uri.getRawAuthority() + "/" + path, account, prefix.isEmpty() ? "" : prefix + "/", signature);
+                scheme + "://" + uri.getRawAuthority() + path, account, prefix.isEmpty() ? "" : prefix + "/", signature);
     }
 
-    static String encode(String value) {
-        return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
-    String urlOf(String name) {
-        return url + "/" + encodePath(prefix + name);
+    /** Of a file, behind {@link #url}. */
+    String pathOf(String name) {
+        return BlobCalls.path(prefix + name);
     }
 
     @Override
     public String toString() {
         return prefix.isEmpty() ? url : url + "/" + prefix.substring(0, prefix.length() - 1);
-    }
-
-    private static String encodePath(String path) {
-        return encode(path).replace("%2F", "/");
     }
 
     private static BackupException refusal(String problem) {

@@ -4,15 +4,12 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.LongConsumer;
 
 /** A file as the body of a request, read as fast as the connection takes it. It may take long, but not stand still for long. */
@@ -24,7 +21,7 @@ final class FileBody implements BodyPublisher {
 
     private final BodyPublisher file;
     private final LongConsumer progress;
-    private volatile long movedNanos;
+    private final StallWatch watch = new StallWatch();
 
     /** @param progress is told the bytes sent so far, from 0 again for each attempt */
     FileBody(Path path, LongConsumer progress) throws FileNotFoundException {
@@ -35,19 +32,10 @@ final class FileBody implements BodyPublisher {
     /** Waits for the answer to a request that has just been begun with this body. */
     <T> T await(Future<T> answer) throws IOException, InterruptedException {
         Duration silence = MIN_SILENCE.plusSeconds(contentLength() / MIN_STORED_BYTES_PER_SECOND);
-        movedNanos = System.nanoTime();
-        while (true) {
-            long sinceNanos = movedNanos;
-            try {
-                return answer.get(sinceNanos + silence.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
-            } catch (ExecutionException e) {
-                throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
-            } catch (TimeoutException e) {
-                if (movedNanos == sinceNanos) {
-                    answer.cancel(true);
-                    throw new HttpTimeoutException("the upload made no progress for " + silence.toSeconds() + " s");
-                }
-            }
+        try {
+            return watch.await(answer, silence, "the upload made no progress");
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
         }
     }
 
@@ -69,7 +57,7 @@ final class FileBody implements BodyPublisher {
             @Override
             public void onNext(ByteBuffer part) {
                 sentBytes += part.remaining();
-                movedNanos = System.nanoTime();
+                watch.moved();
                 progress.accept(sentBytes);
                 connection.onNext(part);
             }

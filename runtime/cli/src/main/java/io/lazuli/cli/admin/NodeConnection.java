@@ -13,8 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** The calls of a backup or restore to one node's management API. A call may take long, but not stand still for long. */
 record NodeConnection(AdminClient admin, String endpoint) implements Connection {
@@ -31,7 +29,7 @@ record NodeConnection(AdminClient admin, String endpoint) implements Connection 
                 BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> watched), lengthBytes));
         try {
             boolean slow = operation == Operation.CHECKPOINT || operation == Operation.FINISH;
-            return result(await(answer, watched, slow ? MAX_LONG_SILENCE : MAX_SILENCE));
+            return result(watched.watch.await(answer, slow ? MAX_LONG_SILENCE : MAX_SILENCE, endpoint + " was silent"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BackupException(Reason.FAILED, "interrupted", e);
@@ -40,22 +38,6 @@ record NodeConnection(AdminClient admin, String endpoint) implements Connection 
                 throw watched.failure;
             }
             throw new IOException(endpoint + " does not answer", e.getCause());
-        } finally {
-            answer.cancel(true);
-        }
-    }
-
-    private <T> T await(Future<T> answer, WatchedBody body, Duration silence)
-            throws InterruptedException, ExecutionException, IOException {
-        while (true) {
-            long sinceNanos = body.movedNanos;
-            try {
-                return answer.get(sinceNanos + silence.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
-            } catch (TimeoutException e) {
-                if (body.movedNanos == sinceNanos) {
-                    throw new IOException(endpoint + " was silent for " + silence.toSeconds() + " s", e);
-                }
-            }
         }
     }
 
@@ -78,7 +60,7 @@ record NodeConnection(AdminClient admin, String endpoint) implements Connection 
     /** Knows when it was last read, and keeps its own failure apart from those of the connection. */
     private static final class WatchedBody extends FilterInputStream {
 
-        private volatile long movedNanos = System.nanoTime();
+        private final StallWatch watch = new StallWatch();
         private volatile RuntimeException failure;
 
         WatchedBody(InputStream body) {
@@ -93,7 +75,7 @@ record NodeConnection(AdminClient admin, String endpoint) implements Connection 
                 failure = e;
                 throw new IOException(e);
             } finally {
-                movedNanos = System.nanoTime();
+                watch.moved();
             }
         }
     }

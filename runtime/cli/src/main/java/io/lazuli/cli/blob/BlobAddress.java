@@ -1,9 +1,7 @@
 package io.lazuli.cli.blob;
 
-import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
-import java.util.Arrays;
-import java.util.stream.Collectors;
+import io.lazuli.storage.client.BlobCalls;
 
 /** {@code CONTAINER/NAME} as people write it. @param name empty for the container, or the beginning of names if it ends with a slash */
 record BlobAddress(String container, String name) {
@@ -29,7 +27,7 @@ record BlobAddress(String container, String name) {
 
     /** Behind the account in a URL. */
     String path() {
-        return "/" + container + (name.isEmpty() ? "" : "/" + Arrays.stream(name.split("/", -1)).map(AdminClient::encode).collect(Collectors.joining("/")));
+        return BlobCalls.path(name.isEmpty() ? container : container + "/" + name);
     }
 
     @Override

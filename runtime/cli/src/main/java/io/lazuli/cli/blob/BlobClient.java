@@ -1,68 +1,64 @@
 package io.lazuli.cli.blob;
 
-import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.client.AccountSignature;
-import java.io.ByteArrayInputStream;
+import io.lazuli.storage.client.BlobCalls;
+import io.lazuli.storage.client.BlobXml;
+import io.lazuli.storage.client.Credential;
+import io.lazuli.storage.client.Retries;
+import io.lazuli.storage.client.StorageAnswer;
+import io.lazuli.storage.client.StorageClient;
+import io.lazuli.storage.client.StorageRequest;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URLDecoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
+import java.net.HttpURLConnection;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
-import org.w3c.dom.Document;
-import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
 
 /**
- * Speaks the blob service of a cloud through its edge nodes: what fails in a way that may pass is tried again at the next one, a bounded number of
- * times. Every request may be repeated. Any thread.
+ * Speaks the blob service of a cloud through its edge nodes, and words its failures for people. What may pass is tried again at
+ * the next node, a bounded number of times. Any thread.
  */
 final class BlobClient {
 
     static final String NO_BLOB = "there is no such blob (BlobNotFound)";
-    private static final String VERSION = "2021-12-02";
+
     private static final int MAX_TRIES = 6;
     /** In a row. Fewer may be the fault of single blobs. */
     private static final int MAX_GIVEN_UP_REQUESTS = 8;
-    private static final long FIRST_PAUSE_MILLIS = 200;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
-    /** For one block or one range. */
+    /** For one block of at most 100 MiB, or one range. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(120);
+    /** More than a range, a page of a list, or the list of all blocks of a blob. */
+    private static final int MAX_ANSWER_BYTES = 64 << 20;
+    private static final Retries RETRIES = new Retries(
+            StorageAnswer::isFaultOfService, Backoff.exponential(200, 3_200), MAX_TRIES, REQUEST_TIMEOUT.multipliedBy(MAX_TRIES));
+    private static final String CONTENT_TYPE = "x-ms-blob-content-type";
 
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).build();
-    private final List<String> endpoints;
+    private final StorageClient service;
+    private final String firstEndpoint;
     private final AccountSignature signature;
     private final String token;
     private final AtomicInteger givenUpRequests = new AtomicInteger();
 
-    /** @param endpoints with the account, e.g. {@code http://127.0.0.1:10000/devstoreaccount1} */
+    /** Each endpoint has the account, as in {@code http://127.0.0.1:10000/devstoreaccount1}. */
     BlobClient(List<String> endpoints, AccountSignature signature) {
-        this.endpoints = List.copyOf(endpoints);
+        this.firstEndpoint = endpoints.getFirst();
         this.signature = signature;
         this.token = signature.ofEverything();
+        this.service = new StorageClient(endpoints, Credential.signature(() -> token), CONNECT_TIMEOUT, MAX_ANSWER_BYTES);
     }
 
-    /** @param contentMd5 Base64, null if the blob has none */
+    /** The digest is Base64, and null if the blob has none. */
     record Properties(long lengthBytes, String etag, String contentMd5) {}
 
-    record Listed(String name, long lengthBytes, String modified) {}
-
-    /** @param next null at the end */
-    record Page(List<Listed> blobs, List<String> prefixes, String next) {}
+    private interface Parser<T> {
+        T parse(byte[] body) throws IOException;
+    }
 
     AccountSignature signature() {
         return signature;
@@ -75,188 +71,124 @@ final class BlobClient {
 
     /** The address without a signature. */
     String url(BlobAddress address) {
-        return endpoints.getFirst() + address.path();
+        return firstEndpoint + address.path();
     }
 
     void createContainer(String container) {
-        HttpResponse<byte[]> answer = send("PUT", new BlobAddress(container, ""), "restype=container", Map.of(), new byte[0]);
-        if (answer.statusCode() != 409) {
+        BlobAddress address = new BlobAddress(container, "");
+        StorageAnswer answer = send(address, BlobCalls.createContainer(address.path()));
+        if (answer.status() != HttpURLConnection.HTTP_CONFLICT) {
             require(answer, container);
         }
     }
 
-    /** @param md5 Base64 */
-    void put(BlobAddress blob, byte[] bytes, String contentType, String md5) {
-        require(send("PUT", blob, "", Map.of("x-ms-blob-type", "BlockBlob", "Content-MD5", md5, "x-ms-blob-content-type", contentType), bytes), blob);
+    void put(BlobAddress blob, byte[] bytes, String contentType) {
+        call(blob, BlobCalls.put(blob.path(), bytes, bytes.length).with(CONTENT_TYPE, contentType));
     }
 
+    /** The digest is Base64. */
     void putBlock(BlobAddress blob, String id, byte[] bytes, String md5) {
-        require(send("PUT", blob, "comp=block&blockid=" + AdminClient.encode(id), Map.of("Content-MD5", md5), bytes), blob);
+        call(blob, BlobCalls.putBlock(blob.path(), id, bytes, md5));
     }
 
-    /** @param md5 Base64, of the whole blob */
+    /** The digest is Base64, and of the whole blob. */
     void commit(BlobAddress blob, List<String> ids, String contentType, String md5) {
-        StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"utf-8\"?><BlockList>");
-        ids.forEach(id -> xml.append("<Latest>").append(id).append("</Latest>"));
-        xml.append("</BlockList>");
-        require(send("PUT", blob, "comp=blocklist", Map.of("x-ms-blob-content-type", contentType, "x-ms-blob-content-md5", md5),
-                xml.toString().getBytes(StandardCharsets.UTF_8)), blob);
+        call(blob, BlobCalls.commit(blob.path(), ids, md5).with(CONTENT_TYPE, contentType));
     }
 
     /** Lengths by id of what an upload that did not end has left; none if there is no such blob. */
     Map<String, Long> uncommittedBlocks(BlobAddress blob) {
-        HttpResponse<byte[]> answer = send("GET", blob, "comp=blocklist&blocklisttype=uncommitted", Map.of(), null);
-        if (answer.statusCode() == 404) {
-            return Map.of();
-        }
-        Map<String, Long> found = new HashMap<>();
-        for (Element block : elements(xml(require(answer, blob)), "Block")) {
-            found.put(text(block, "Name"), Long.parseLong(text(block, "Size")));
-        }
-        return found;
+        return find(blob, BlobCalls.uncommittedBlocks(blob.path())).map(answer -> parse(answer, BlobXml::blockLengths))
+                .orElse(Map.of());
     }
 
     Optional<Properties> properties(BlobAddress blob) {
-        HttpResponse<byte[]> answer = send("HEAD", blob, "", Map.of(), null);
-        if (answer.statusCode() == 404) {
-            return Optional.empty();
-        }
-        require(answer, blob);
-        return Optional.of(new Properties(
-                answer.headers().firstValueAsLong("Content-Length").orElse(0), answer.headers().firstValue("ETag").orElse(""),
-                answer.headers().firstValue("Content-MD5").orElse(null)));
+        return find(blob, BlobCalls.properties(blob.path())).map(answer -> new Properties(
+                Long.parseLong(answer.header("Content-Length").orElse("0")), answer.header("ETag").orElse(""),
+                answer.header("Content-MD5").orElse(null)));
     }
 
     /** Of the state with that ETag. */
     byte[] range(BlobAddress blob, long offset, int length, String etag) {
-        return require(send("GET", blob, "", Map.of("x-ms-range", "bytes=" + offset + "-" + (offset + length - 1), "If-Match", etag), null), blob).body();
+        return call(blob, BlobCalls.range(blob.path(), offset, length).with("If-Match", etag)).body();
     }
 
-    /** @param delimiter empty for none; @param marker null for the start */
-    Page list(BlobAddress prefix, String delimiter, String marker) {
-        String query = "restype=container&comp=list&prefix=" + AdminClient.encode(prefix.name())
-                + (delimiter.isEmpty() ? "" : "&delimiter=" + AdminClient.encode(delimiter))
-                + (marker == null ? "" : "&marker=" + AdminClient.encode(marker));
-        Document document = xml(require(send("GET", new BlobAddress(prefix.container(), ""), query, Map.of(), null), prefix));
-        List<Listed> blobs = new ArrayList<>();
-        for (Element blob : elements(document, "Blob")) {
-            blobs.add(new Listed(text(blob, "Name"), Long.parseLong(text(blob, "Content-Length")), text(blob, "Last-Modified")));
-        }
-        List<String> prefixes = elements(document, "BlobPrefix").stream().map(found -> text(found, "Name")).toList();
-        String next = text(document.getDocumentElement(), "NextMarker");
-        return new Page(blobs, prefixes, next.isEmpty() ? null : next);
+    /** The delimiter is empty for none, and the marker for the start. */
+    BlobXml.Page list(BlobAddress prefix, String delimiter, String marker) {
+        BlobAddress container = new BlobAddress(prefix.container(), "");
+        StorageRequest request = BlobCalls.list(container.path(), prefix.name(), delimiter, marker, OptionalInt.empty());
+        return parse(require(send(container, request), prefix), BlobXml::page);
     }
 
     /** False if it was not there. */
     boolean delete(BlobAddress blob) {
-        HttpResponse<byte[]> answer = send("DELETE", blob, "", Map.of("x-ms-delete-snapshots", "include"), null);
-        if (answer.statusCode() == 404) {
-            return false;
-        }
-        require(answer, blob);
-        return true;
+        return find(blob, BlobCalls.delete(blob.path())).isPresent();
     }
 
     /** Begins a copy within the service; its state: {@code success} or {@code pending}. */
     String copy(BlobAddress from, BlobAddress to) {
-        return require(send("PUT", to, "", Map.of("x-ms-copy-source", url(from) + "?" + token), new byte[0]), to)
-                .headers().firstValue("x-ms-copy-status").orElse("success");
+        return stateOfCopy(call(to, BlobCalls.copy(url(from) + "?" + token, to.path())));
     }
 
     String copyState(BlobAddress blob) {
-        return require(send("HEAD", blob, "", Map.of(), null), blob).headers().firstValue("x-ms-copy-status").orElse("success");
+        return stateOfCopy(call(blob, BlobCalls.properties(blob.path())));
     }
 
-    private HttpResponse<byte[]> send(String method, BlobAddress address, String query, Map<String, String> headers, byte[] body) {
-        String failure = "";
-        for (int attempt = 0; attempt < MAX_TRIES; attempt++) {
-            if (attempt > 0) {
-                pause(FIRST_PAUSE_MILLIS << (attempt - 1));
+    private static String stateOfCopy(StorageAnswer answer) {
+        return answer.header("x-ms-copy-status").orElse("success");
+    }
+
+    private StorageAnswer call(BlobAddress blob, StorageRequest request) {
+        return require(send(blob, request), blob);
+    }
+
+    /** Empty if there is no such blob. */
+    private Optional<StorageAnswer> find(BlobAddress blob, StorageRequest request) {
+        StorageAnswer answer = send(blob, request);
+        return answer.status() == HttpURLConnection.HTTP_NOT_FOUND ? Optional.empty() : Optional.of(require(answer, blob));
+    }
+
+    private StorageAnswer send(BlobAddress address, StorageRequest request) {
+        String failure;
+        try {
+            StorageAnswer answer = service.send(request, REQUEST_TIMEOUT, RETRIES);
+            if (!answer.isFaultOfService()) {
+                givenUpRequests.set(0);
+                return answer;
             }
-            String endpoint = endpoints.get(attempt % endpoints.size());
-            HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(
-                            endpoint + address.path() + "?" + (query.isEmpty() ? "" : query + "&") + token))
-                    .timeout(REQUEST_TIMEOUT)
-                    .header("x-ms-version", VERSION)
-                    .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
-            headers.forEach(request::header);
-            try {
-                HttpResponse<byte[]> answer = http.send(request.build(), BodyHandlers.ofByteArray());
-                if (answer.statusCode() < 500) {
-                    givenUpRequests.set(0);
-                    return answer;
-                }
-                failure = "HTTP status " + answer.statusCode() + " " + code(answer);
-            } catch (IOException e) {
-                failure = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new CliException("interrupted");
-            }
+            failure = ("HTTP status " + answer.status() + " " + answer.code()).strip();
+        } catch (IOException e) {
+            failure = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CliException("interrupted");
         }
         givenUpRequests.incrementAndGet();
         throw new CliException(address + ": the cloud failed " + MAX_TRIES + " times, at last with: " + failure
                 + "; 'lazuli status' shows what is wrong");
     }
 
-    private static void pause(long millis) {
-        try {
-            Thread.sleep(millis);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CliException("interrupted");
-        }
-    }
-
-    private static HttpResponse<byte[]> require(HttpResponse<byte[]> answer, Object what) {
-        if (answer.statusCode() >= 400) {
+    private static StorageAnswer require(StorageAnswer answer, Object what) {
+        if (answer.status() >= HttpURLConnection.HTTP_BAD_REQUEST) {
             throw new CliException(what + ": " + refusal(answer));
         }
         return answer;
     }
 
-    private static String refusal(HttpResponse<byte[]> answer) {
-        String code = code(answer);
-        return switch (code) {
+    private static String refusal(StorageAnswer answer) {
+        boolean hasMessage = answer.header("Content-Type").orElse("").contains("xml") && answer.body().length > 0;
+        return switch (answer.code()) {
             case "BlobNotFound" -> NO_BLOB;
             case "ContainerNotFound" -> "there is no such container (ContainerNotFound)";
-            default -> {
-                boolean hasMessage = answer.headers().firstValue("Content-Type").orElse("").contains("xml") && answer.body().length > 0;
-                yield hasMessage ? text(xml(answer).getDocumentElement(), "Message").lines().findFirst().orElse("") + " (" + code + ")" : code;
-            }
+            default -> hasMessage ? parse(answer, BlobXml::errorMessage) + " (" + answer.cause() + ")" : answer.cause();
         };
     }
 
-    private static String code(HttpResponse<byte[]> answer) {
-        return answer.headers().firstValue("x-ms-error-code").orElse("HTTP status " + answer.statusCode());
-    }
-
-    private static Document xml(HttpResponse<byte[]> answer) {
+    private static <T> T parse(StorageAnswer answer, Parser<T> parser) {
         try {
-            DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
-            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            return factory.newDocumentBuilder().parse(new ByteArrayInputStream(answer.body()));
-        } catch (ParserConfigurationException | SAXException | IOException e) {
+            return parser.parse(answer.body());
+        } catch (IOException e) {
             throw new CliException("the cloud sent an answer that this program cannot read: " + e.getMessage());
         }
-    }
-
-    private static List<Element> elements(Document document, String name) {
-        NodeList found = document.getElementsByTagName(name);
-        List<Element> elements = new ArrayList<>();
-        for (int i = 0; i < found.getLength(); i++) {
-            elements.add((Element) found.item(i));
-        }
-        return elements;
-    }
-
-    private static String text(Element parent, String name) {
-        NodeList found = parent.getElementsByTagName(name);
-        if (found.getLength() == 0) {
-            return "";
-        }
-        String text = found.item(0).getTextContent();
-        boolean encoded = ((Element) found.item(0)).getAttribute("Encoded").equals("true");
-        return encoded ? URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8) : text;
     }
 }

@@ -15,6 +15,7 @@ import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.terminal.Progress;
 import io.lazuli.cli.terminal.Table;
 import io.lazuli.storage.client.AccountSignature;
+import io.lazuli.storage.client.BlobXml;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -22,9 +23,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -124,17 +127,17 @@ public final class BlobCommand implements Runnable {
 
         /** Told of all blobs whose names begin so, page by page. */
         static void eachPage(BlobClient client, BlobAddress prefix, OfPage handler) throws IOException {
-            String marker = null;
+            String marker = "";
             do {
-                BlobClient.Page page = client.list(prefix, "", marker);
+                BlobXml.Page page = client.list(prefix, "", marker);
                 handler.accept(page.blobs());
-                marker = page.next();
-            } while (marker != null);
+                marker = page.nextMarker();
+            } while (!marker.isEmpty());
         }
 
         interface OfPage {
 
-            void accept(List<BlobClient.Listed> blobs) throws IOException;
+            void accept(List<BlobXml.Listed> blobs) throws IOException;
         }
     }
 
@@ -247,6 +250,9 @@ public final class BlobCommand implements Runnable {
     @Command(name = "list", description = "Lists the blobs of a container, or those whose names begin with a prefix.")
     static final class ListBlobs extends OfAccount {
 
+        private static final DateTimeFormatter HTTP_DATE =
+                DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH).withZone(ZoneOffset.UTC);
+
         @Parameters(paramLabel = "CONTAINER[/PREFIX]", description = "The container, and how the names to list begin.")
         private String address;
 
@@ -263,29 +269,26 @@ public final class BlobCommand implements Runnable {
             ArrayNode prefixes = all.putArray("prefixes");
             ArrayNode blobs = all.putArray("blobs");
             Table table = new Table("NAME", "BYTES", "MODIFIED");
-            String marker = null;
+            String marker = "";
             do {
-                BlobClient.Page page = client.list(prefix, recursive ? "" : "/", marker);
+                BlobXml.Page page = client.list(prefix, recursive ? "" : "/", marker);
                 page.prefixes().forEach(name -> {
                     prefixes.add(name);
                     table.row(name, "-", "-");
                 });
                 page.blobs().forEach(blob -> {
-                    blobs.addObject().put("name", blob.name()).put("bytes", blob.lengthBytes()).put("modifiedAtMillis", millis(blob.modified()));
-                    table.row(blob.name(), blob.lengthBytes(), blob.modified());
+                    blobs.addObject().put("name", blob.name()).put("bytes", blob.lengthBytes())
+                            .put("modifiedAtMillis", blob.modified().toEpochMilli());
+                    table.row(blob.name(), blob.lengthBytes(), HTTP_DATE.format(blob.modified()));
                 });
-                marker = page.next();
-            } while (marker != null);
+                marker = page.nextMarker();
+            } while (!marker.isEmpty());
             if (json) {
                 printJson(all);
             } else {
                 console().print(table.toString());
             }
             return 0;
-        }
-
-        private static long millis(String httpDate) {
-            return Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(httpDate)).toEpochMilli();
         }
     }
 
@@ -319,7 +322,7 @@ public final class BlobCommand implements Runnable {
             AtomicLong deleted = new AtomicLong();
             try (ExecutorService workers = workers(PARALLEL); Parallel underWay = new Parallel(workers, PARALLEL)) {
                 eachPage(client, blob, blobs -> {
-                    for (BlobClient.Listed listed : blobs) {
+                    for (BlobXml.Listed listed : blobs) {
                         underWay.add(() -> client.delete(new BlobAddress(blob.container(), listed.name())) ? deleted.incrementAndGet() : null);
                     }
                 });

@@ -2,6 +2,7 @@ package io.lazuli.cli.blob;
 
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Progress;
+import io.lazuli.storage.client.BlobCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -48,7 +49,7 @@ final class Download {
     /** Of a blob of at most {@link #RANGE_BYTES}. Any thread, also a worker. */
     void runWhole(BlobAddress from, BlobClient.Properties blob, Path file) throws IOException {
         byte[] bytes = blob.lengthBytes() == 0 ? new byte[0] : client.range(from, 0, (int) blob.lengthBytes(), blob.etag());
-        MessageDigest digest = Digests.md5();
+        MessageDigest digest = BlobCalls.md5();
         digest.update(bytes);
         Path partial = partial(file, blob);
         try {
@@ -63,7 +64,7 @@ final class Download {
     /** No worker may call it. */
     void run(BlobAddress from, BlobClient.Properties blob, Path file) throws IOException {
         Path partial = partial(file, blob);
-        MessageDigest digest = Digests.md5();
+        MessageDigest digest = BlobCalls.md5();
         long offset = resume(partial, blob.lengthBytes(), digest);
         progress.add(offset);
         try (OutputStream out = Files.newOutputStream(partial, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
@@ -107,9 +108,9 @@ final class Download {
         if (file.toAbsolutePath().getParent() != null) {
             Files.createDirectories(file.toAbsolutePath().getParent());
         }
-        byte[] name = Digests.md5().digest((blob.etag() + blob.lengthBytes()).getBytes(StandardCharsets.UTF_8));
+        byte[] name = BlobCalls.md5().digest((blob.etag() + blob.lengthBytes()).getBytes(StandardCharsets.UTF_8));
         byte[] fileName = file.getFileName().toString().getBytes(StandardCharsets.UTF_8);
-        String stem = fileName.length <= MAX_STEM_BYTES ? file.getFileName().toString() : HexFormat.of().formatHex(Digests.md5().digest(fileName));
+        String stem = fileName.length <= MAX_STEM_BYTES ? file.getFileName().toString() : HexFormat.of().formatHex(BlobCalls.md5().digest(fileName));
         return file.resolveSibling("." + stem + "." + HexFormat.of().formatHex(name).substring(0, NAME_DIGEST_CHARS) + ".part");
     }
 

@@ -1,6 +1,6 @@
 package io.lazuli.cli.blob;
 
-import io.lazuli.cli.blob.BlobClient.Listed;
+import io.lazuli.storage.client.BlobXml.Listed;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;

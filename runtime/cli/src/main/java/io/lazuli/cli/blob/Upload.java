@@ -3,6 +3,7 @@ package io.lazuli.cli.blob;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Progress;
+import io.lazuli.storage.client.BlobCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLConnection;
@@ -50,7 +51,7 @@ final class Upload {
         if (bytes.length > MAX_WHOLE_BYTES) {
             throw new CliException(file + " grew while it was read; try again when it no longer changes");
         }
-        client.put(to, bytes, contentType(file), Base64.getEncoder().encodeToString(Digests.md5().digest(bytes)));
+        client.put(to, bytes, contentType(file));
         progress.add(bytes.length);
     }
 
@@ -59,12 +60,12 @@ final class Upload {
         long size = Files.size(file);
         int blockBytes = blockBytes(size);
         Map<String, Long> there = client.uncommittedBlocks(to);
-        MessageDigest whole = Digests.md5();
+        MessageDigest whole = BlobCalls.md5();
         List<String> ids = new ArrayList<>();
         try (InputStream in = Files.newInputStream(file); Parallel underWay = new Parallel(workers, parallel)) {
             for (byte[] block = in.readNBytes(blockBytes); block.length > 0; block = in.readNBytes(blockBytes)) {
                 whole.update(block);
-                byte[] md5 = Digests.md5().digest(block);
+                byte[] md5 = BlobCalls.md5().digest(block);
                 String id = id(ids.size(), md5);
                 ids.add(id);
                 if (ids.size() > MAX_BLOCKS) {

@@ -11,14 +11,13 @@ import io.lazuli.cli.local.StartArchive;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.kernel.config.TextEncoding;
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -114,10 +113,8 @@ public final class DemoCommand extends CloudCommand {
         if (options().givenData().isPresent()) {
             return;
         }
-        try (Stream<Path> files = Files.walk(cloud.root())) {
-            for (Path path : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
+        try {
+            DurableFiles.deleteTree(cloud.root());
         } catch (IOException e) {
             console().note("could not delete " + cloud.root() + ": " + e.getMessage());
         }

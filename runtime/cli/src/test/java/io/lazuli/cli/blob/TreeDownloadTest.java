@@ -91,9 +91,10 @@ class TreeDownloadTest {
 
     private String listing() {
         return blobs.entrySet().stream()
-                .map(blob -> "<Blob><Name>%s</Name><Content-Length>%d</Content-Length></Blob>"
+                .map(blob -> ("<Blob><Name>%s</Name><Content-Length>%d</Content-Length>"
+                        + "<Last-Modified>Tue, 14 Nov 2023 22:13:20 GMT</Last-Modified></Blob>")
                         .formatted(blob.getKey(), blob.getValue().length()))
-                .collect(Collectors.joining("", "<Blobs>", "</Blobs>"));
+                .collect(Collectors.joining("", "<EnumerationResults>", "</EnumerationResults>"));
     }
 
     private Map<String, String> files() throws IOException {

@@ -7,6 +7,7 @@ import io.lazuli.host.HostSettings.RoleHostSettings;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.role.Role;
 import io.lazuli.security.SharedKeySigner;
+import io.lazuli.storage.client.StorageClient;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -32,8 +33,9 @@ final class RoleHostCommandLine {
 
     /** One class of every jar that a role host may load classes from. */
     private static final List<Class<?>> ANCHORS = List.of(
-            RoleHostMain.class, Role.class, NodeId.class, SharedKeySigner.class, Config.class, ActorSystem.class,
-            org.apache.pekko.actor.Actor.class, Slf4jLogger.class, scala.Option.class, Logger.class, LoggerContext.class, Context.class);
+            RoleHostMain.class, Role.class, NodeId.class, SharedKeySigner.class, StorageClient.class, Config.class,
+            ActorSystem.class, org.apache.pekko.actor.Actor.class, Slf4jLogger.class, scala.Option.class, Logger.class,
+            LoggerContext.class, Context.class);
 
     /** The same for persistence. By name, since this module is not compiled against all of them. */
     private static final List<String> PERSISTENCE_ANCHORS = List.of(

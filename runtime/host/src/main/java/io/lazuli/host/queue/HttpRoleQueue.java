@@ -4,7 +4,7 @@ import io.lazuli.role.RoleQueue;
 import io.lazuli.role.RoleStorageException;
 import io.lazuli.role.delivery.QueueOptions;
 import io.lazuli.security.PercentCoding;
-import java.net.http.HttpResponse;
+import io.lazuli.storage.client.StorageAnswer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,8 +37,8 @@ final class HttpRoleQueue implements RoleQueue, MessageSource {
 
     @Override
     public void createIfAbsent() {
-        HttpResponse<byte[]> response = client.send("PUT", name, NO_BODY);
-        if (!isOk(response) && !codeOf(response).equals("QueueAlreadyExists")) {
+        StorageAnswer response = client.send("PUT", name, NO_BODY);
+        if (!response.isOk() && !response.code().equals("QueueAlreadyExists")) {
             throw refused("create", response);
         }
     }
@@ -62,8 +62,8 @@ final class HttpRoleQueue implements RoleQueue, MessageSource {
     }
 
     private void post(String query, byte[] body) {
-        HttpResponse<byte[]> response = client.send("POST", name + "/messages" + query, body);
-        if (!isOk(response)) {
+        StorageAnswer response = client.send("POST", name + "/messages" + query, body);
+        if (!response.isOk()) {
             throw refused("put to", response);
         }
     }
@@ -106,8 +106,8 @@ final class HttpRoleQueue implements RoleQueue, MessageSource {
         return name + "/messages?numofmessages=" + count + "&visibilitytimeout=" + seconds(visibilityTimeout);
     }
 
-    private List<Message> received(HttpResponse<byte[]> response) {
-        if (!isOk(response)) {
+    private List<Message> received(StorageAnswer response) {
+        if (!response.isOk()) {
             throw refused("receive from", response);
         }
         return QueueXml.messages(response.body());
@@ -115,11 +115,11 @@ final class HttpRoleQueue implements RoleQueue, MessageSource {
 
     @Override
     public boolean delete(Message message) {
-        HttpResponse<byte[]> response = client.send("DELETE", pathOf(message), NO_BODY);
-        if (isOk(response)) {
+        StorageAnswer response = client.send("DELETE", pathOf(message), NO_BODY);
+        if (response.isOk()) {
             return true;
         }
-        String code = codeOf(response);
+        String code = response.code();
         if (code.equals("MessageNotFound") || code.equals("PopReceiptMismatch")) {
             return false;
         }
@@ -142,22 +142,22 @@ final class HttpRoleQueue implements RoleQueue, MessageSource {
     }
 
     private Message update(Message message, String query, byte[] body) {
-        HttpResponse<byte[]> response = client.send("PUT", pathOf(message) + query, body);
-        if (!isOk(response)) {
+        StorageAnswer response = client.send("PUT", pathOf(message) + query, body);
+        if (!response.isOk()) {
             throw refused("extend a message of", response);
         }
-        String popReceipt = response.headers().firstValue("x-ms-popreceipt")
-                .orElseThrow(() -> new RoleStorageException(response.statusCode(), "", "the queue service gave no pop receipt", null));
+        String popReceipt = response.header("x-ms-popreceipt")
+                .orElseThrow(() -> new RoleStorageException(response.status(), "", "the queue service gave no pop receipt", null));
         return new Message(message.id(), popReceipt, message.dequeueCount(), message.text());
     }
 
     @Override
     public long approximateMessageCount() {
-        HttpResponse<byte[]> response = client.send("GET", name + "?comp=metadata", NO_BODY);
-        if (!isOk(response)) {
+        StorageAnswer response = client.send("GET", name + "?comp=metadata", NO_BODY);
+        if (!response.isOk()) {
             throw refused("count", response);
         }
-        return response.headers().firstValueAsLong("x-ms-approximate-messages-count").orElse(0);
+        return response.header("x-ms-approximate-messages-count").map(Long::parseLong).orElse(0L);
     }
 
     private String pathOf(Message message) {
@@ -172,17 +172,9 @@ final class HttpRoleQueue implements RoleQueue, MessageSource {
         return seconds;
     }
 
-    private static boolean isOk(HttpResponse<byte[]> response) {
-        return response.statusCode() / 100 == 2;
-    }
-
-    private static String codeOf(HttpResponse<byte[]> response) {
-        return response.headers().firstValue("x-ms-error-code").orElse("");
-    }
-
-    private RoleStorageException refused(String what, HttpResponse<byte[]> response) {
-        String code = codeOf(response);
-        return new RoleStorageException(response.statusCode(), code,
-                "cannot " + what + " queue '" + name + "': " + response.statusCode() + (code.isEmpty() ? "" : " " + code), null);
+    private RoleStorageException refused(String what, StorageAnswer response) {
+        String code = response.code();
+        return new RoleStorageException(response.status(), code,
+                "cannot " + what + " queue '" + name + "': " + response.status() + (code.isEmpty() ? "" : " " + code), null);
     }
 }

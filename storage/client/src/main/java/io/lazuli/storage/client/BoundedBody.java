@@ -1,24 +1,30 @@
 package io.lazuli.storage.client;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
 /** A response's body in memory, refused when it is longer than a limit. */
-public final class BoundedBody implements BodySubscriber<byte[]> {
+final class BoundedBody implements BodySubscriber<byte[]> {
 
     private final int maxBytes;
-    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+    private final List<ByteBuffer> received = new ArrayList<>();
     private final CompletableFuture<byte[]> body = new CompletableFuture<>();
     private Flow.Subscription subscription;
+    private volatile long receivedBytes;
 
-    public BoundedBody(int maxBytes) {
+    BoundedBody(int maxBytes) {
         this.maxBytes = maxBytes;
+    }
+
+    /** Any thread. */
+    long receivedBytes() {
+        return receivedBytes;
     }
 
     @Override
@@ -34,12 +40,9 @@ public final class BoundedBody implements BodySubscriber<byte[]> {
 
     @Override
     public void onNext(List<ByteBuffer> buffers) {
-        for (ByteBuffer buffer : buffers) {
-            byte[] bytes = new byte[buffer.remaining()];
-            buffer.get(bytes);
-            received.writeBytes(bytes);
-        }
-        if (received.size() > maxBytes) {
+        received.addAll(buffers);
+        receivedBytes = receivedBytes() + buffers.stream().mapToLong(ByteBuffer::remaining).sum();
+        if (receivedBytes > maxBytes) {
             subscription.cancel();
             body.completeExceptionally(new IOException("the answer has more than " + maxBytes + " bytes"));
         }
@@ -52,6 +55,10 @@ public final class BoundedBody implements BodySubscriber<byte[]> {
 
     @Override
     public void onComplete() {
-        body.complete(received.toByteArray());
+        if (!body.isDone()) {
+            ByteBuffer whole = ByteBuffer.allocate((int) receivedBytes);
+            received.forEach(whole::put);
+            body.complete(whole.array());
+        }
     }
 }

@@ -1,0 +1,59 @@
+package io.lazuli.storage.client;
+
+import java.net.HttpURLConnection;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpResponse;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a storage service has answered, with the whole body. */
+public final class StorageAnswer {
+
+    private static final Set<Integer> BUSY = Set.of(408, 429, 500, 502, 503, 504);
+
+    private final int status;
+    private final HttpHeaders headers;
+    private final byte[] body;
+
+    StorageAnswer(HttpResponse<byte[]> response) {
+        this.status = response.statusCode();
+        this.headers = response.headers();
+        this.body = response.body();
+    }
+
+    public int status() {
+        return status;
+    }
+
+    public Optional<String> header(String name) {
+        return headers.firstValue(name);
+    }
+
+    public byte[] body() {
+        return body;
+    }
+
+    public boolean isOk() {
+        return status / 100 == 2;
+    }
+
+    /** Whether the status says that the same request may succeed soon. */
+    public boolean isBusy() {
+        return BUSY.contains(status);
+    }
+
+    /** Also true for a fault that may last longer, such as a full disk. */
+    public boolean isFaultOfService() {
+        return isBusy() || status >= HttpURLConnection.HTTP_INTERNAL_ERROR;
+    }
+
+    /** Azure's name of the error, such as {@code BlobNotFound}. It is empty if the answer has none. */
+    public String code() {
+        return header("x-ms-error-code").orElse("");
+    }
+
+    /** The code for people, or else the status. */
+    public String cause() {
+        return code().isEmpty() ? "HTTP status " + status : code();
+    }
+}

@@ -1,0 +1,186 @@
+package io.lazuli.storage.client;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
+
+/**
+ * Signs requests and sends them to a service that speaks Azure's storage protocol. Each new try goes to the next endpoint, and
+ * later requests pass over one that could not be reached. Its callers bound it: each waits for its request. Any thread.
+ */
+public final class StorageClient implements AutoCloseable {
+
+    /** The version of the protocol, for requests and signatures. */
+    static final String VERSION = "2021-12-02";
+
+    private static final String CONTENT_LENGTH = "Content-Length";
+
+    private final List<String> endpoints;
+    private final Credential credential;
+    private final Duration connectTimeout;
+    private final int maxAnswerBytes;
+    private final ReentrantLock making = new ReentrantLock();
+    /** Made for the first request, because many role hosts never send one. */
+    private volatile HttpClient http;
+    private volatile int preferred;
+
+    /** Each endpoint is a URL without a slash at its end, such as {@code http://host:10001/account}. */
+    public StorageClient(List<String> endpoints, Credential credential, Duration connectTimeout, int maxAnswerBytes) {
+        this.endpoints = List.copyOf(endpoints);
+        this.credential = credential;
+        this.connectTimeout = connectTimeout;
+        this.maxAnswerBytes = maxAnswerBytes;
+    }
+
+    /**
+     * Returns the last answer, whatever its status.
+     *
+     * @param timeout for each try, until its answer begins. The body must not stand still for so long either.
+     * @throws IOException if the last try got no answer
+     */
+    public StorageAnswer send(StorageRequest request, Duration timeout, Retries retries)
+            throws IOException, InterruptedException {
+        return send(request, timeout, retries, new CompletableFuture<>()).orElseThrow();
+    }
+
+    /** The same, but empty if {@code givenUp} is completed before there is an answer. */
+    public Optional<StorageAnswer> send(
+            StorageRequest request, Duration timeout, Retries retries, CompletableFuture<?> givenUp)
+            throws IOException, InterruptedException {
+        long firstNanos = System.nanoTime();
+        int endpoint = preferred;
+        for (int tries = 1; !givenUp.isDone(); tries++) {
+            boolean last = !retries.allowsAnother(tries, Duration.ofNanos(System.nanoTime() - firstNanos));
+            int next = (endpoint + 1) % endpoints.size();
+            try {
+                Optional<StorageAnswer> answer = exchange(signed(endpoints.get(endpoint), request, timeout), timeout, givenUp);
+                if (last || answer.filter(retries.repeated().or(credential::learnsFrom)).isEmpty()) {
+                    return answer;
+                }
+            } catch (IOException e) {
+                preferred = next;
+                if (last) {
+                    throw e;
+                }
+            }
+            endpoint = next;
+            pause(retries.backoff().delay(tries), givenUp);
+        }
+        return Optional.empty();
+    }
+
+    /** Waits so long, or until {@code givenUp} is completed. */
+    public static void pause(Duration duration, CompletableFuture<?> givenUp) throws InterruptedException {
+        try {
+            isDoneWithin(duration, givenUp);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private HttpRequest signed(String endpoint, StorageRequest request, Duration timeout) {
+        Map<String, String> headers = new HashMap<>(request.headers());
+        headers.put("x-ms-version", VERSION);
+        if (request.body().contentLength() > 0) {
+            headers.put(CONTENT_LENGTH, Long.toString(request.body().contentLength()));
+        }
+        Credential.Signed signed = credential.sign(request.method(), URI.create(endpoint + request.resource()), headers);
+        HttpRequest.Builder builder =
+                HttpRequest.newBuilder(signed.uri()).timeout(timeout).method(request.method(), request.body());
+        signed.headers().forEach((name, value) -> {
+            // The JDK writes this one itself, and refuses to be given it.
+            if (!name.equals(CONTENT_LENGTH)) {
+                builder.header(name, value);
+            }
+        });
+        return builder.build();
+    }
+
+    /** The request's own timeout ends with the headers of the answer, so the body is watched here. */
+    private Optional<StorageAnswer> exchange(HttpRequest request, Duration timeout, CompletableFuture<?> givenUp)
+            throws IOException, InterruptedException {
+        BoundedBody body = new BoundedBody(maxAnswerBytes);
+        CompletableFuture<HttpResponse<byte[]>> response = http().sendAsync(request, head -> body);
+        try {
+            CompletableFuture<?> ended = CompletableFuture.anyOf(response, givenUp);
+            for (long seenBytes = 0; !isDoneWithin(timeout, ended); seenBytes = body.receivedBytes()) {
+                if (body.receivedBytes() == seenBytes) {
+                    throw new IOException("no answer within " + timeout.toMillis() + " ms");
+                }
+            }
+            return response.isDone() ? Optional.of(new StorageAnswer(response.get())) : Optional.empty();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+        } finally {
+            response.cancel(true);
+        }
+    }
+
+    private static boolean isDoneWithin(Duration time, CompletableFuture<?> event)
+            throws ExecutionException, InterruptedException {
+        try {
+            event.get(time.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        }
+    }
+
+    private HttpClient http() {
+        if (http == null) {
+            making.lock();
+            try {
+                if (http == null) {
+                    http = newHttpClient();
+                }
+            } finally {
+                making.unlock();
+            }
+        }
+        return http;
+    }
+
+    private HttpClient newHttpClient() {
+        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout)
+                .executor(Executors.newVirtualThreadPerTaskExecutor());
+        boolean plain = endpoints.stream().allMatch(endpoint -> endpoint.startsWith("http:"));
+        return (plain ? builder.sslContext(trustingNobody()).sslParameters(new SSLParameters()) : builder).build();
+    }
+
+    /** A client wants a context also for plain HTTP, and the default one reads every root certificate. */
+    private static SSLContext trustingNobody() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(new KeyManager[0], new TrustManager[0], null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has TLS", e);
+        }
+    }
+
+    /** Ends the connections, and the requests under way. */
+    @Override
+    public void close() {
+        if (http != null) {
+            http.shutdownNow();
+        }
+    }
+}
