@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The one place where failures become answers. What is nobody's fault but ours is logged and answered without detail. */
-final class AdminErrors {
+public final class AdminErrors {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdminErrors.class);
 
@@ -33,15 +33,15 @@ final class AdminErrors {
         };
     }
 
-    static Answer answer(int status, String code, String message) {
+    public static Answer answer(int status, String code, String message) {
         return new Answer(status, new JsonObject().put("error", new JsonObject().put("code", code).put("message", message)));
     }
 
-    static AdminException busy(String what) {
+    public static AdminException busy(String what) {
         return new AdminException(503, "ServerBusy", what + "; try again in a moment");
     }
 
-    static AdminException invalid(String message) {
+    public static AdminException invalid(String message) {
         return new AdminException(400, "InvalidRequest", message);
     }
 

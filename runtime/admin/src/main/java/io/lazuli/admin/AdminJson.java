@@ -1,22 +1,25 @@
 package io.lazuli.admin;
 
-import io.lazuli.admin.AccountOperations.AccountChange;
-import io.lazuli.admin.AccountOperations.AccountInfo;
-import io.lazuli.admin.AccountOperations.AccountPage;
-import io.lazuli.admin.AccountOperations.Keys;
-import io.lazuli.admin.CloudView.CloudStatus;
-import io.lazuli.admin.CloudView.GroupStatus;
-import io.lazuli.admin.CloudView.NodeStatus;
-import io.lazuli.admin.CloudView.Readiness;
-import io.lazuli.admin.PartitionView.PartitionPage;
-import io.lazuli.admin.QueueOperations.QueueMessage;
-import io.lazuli.admin.QueueOperations.QueuePage;
+import io.lazuli.cluster.CloudView.CloudStatus;
+import io.lazuli.cluster.CloudView.GroupStatus;
+import io.lazuli.cluster.CloudView.NodeStatus;
+import io.lazuli.cluster.CloudView.Readiness;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricService.LogText;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
+import io.lazuli.gateway.routes.GatewayView;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
+import io.lazuli.storage.service.manage.AccountOperations.AccountChange;
+import io.lazuli.storage.service.manage.AccountOperations.AccountInfo;
+import io.lazuli.storage.service.manage.AccountOperations.AccountPage;
+import io.lazuli.storage.service.manage.AccountOperations.Keys;
+import io.lazuli.storage.service.manage.BlobSettingsOperations;
+import io.lazuli.storage.service.manage.ChunkView;
+import io.lazuli.storage.service.manage.PartitionView.PartitionPage;
+import io.lazuli.storage.service.manage.QueueOperations.QueueMessage;
+import io.lazuli.storage.service.manage.QueueOperations.QueuePage;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -26,9 +29,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /** The JSON form of everything the API shows; the names are the API. Lists come in a fixed order. */
-final class AdminJson {
+public final class AdminJson {
 
-    static JsonObject readiness(Readiness readiness) {
+    public static JsonObject readiness(Readiness readiness) {
         JsonObject json = new JsonObject().put("ready", readiness.ready());
         if (readiness.ready()) {
             return json;
@@ -39,7 +42,7 @@ final class AdminJson {
         return json.put("reasons", new JsonArray(readiness.reasons()));
     }
 
-    static JsonObject status(CloudStatus status) {
+    public static JsonObject status(CloudStatus status) {
         return new JsonObject().put("cloud", status.cloud()).put("mode", status.mode()).put("ready", status.ready())
                 .put("nodes", array(status.nodes(), AdminJson::node))
                 .put("groups", array(status.groups(), AdminJson::group)).put("problems", new JsonArray(status.problems()));
@@ -74,11 +77,11 @@ final class AdminJson {
         }));
     }
 
-    static JsonObject deployments(List<DeploymentInfo> deployments, GatewayView gateways) {
+    public static JsonObject deployments(List<DeploymentInfo> deployments, GatewayView gateways) {
         return new JsonObject().put("deployments", array(deployments, deployment -> deployment(deployment, gateways)));
     }
 
-    static JsonObject deployment(DeploymentInfo deployment, GatewayView gateways) {
+    public static JsonObject deployment(DeploymentInfo deployment, GatewayView gateways) {
         JsonObject json = new JsonObject().put("name", deployment.name()).put("packageDigest", deployment.packageDigest())
                 .put("createdAtMillis", deployment.createdAtMillis()).put("removing", deployment.removing())
                 .put("roles", array(deployment.roles(), role -> role(deployment.name(), role, gateways)));
@@ -98,7 +101,7 @@ final class AdminJson {
         return json;
     }
 
-    static JsonObject instances(List<InstanceInfo> instances) {
+    public static JsonObject instances(List<InstanceInfo> instances) {
         return new JsonObject().put("instances", array(instances, info -> version(info)
                 .put("deployment", info.key().deployment()).put("role", info.key().role()).put("index", info.key().index())
                 .put("node", info.node().orElse(null)).put("pid", info.pid().orElse(null)).put("state", info.phase().word())
@@ -110,18 +113,18 @@ final class AdminJson {
         return info.version() == 0 ? new JsonObject() : new JsonObject().put("version", info.version());
     }
 
-    static JsonObject log(LogText log) {
+    public static JsonObject log(LogText log) {
         return new JsonObject().put("instance", log.instance().toString()).put("nextOffset", log.nextOffset()).put("text", log.text());
     }
 
-    static JsonObject queues(QueuePage page) {
+    public static JsonObject queues(QueuePage page) {
         JsonObject json = new JsonObject().put("queues", array(page.queues(), queue -> new JsonObject()
                 .put("name", queue.name()).put("approximateMessageCount", queue.approximateMessageCount())));
         page.nextMarker().ifPresent(marker -> json.put("nextMarker", marker));
         return json;
     }
 
-    static JsonObject messages(List<QueueMessage> messages) {
+    public static JsonObject messages(List<QueueMessage> messages) {
         return new JsonObject().put("messages", array(messages, AdminJson::message));
     }
 
@@ -133,7 +136,7 @@ final class AdminJson {
         return message.error().isEmpty() ? json : json.put("error", message.error());
     }
 
-    static JsonObject accounts(AccountPage page) {
+    public static JsonObject accounts(AccountPage page) {
         JsonObject json = new JsonObject().put("accounts", array(page.accounts(), AdminJson::account));
         page.nextMarker().ifPresent(marker -> json.put("nextMarker", marker));
         return json;
@@ -143,21 +146,21 @@ final class AdminJson {
         return new JsonObject().put("name", account.name()).put("createdAtMillis", account.createdAtMillis()).put("state", account.state());
     }
 
-    static JsonObject change(AccountChange change) {
+    public static JsonObject change(AccountChange change) {
         return account(change.account()).put("unconfirmedNodes", new JsonArray(List.copyOf(new TreeSet<>(change.unconfirmedNodes()))));
     }
 
-    static JsonObject keys(Keys keys) {
+    public static JsonObject keys(Keys keys) {
         JsonObject json = new JsonObject().put("name", keys.account()).put("key1", keys.key1());
         keys.key2().ifPresent(key -> json.put("key2", key));
         return json;
     }
 
-    static JsonObject blobSettings(BlobSettingsOperations.BlobSettings settings) {
+    public static JsonObject blobSettings(BlobSettingsOperations.BlobSettings settings) {
         return new JsonObject().put("versioning", settings.versioning()).put("containerRetentionDays", settings.containerRetentionDays());
     }
 
-    static JsonObject partitions(PartitionPage page) {
+    public static JsonObject partitions(PartitionPage page) {
         JsonObject json = new JsonObject().put("ranges", array(page.ranges(), range -> new JsonObject()
                 .put("account", range.account()).put("table", range.table()).put("partition", range.partition())
                 .put("low", range.low()).put("high", range.high()).put("group", range.group()).put("node", range.node().orElse(null))
@@ -167,7 +170,7 @@ final class AdminJson {
         return json;
     }
 
-    static <T> JsonArray array(List<T> items, Function<T, JsonObject> form) {
+    public static <T> JsonArray array(List<T> items, Function<T, JsonObject> form) {
         JsonArray array = new JsonArray();
         items.forEach(item -> array.add(form.apply(item)));
         return array;

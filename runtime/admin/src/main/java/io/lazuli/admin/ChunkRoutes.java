@@ -1,5 +1,6 @@
 package io.lazuli.admin;
 
+import io.lazuli.storage.service.manage.ChunkView;
 import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.CompletionStage;
 

@@ -1,5 +1,6 @@
 package io.lazuli.admin;
 
+import io.lazuli.admin.access.AdminAccess;
 import io.lazuli.kernel.Failures;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -17,18 +17,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads and checks what a request names: path, query and JSON body. Wrong input is {@link AdminException} 400. */
-final class Parameters {
+public final class Parameters {
 
     static final int MAX_MESSAGE_BYTES = 64 << 10;
     static final int MAX_OVERRIDES = 1_000;
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final Pattern QUEUE = Pattern.compile("(?=.{3,63}$)[a-z0-9]+(-[a-z0-9]+)*");
 
-    static String deployment(String name) {
+    public static String deployment(String name) {
         return name("deployment", name);
     }
 
-    static String role(String name) {
+    public static String role(String name) {
         return name("role", name);
     }
 
@@ -40,14 +40,14 @@ final class Parameters {
         return name;
     }
 
-    static String account(String name) {
+    public static String account(String name) {
         if (!AccountName.isValid(name)) {
             throw new AdminException(400, "InvalidName", "the name of an account must have 3 to 24 characters: a-z and 0-9");
         }
         return name;
     }
 
-    static String queue(String name) {
+    public static String queue(String name) {
         if (name == null || !QUEUE.matcher(name).matches()) {
             throw new AdminException(400, "InvalidName",
                     "the name of a queue must have 3 to 63 characters: a-z, 0-9 and single hyphens, none at its start or end");
@@ -56,7 +56,7 @@ final class Parameters {
     }
 
     /** The parameter's only value, or the fallback if it is not given. */
-    static String text(RoutingContext request, String name, String fallback) {
+    public static String text(RoutingContext request, String name, String fallback) {
         List<String> values = request.queryParam(name);
         if (values.size() > 1) {
             throw AdminErrors.invalid("'" + name + "' is given more than once");
@@ -64,12 +64,12 @@ final class Parameters {
         return values.isEmpty() ? fallback : values.getFirst();
     }
 
-    static long number(RoutingContext request, String name, long fallback, long min, long max) {
+    public static long number(RoutingContext request, String name, long fallback, long min, long max) {
         String text = text(request, name, Long.toString(fallback));
         return number(name, text, min, max);
     }
 
-    static long number(String name, String text, long min, long max) {
+    public static long number(String name, String text, long min, long max) {
         try {
             long number = Long.parseLong(text);
             if (number >= min && number <= max) {
@@ -82,7 +82,7 @@ final class Parameters {
     }
 
     /** The constant that the parameter names, in any letter case; empty if it is not given. */
-    static <E extends Enum<E>> Optional<E> choice(RoutingContext request, String name, Class<E> type) {
+    public static <E extends Enum<E>> Optional<E> choice(RoutingContext request, String name, Class<E> type) {
         String word = text(request, name, "").toLowerCase(Locale.ROOT);
         List<String> words = Stream.of(type.getEnumConstants()).map(value -> value.name().toLowerCase(Locale.ROOT)).toList();
         if (!word.isEmpty() && !words.contains(word)) {
@@ -91,7 +91,7 @@ final class Parameters {
         return word.isEmpty() ? Optional.empty() : Optional.of(type.getEnumConstants()[words.indexOf(word)]);
     }
 
-    static boolean bool(RoutingContext request, String name, boolean fallback) {
+    public static boolean bool(RoutingContext request, String name, boolean fallback) {
         return switch (text(request, name, Boolean.toString(fallback))) {
             case "true" -> true;
             case "false" -> false;
@@ -100,7 +100,7 @@ final class Parameters {
     }
 
     /** {@code count=role=n}, repeated. */
-    static Map<String, Integer> counts(RoutingContext request) {
+    public static Map<String, Integer> counts(RoutingContext request) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         for (String text : bounded(request.queryParam("count"))) {
             int equals = text.indexOf('=');
@@ -114,7 +114,7 @@ final class Parameters {
     }
 
     /** {@code set=role.key=value}, repeated. */
-    static Map<String, Map<String, String>> settings(RoutingContext request) {
+    public static Map<String, Map<String, String>> settings(RoutingContext request) {
         Map<String, Map<String, String>> settings = new LinkedHashMap<>();
         for (String text : bounded(request.queryParam("set"))) {
             int dot = text.indexOf('.');
@@ -129,7 +129,7 @@ final class Parameters {
     }
 
     /** {@code route=role=host/prefix}, repeated; {@code route=role=} for none. */
-    static Map<String, List<Route>> routes(RoutingContext request) {
+    public static Map<String, List<Route>> routes(RoutingContext request) {
         Map<String, List<Route>> routes = new LinkedHashMap<>();
         for (String text : bounded(request.queryParam("route"))) {
             int equals = text.indexOf('=');
@@ -148,7 +148,7 @@ final class Parameters {
         return routes;
     }
 
-    static List<String> bounded(List<String> values) {
+    public static List<String> bounded(List<String> values) {
         if (values.size() > MAX_OVERRIDES) {
             throw AdminErrors.invalid("at most " + MAX_OVERRIDES + " counts and settings can be given");
         }
@@ -156,12 +156,12 @@ final class Parameters {
     }
 
     /** The body as it came, not checked. */
-    static byte[] bytes(RoutingContext request) {
+    public static byte[] bytes(RoutingContext request) {
         Buffer body = request.body().buffer();
         return body == null ? new byte[0] : body.getBytes();
     }
 
-    static JsonObject body(RoutingContext request) {
+    public static JsonObject body(RoutingContext request) {
         Buffer body = request.body().buffer();
         try {
             if (body != null && body.length() > 0) {
@@ -174,7 +174,7 @@ final class Parameters {
     }
 
     /** {@code {"role":n,…}}. */
-    static Map<String, Integer> countsInBody(RoutingContext request) {
+    public static Map<String, Integer> countsInBody(RoutingContext request) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         for (Map.Entry<String, Object> count : body(request)) {
             if (!(count.getValue() instanceof Integer number)) {
@@ -189,7 +189,7 @@ final class Parameters {
     }
 
     /** {@code {"text":"…"}}, 1 byte to 64 KiB. */
-    static String messageText(RoutingContext request) {
+    public static String messageText(RoutingContext request) {
         if (!(body(request).getValue("text") instanceof String text)) {
             throw AdminErrors.invalid("the body should be {\"text\": \"the message\"}");
         }

@@ -3,6 +3,8 @@ package io.lazuli.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.lazuli.admin.settings.AdminSettings;
+import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.kernel.Clock;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -30,23 +32,23 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of the API over real HTTP, in front of a cloud that only writes down what it is asked. */
 @Timeout(300)
-abstract class AdminTest {
+public abstract class AdminTest {
 
-    static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    static final int MAX_PACKAGE = 100_000;
+    public static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    public static final int MAX_PACKAGE = 100_000;
     static final int MAX_BODY = 80_000;
     static final int MAX_REQUESTS = 8;
-    static final int MAX_STREAMS = MAX_REQUESTS + 1;
+    public static final int MAX_STREAMS = MAX_REQUESTS + 1;
 
     private static Vertx vertx;
 
     @TempDir
-    Path uploads;
+    public Path uploads;
 
-    final FakeCloud cloud = new FakeCloud();
-    final FakeAccounts accounts = new FakeAccounts(cloud);
+    public final FakeCloud cloud = new FakeCloud();
+    public final FakeAccounts accounts = new FakeAccounts(cloud);
     final FakeDiagnosis nodes = new FakeDiagnosis();
-    AdminApi api;
+    public AdminApi api;
 
     @BeforeAll
     static void open() {
@@ -68,7 +70,7 @@ abstract class AdminTest {
         get(vertx.close().toCompletionStage());
     }
 
-    AdminApi start(AdminSettings settings) throws Exception {
+    public AdminApi start(AdminSettings settings) throws Exception {
         return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, new ManagedCloud(cloud, cloud, cloud, accounts, accounts, accounts, null, null, null, accounts, cloud, cloud,
                 new FakePackages(), null, nodes, null),
                 new MetricsEndpoint(List.of(), () -> CompletableFuture.completedStage("up 1\n")), console()));
@@ -78,35 +80,35 @@ abstract class AdminTest {
         return new ConsoleSetup("test", "127.0.0.1", Map.of(), Map.of(), account -> List.of(), Clock.system());
     }
 
-    AdminSettings settings(Optional<String> token, long requestTimeoutMillis) {
+    public AdminSettings settings(Optional<String> token, long requestTimeoutMillis) {
         return settings(token, requestTimeoutMillis, 600_000);
     }
 
-    AdminSettings settings(Optional<String> token, long requestTimeoutMillis, long streamLifetimeMillis) {
+    public AdminSettings settings(Optional<String> token, long requestTimeoutMillis, long streamLifetimeMillis) {
         return new AdminSettings(true, token, uploads, MAX_PACKAGE, MAX_BODY, 1, MAX_REQUESTS, requestTimeoutMillis, 30_000, 60_000, 5_000,
                 MAX_STREAMS, streamLifetimeMillis);
     }
 
-    HttpResponse<String> call(String method, String path) throws Exception {
+    public HttpResponse<String> call(String method, String path) throws Exception {
         return send(method, path, BodyPublishers.noBody());
     }
 
-    HttpResponse<String> send(String method, String path, BodyPublisher body) throws Exception {
+    public HttpResponse<String> send(String method, String path, BodyPublisher body) throws Exception {
         return HTTP.send(request(path).method(method, body).build(), BodyHandlers.ofString());
     }
 
-    HttpRequest.Builder request(String path) {
+    public HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + api.port() + "/api/v1" + path)).timeout(Duration.ofSeconds(60));
     }
 
-    static void assertError(int status, String code, HttpResponse<String> response) {
+    public static void assertError(int status, String code, HttpResponse<String> response) {
         assertEquals(status, response.statusCode(), response.body());
         JsonObject error = new JsonObject(response.body()).getJsonObject("error");
         assertEquals(code, error.getString("code"));
         assertFalse(error.getString("message").isBlank());
     }
 
-    static <T> T get(CompletionStage<T> stage) throws Exception {
+    public static <T> T get(CompletionStage<T> stage) throws Exception {
         return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 }

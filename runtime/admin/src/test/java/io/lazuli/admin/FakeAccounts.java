@@ -2,6 +2,10 @@ package io.lazuli.admin;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
+import io.lazuli.storage.service.manage.AccountOperations;
+import io.lazuli.storage.service.manage.BlobSettingsOperations;
+import io.lazuli.storage.service.manage.ChunkView;
+import io.lazuli.storage.service.manage.PartitionView;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** One account, {@code shop}, with one table of one range; what it is asked goes to the list of the {@link FakeCloud}. */
-final class FakeAccounts implements AccountOperations, PartitionView, ChunkView, BlobSettingsOperations {
+public final class FakeAccounts implements AccountOperations, PartitionView, ChunkView, BlobSettingsOperations {
 
     @Override
     public CompletionStage<List<NodeChunks>> chunks() {
@@ -22,7 +26,7 @@ final class FakeAccounts implements AccountOperations, PartitionView, ChunkView,
     private static final AccountInfo SHOP = new AccountInfo("shop", 9, "active");
 
     private final FakeCloud cloud;
-    volatile String key1 = "a2V5MQ==";
+    public volatile String key1 = "a2V5MQ==";
 
     FakeAccounts(FakeCloud cloud) {
         this.cloud = cloud;

@@ -1,5 +1,7 @@
 package io.lazuli.admin;
 
+import io.lazuli.cluster.CloudView;
+import io.lazuli.cluster.NodeOperations;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
@@ -8,6 +10,7 @@ import io.lazuli.fabric.api.RestoreService;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.gateway.feed.CloudRequestLog;
+import io.lazuli.gateway.routes.GatewayView;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.FilledDisk;
 import io.lazuli.host.InstanceKey;
@@ -15,6 +18,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.storage.service.manage.QueueOperations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
@@ -31,16 +35,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A cloud of one deployment, {@code words}, and one queue, {@code lines}; it writes down what it is asked to do. */
-final class FakeCloud implements CloudView, FabricService, QueueOperations, NodeOperations, GatewayView {
+public final class FakeCloud implements CloudView, FabricService, QueueOperations, NodeOperations, GatewayView {
 
     static final DeploymentInfo WORDS =
             new DeploymentInfo("words", "ab12", 1_700_000_000_000L, false, List.of(new RoleInfo("counter", RoleKind.WORKER, 3, 2)));
 
-    final List<String> calls = new CopyOnWriteArrayList<>();
+    public final List<String> calls = new CopyOnWriteArrayList<>();
     volatile boolean ready = true;
-    volatile CompletionStage<?> block;
-    volatile RuntimeException failure;
-    volatile Path uploaded;
+    public volatile CompletionStage<?> block;
+    public volatile RuntimeException failure;
+    public volatile Path uploaded;
 
     @Override
     public CompletionStage<Readiness> readiness() {

@@ -1,5 +1,7 @@
 package io.lazuli.admin;
 
+import io.lazuli.monitor.diagnosis.DiagnosisOperations;
+import io.lazuli.monitor.load.RequestTally;
 import io.vertx.core.json.JsonObject;
 import java.util.Collections;
 import java.util.Map;

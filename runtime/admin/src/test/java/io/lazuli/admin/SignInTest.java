@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.admin.access.Sessions;
+import io.lazuli.admin.access.SignInAttempts;
+import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.kernel.ManualClock;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest;

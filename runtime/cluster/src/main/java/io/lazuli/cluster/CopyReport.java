@@ -1,8 +1,8 @@
 package io.lazuli.cluster;
 
-import io.lazuli.admin.CloudView.GroupStatus;
-import io.lazuli.admin.CloudView.NodeStatus;
-import io.lazuli.admin.CloudView.ReplicaStatus;
+import io.lazuli.cluster.CloudView.GroupStatus;
+import io.lazuli.cluster.CloudView.NodeStatus;
+import io.lazuli.cluster.CloudView.ReplicaStatus;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.storage.store.StoreStatus;
 import java.util.ArrayList;

@@ -1,10 +1,8 @@
 package io.lazuli.cluster;
 
 import io.lazuli.admin.AdminException;
-import io.lazuli.admin.CloudView;
-import io.lazuli.admin.CloudView.CloudStatus;
-import io.lazuli.admin.CloudView.NodeStatus;
-import io.lazuli.admin.NodeOperations;
+import io.lazuli.cluster.CloudView.CloudStatus;
+import io.lazuli.cluster.CloudView.NodeStatus;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.config.MovedAddresses;

@@ -1,6 +1,5 @@
 package io.lazuli.cluster;
 
-import io.lazuli.admin.CloudView;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -3,9 +3,9 @@ package io.lazuli.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.admin.CloudView.GroupStatus;
-import io.lazuli.admin.CloudView.NodeStatus;
-import io.lazuli.admin.CloudView.ReplicaStatus;
+import io.lazuli.cluster.CloudView.GroupStatus;
+import io.lazuli.cluster.CloudView.NodeStatus;
+import io.lazuli.cluster.CloudView.ReplicaStatus;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

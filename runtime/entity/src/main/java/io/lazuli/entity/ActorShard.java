@@ -1,6 +1,5 @@
 package io.lazuli.entity;
 
-import io.lazuli.admin.EntityOperations;
 import io.lazuli.kernel.Clock;
 import io.lazuli.role.EntityException.Reason;
 import io.lazuli.support.entity.Call;

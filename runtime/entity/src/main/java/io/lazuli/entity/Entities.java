@@ -1,6 +1,5 @@
 package io.lazuli.entity;
 
-import io.lazuli.admin.EntityOperations;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.state.ActorJournals;
 import io.lazuli.fabric.state.RoleState;

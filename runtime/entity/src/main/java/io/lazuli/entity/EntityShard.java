@@ -1,7 +1,6 @@
 package io.lazuli.entity;
 
-import io.lazuli.admin.EntityOperations;
-import io.lazuli.admin.EntityOperations.LiveKey;
+import io.lazuli.entity.EntityOperations.LiveKey;
 import io.lazuli.host.EntityOptions;
 import io.lazuli.kernel.Clock;
 import io.lazuli.role.EntityException.Reason;

@@ -1,6 +1,5 @@
 package io.lazuli.entity;
 
-import io.lazuli.admin.EntityOperations;
 import io.lazuli.kernel.wire.WireCatalog;
 import io.lazuli.role.EntityException;
 import io.lazuli.support.link.Reply;

@@ -1,7 +1,6 @@
 package io.lazuli.entity;
 
-import io.lazuli.admin.EntityOperations;
-import io.lazuli.admin.EntityOperations.LiveKey;
+import io.lazuli.entity.EntityOperations.LiveKey;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.UpdateService;

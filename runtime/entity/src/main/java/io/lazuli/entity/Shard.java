@@ -1,6 +1,5 @@
 package io.lazuli.entity;
 
-import io.lazuli.admin.EntityOperations;
 import io.lazuli.support.entity.Call;
 
 /** The work of a shard that serves. Used by the thread of its {@link ShardActor} alone. */

@@ -1,6 +1,5 @@
 package io.lazuli.entity;
 
-import io.lazuli.admin.EntityOperations;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.Bounceable;

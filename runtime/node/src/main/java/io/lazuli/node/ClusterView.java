@@ -1,6 +1,6 @@
 package io.lazuli.node;
 
-import io.lazuli.admin.CloudView;
+import io.lazuli.cluster.CloudView;
 import io.lazuli.cluster.CopyReport;
 import io.lazuli.cluster.MemberMemory;
 import io.lazuli.cluster.Roster;

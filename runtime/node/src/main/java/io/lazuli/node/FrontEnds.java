@@ -2,10 +2,10 @@ package io.lazuli.node;
 
 import com.typesafe.config.Config;
 import io.lazuli.admin.AdminApi;
-import io.lazuli.admin.AdminSettings;
-import io.lazuli.admin.ConsoleSetup;
 import io.lazuli.admin.ManagedCloud;
 import io.lazuli.admin.MetricsEndpoint;
+import io.lazuli.admin.settings.AdminSettings;
+import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.security.AccountKeys;

@@ -1,7 +1,6 @@
 package io.lazuli.node;
 
 import com.typesafe.config.Config;
-import io.lazuli.admin.GatewayView;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.GatewayPlace;
 import io.lazuli.gateway.GatewaySettings;
@@ -10,6 +9,7 @@ import io.lazuli.gateway.TrafficListener;
 import io.lazuli.gateway.feed.CloudRequestLog;
 import io.lazuli.gateway.feed.EdgeState;
 import io.lazuli.gateway.feed.GatewayFeed;
+import io.lazuli.gateway.routes.GatewayView;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;

@@ -1,7 +1,6 @@
 package io.lazuli.monitor.diagnosis;
 
 import io.lazuli.admin.AdminException;
-import io.lazuli.admin.DiagnosisOperations;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatRange;

@@ -2,7 +2,6 @@ package io.lazuli.monitor.diagnosis;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
-import io.lazuli.admin.LoadCounters;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.MemberFacts;
@@ -12,6 +11,7 @@ import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DiskProbe;
 import io.lazuli.kernel.files.LogFiles;
+import io.lazuli.monitor.load.LoadCounters;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.lazuli.monitor.events;
 
-import static io.lazuli.admin.EventLog.Severity.ERROR;
-import static io.lazuli.admin.EventLog.Severity.INFO;
-import static io.lazuli.admin.EventLog.Severity.WARNING;
+import static io.lazuli.monitor.events.EventLog.Severity.ERROR;
+import static io.lazuli.monitor.events.EventLog.Severity.INFO;
+import static io.lazuli.monitor.events.EventLog.Severity.WARNING;
 
-import io.lazuli.admin.EventLog.Event;
-import io.lazuli.admin.EventLog.Kind;
-import io.lazuli.admin.EventLog.Severity;
 import io.lazuli.fabric.api.HistoryEntry.Outcome;
+import io.lazuli.monitor.events.EventLog.Event;
+import io.lazuli.monitor.events.EventLog.Kind;
+import io.lazuli.monitor.events.EventLog.Severity;
 import io.lazuli.monitor.events.Picture.Deployment;
 import io.lazuli.monitor.events.Picture.Failure;
 import io.lazuli.monitor.events.Picture.Node;

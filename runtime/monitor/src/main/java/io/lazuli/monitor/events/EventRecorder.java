@@ -1,6 +1,6 @@
 package io.lazuli.monitor.events;
 
-import io.lazuli.admin.CloudView.NodeStatus;
+import io.lazuli.cluster.CloudView.NodeStatus;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.kernel.Clock;

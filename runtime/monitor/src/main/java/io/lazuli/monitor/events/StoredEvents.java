@@ -3,7 +3,6 @@ package io.lazuli.monitor.events;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.admin.AdminException;
-import io.lazuli.admin.EventLog;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;

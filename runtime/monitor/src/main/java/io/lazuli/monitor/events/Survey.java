@@ -1,6 +1,6 @@
 package io.lazuli.monitor.events;
 
-import io.lazuli.admin.CloudView.NodeStatus;
+import io.lazuli.cluster.CloudView.NodeStatus;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricService.InstancePhase;

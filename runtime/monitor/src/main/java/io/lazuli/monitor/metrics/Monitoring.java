@@ -1,7 +1,6 @@
 package io.lazuli.monitor.metrics;
 
 import com.typesafe.config.Config;
-import io.lazuli.admin.LoadCounters;
 import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.gateway.RequestObserver;
 import io.lazuli.host.NodeAgentProtocol;
@@ -11,6 +10,7 @@ import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.monitor.load.LoadCounters;
 import io.lazuli.storage.chunk.node.ChunkNode;
 import io.lazuli.storage.protocol.http.RequestListener;
 import io.lazuli.storage.store.RowStore;

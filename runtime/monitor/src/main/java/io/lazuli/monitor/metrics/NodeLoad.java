@@ -1,6 +1,6 @@
 package io.lazuli.monitor.metrics;
 
-import io.lazuli.admin.LoadCounters;
+import io.lazuli.monitor.load.LoadCounters;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;

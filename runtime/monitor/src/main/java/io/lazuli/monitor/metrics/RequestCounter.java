@@ -1,6 +1,6 @@
 package io.lazuli.monitor.metrics;
 
-import io.lazuli.admin.RequestTally;
+import io.lazuli.monitor.load.RequestTally;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;

@@ -2,8 +2,7 @@ package io.lazuli.monitor.events;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.admin.CloudView.NodeStatus;
-import io.lazuli.admin.EventLog.Event;
+import io.lazuli.cluster.CloudView.NodeStatus;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricService.InstancePhase;
@@ -12,6 +11,7 @@ import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.HistoryEntry.Outcome;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
+import io.lazuli.monitor.events.EventLog.Event;
 import io.lazuli.monitor.events.Picture.FailedRun;
 import io.lazuli.monitor.events.Picture.Past;
 import io.lazuli.monitor.events.Picture.Version;

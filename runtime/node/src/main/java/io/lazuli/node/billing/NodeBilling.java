@@ -2,7 +2,6 @@ package io.lazuli.node.billing;
 
 import com.typesafe.config.Config;
 import io.lazuli.admin.AdminException;
-import io.lazuli.admin.BillingOperations;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
@@ -13,6 +12,7 @@ import io.lazuli.meter.MeterException;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.budget.BudgetWatch;
 import io.lazuli.meter.budget.Budgets;
+import io.lazuli.meter.routes.BillingOperations;
 import io.lazuli.service.documents.DocumentException;
 import io.lazuli.service.documents.Documents;
 import io.lazuli.storage.store.StoreUnavailableException;

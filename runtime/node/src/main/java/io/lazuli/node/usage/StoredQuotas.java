@@ -1,9 +1,9 @@
 package io.lazuli.node.usage;
 
 import io.lazuli.admin.AdminException;
-import io.lazuli.admin.QuotaOperations;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.Turns;
+import io.lazuli.meter.routes.QuotaOperations;
 import io.lazuli.storage.partition.writer.UsageCounter;
 import io.lazuli.storage.store.FencedException;
 import io.lazuli.storage.store.ReadPoint;

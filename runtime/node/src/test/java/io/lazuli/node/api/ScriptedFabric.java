@@ -1,7 +1,6 @@
 package io.lazuli.node.api;
 
-import io.lazuli.admin.EntityOperations;
-import io.lazuli.admin.GatewayView;
+import io.lazuli.entity.EntityOperations;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
@@ -20,6 +19,7 @@ import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.gateway.LoggedRequest;
 import io.lazuli.gateway.feed.CloudRequestLog;
+import io.lazuli.gateway.routes.GatewayView;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.JobOptions;

@@ -1,12 +1,12 @@
 package io.lazuli.node.api;
 
-import io.lazuli.admin.BillingOperations;
-import io.lazuli.admin.QuotaOperations;
 import io.lazuli.kernel.Clock;
 import io.lazuli.meter.HourlyUsage;
 import io.lazuli.meter.UsageRow;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.budget.Budgets;
+import io.lazuli.meter.routes.BillingOperations;
+import io.lazuli.meter.routes.QuotaOperations;
 import io.lazuli.service.documents.Documents;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;

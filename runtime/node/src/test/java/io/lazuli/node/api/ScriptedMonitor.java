@@ -1,13 +1,13 @@
 package io.lazuli.node.api;
 
 import io.lazuli.admin.AdminException;
-import io.lazuli.admin.CloudView;
-import io.lazuli.admin.CloudView.GroupStatus;
-import io.lazuli.admin.CloudView.NodeStatus;
-import io.lazuli.admin.CloudView.Readiness;
-import io.lazuli.admin.DiagnosisOperations;
-import io.lazuli.admin.EventLog;
-import io.lazuli.admin.NodeOperations;
+import io.lazuli.cluster.CloudView;
+import io.lazuli.cluster.CloudView.GroupStatus;
+import io.lazuli.cluster.CloudView.NodeStatus;
+import io.lazuli.cluster.CloudView.Readiness;
+import io.lazuli.cluster.NodeOperations;
+import io.lazuli.monitor.diagnosis.DiagnosisOperations;
+import io.lazuli.monitor.events.EventLog;
 import io.lazuli.node.api.Script.Reply;
 import java.util.Iterator;
 import java.util.List;

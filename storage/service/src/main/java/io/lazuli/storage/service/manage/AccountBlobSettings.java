@@ -1,7 +1,6 @@
 package io.lazuli.storage.service.manage;
 
 import io.lazuli.admin.AdminException;
-import io.lazuli.admin.BlobSettingsOperations;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.storage.partition.blob.BlobService;

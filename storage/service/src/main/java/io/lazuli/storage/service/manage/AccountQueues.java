@@ -1,6 +1,5 @@
 package io.lazuli.storage.service.manage;
 
-import io.lazuli.admin.QueueOperations;
 import io.lazuli.kernel.Failures;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.queue.QueueService;

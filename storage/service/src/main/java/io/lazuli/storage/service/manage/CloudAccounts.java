@@ -1,6 +1,5 @@
 package io.lazuli.storage.service.manage;
 
-import io.lazuli.admin.AccountOperations;
 import io.lazuli.admin.AdminException;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountKeyCache;

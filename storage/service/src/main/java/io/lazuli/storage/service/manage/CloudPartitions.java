@@ -1,9 +1,6 @@
 package io.lazuli.storage.service.manage;
 
-import io.lazuli.admin.AccountOperations;
-import io.lazuli.admin.AccountOperations.AccountPage;
 import io.lazuli.admin.AdminException;
-import io.lazuli.admin.PartitionView;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.storage.model.PartitionId;
@@ -19,6 +16,7 @@ import io.lazuli.storage.partition.range.RangeRows;
 import io.lazuli.storage.partition.range.RangeSize;
 import io.lazuli.storage.partition.table.TableService.RangeInfo;
 import io.lazuli.storage.partition.table.TableService.TableListing;
+import io.lazuli.storage.service.manage.AccountOperations.AccountPage;
 import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowStore;

@@ -1,6 +1,5 @@
 package io.lazuli.storage.service.manage;
 
-import io.lazuli.admin.ChunkView;
 import io.lazuli.storage.chunk.ChunkNodeStatus;
 import io.lazuli.storage.chunk.ChunkUpkeep;
 import io.lazuli.storage.chunk.LocalStatus;

@@ -1,0 +1,126 @@
+package io.lazuli.admin.access;
+
+import io.lazuli.admin.AdminException;
+import io.lazuli.admin.settings.AdminSettings;
+import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.kernel.SettingsException;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.HostAndPort;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Optional;
+
+/**
+ * Who may use the API. With a token: whoever has it, and the console with a session. Without: programs on this machine, so
+ * the API is bound to loopback alone. What a web page of somebody else makes a browser send is refused in both cases.
+ */
+public final class AdminAccess {
+
+    private static final String BEARER = "Bearer ";
+
+    private final Optional<String> token;
+    private final Optional<Sessions> sessions;
+
+    /** Without sessions. */
+    public AdminAccess(Optional<String> token) {
+        this.token = token;
+        this.sessions = Optional.empty();
+    }
+
+    public AdminAccess(Optional<String> token, ConsoleSetup console) {
+        this.token = token;
+        this.sessions = token.map(secret -> new Sessions(secret, console.cloudName(), console.clock()));
+    }
+
+    /** @throws SettingsException if the API must not be bound to this host with these settings */
+    public static void checkBinding(AdminSettings settings, String host) {
+        if (isLoopback(host)) {
+            return;
+        }
+        if (settings.development()) {
+            throw new SettingsException("lazuli.node.host",
+                    "in development mode the management API is bound to a loopback address only, not to '" + host + "'");
+        }
+        if (settings.token().isEmpty()) {
+            throw new SettingsException("lazuli.admin.token",
+                    "must be set, since the management API is bound to '" + host + "', which other machines can reach");
+        }
+    }
+
+    private static boolean isLoopback(String host) {
+        try {
+            return InetAddress.getByName(host).isLoopbackAddress();
+        } catch (UnknownHostException e) {
+            throw new SettingsException("lazuli.node.host", "'" + host + "' is no address of this machine");
+        }
+    }
+
+    /** @throws AdminException 401 or 403 if this request is not for us */
+    public void check(HttpServerRequest request) {
+        if (hasToken(request)) {
+            return;
+        }
+        if (token.isPresent() && !hasSession(request)) {
+            throw new AdminException(401, "Unauthorized", "the cloud needs the token that lazuli.admin.token of its nodes"
+                    + " names: give it with --token, or as the header 'Authorization: Bearer TOKEN'");
+        }
+        checkOrigin(request);
+        if (token.isPresent() && !request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+            ConsoleOrigin.require(request);
+        }
+    }
+
+    /** @throws AdminException 403 if there is a sign that a page of another origin has caused this request */
+    public void checkOrigin(HttpServerRequest request) {
+        checkHost(request);
+        ConsoleOrigin.refuseOtherSites(request);
+        if (token.isPresent() && request.headers().contains(HttpHeaders.ORIGIN)) {
+            ConsoleOrigin.require(request);
+        }
+    }
+
+    /** Empty if there is no sign-in. */
+    Optional<Sessions> sessions() {
+        return sessions;
+    }
+
+    boolean hasSession(HttpServerRequest request) {
+        return sessions.isPresent() && sessions.get().isSignedIn(request.headers().getAll(HttpHeaders.COOKIE));
+    }
+
+    boolean hasToken(HttpServerRequest request) {
+        String given = Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION)).orElse("");
+        return given.regionMatches(true, 0, BEARER, 0, BEARER.length()) && isToken(given.substring(BEARER.length()));
+    }
+
+    boolean isToken(String given) {
+        return token.isPresent() && same(given.strip(), token.get());
+    }
+
+    /** @throws AdminException 403 if there is no token and the request is not from this machine's own pages or programs */
+    public void checkHost(HttpServerRequest request) {
+        if (token.isPresent()) {
+            return;
+        }
+        HostAndPort authority = request.authority();
+        String origin = request.getHeader(HttpHeaders.ORIGIN);
+        boolean foreign = origin != null && (authority == null || !origin.equals(request.scheme() + "://" + authority));
+        if (foreign || authority == null || !isLocalName(authority.host())) {
+            throw new AdminException(403, "Forbidden",
+                    "the management API answers only programs on its own machine until lazuli.admin.token is set on the nodes");
+        }
+    }
+
+    private static boolean isLocalName(String host) {
+        return host.equals("localhost") || host.endsWith(".localhost") || host.equals("[::1]") || host.equals("::1")
+                || host.matches("127(\\.[0-9]{1,3}){3}");
+    }
+
+    private static boolean same(String given, String expected) {
+        return MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
+    }
+}

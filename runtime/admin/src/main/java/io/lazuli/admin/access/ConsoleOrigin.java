@@ -1,0 +1,66 @@
+package io.lazuli.admin.access;
+
+import io.lazuli.admin.AdminErrors;
+import io.lazuli.admin.AdminException;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.HostAndPort;
+import java.util.Locale;
+
+/**
+ * The address at which a browser has reached the console: {@code Host}, or what a proxy says in {@code X-Forwarded-Host} and
+ * {@code X-Forwarded-Proto}. These need no list of trusted proxies. A page of another origin cannot send them without a
+ * preflight, which is never granted, and any other client could as well choose its {@code Origin}.
+ *
+ * @param host in lower case; an IPv6 address has its brackets
+ */
+public record ConsoleOrigin(boolean https, String host, int port, boolean proxied) {
+
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+
+    /** @throws AdminException 400 if the request names no host */
+    public static ConsoleOrigin of(HttpServerRequest request) {
+        String scheme = first(request, "X-Forwarded-Proto");
+        String forwardedHost = first(request, "X-Forwarded-Host");
+        HostAndPort authority = forwardedHost.isEmpty() ? request.authority() : HostAndPort.parseAuthority(forwardedHost, -1);
+        if (authority == null) {
+            throw AdminErrors.invalid("the request has no valid Host or X-Forwarded-Host");
+        }
+        boolean https = scheme.equalsIgnoreCase("https");
+        int port = authority.port() > 0 ? authority.port() : defaultPort(https);
+        boolean proxied = !scheme.isEmpty() || !forwardedHost.isEmpty();
+        return new ConsoleOrigin(https, authority.host().toLowerCase(Locale.ROOT), port, proxied);
+    }
+
+    /** Proxies append, so the first entry is what the browser asked for. */
+    private static String first(HttpServerRequest request, String header) {
+        return request.getHeader(header) instanceof String list ? list.split(",", -1)[0].strip() : "";
+    }
+
+    private static int defaultPort(boolean https) {
+        return https ? HTTPS_PORT : HTTP_PORT;
+    }
+
+    /** As browsers write it in {@code Origin}. */
+    String text() {
+        return (https ? "https://" : "http://") + host + (port == defaultPort(https) ? "" : ":" + port);
+    }
+
+    /** @throws AdminException 403 unless the request has exactly the console's own {@code Origin} */
+    static void require(HttpServerRequest request) {
+        String own = of(request).text();
+        if (!own.equals(request.getHeader(HttpHeaders.ORIGIN))) {
+            throw new AdminException(403, "Forbidden", "only the console at " + own + " may send this request; a proxy in front"
+                    + " of it must pass on Host with its port, and set X-Forwarded-Proto");
+        }
+    }
+
+    /** @throws AdminException 403 if the browser says that a page of another origin has caused the request */
+    static void refuseOtherSites(HttpServerRequest request) {
+        String site = request.getHeader("Sec-Fetch-Site");
+        if (site != null && !site.equals("same-origin") && !site.equals("none")) {
+            throw new AdminException(403, "Forbidden", "the management API does not answer pages of other origins");
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.lazuli.admin.access;
+
+import io.lazuli.admin.AdminErrors;
+import io.lazuli.admin.AdminException;
+import io.lazuli.admin.Answer;
+import io.lazuli.admin.Parameters;
+import io.lazuli.kernel.Clock;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Signing in to the console and out of it. These routes are open to clients without a token. For one event loop. */
+public final class SessionRoutes {
+
+    public static final int MAX_BODY_BYTES = 16 << 10;
+
+    private final AdminAccess access;
+    private final Clock clock;
+    private final SignInAttempts attempts = new SignInAttempts();
+
+    public SessionRoutes(AdminAccess access, Clock clock) {
+        this.access = access;
+        this.clock = clock;
+    }
+
+    public CompletionStage<Answer> show(RoutingContext context) {
+        return state(access.sessions().isEmpty() || access.hasToken(context.request()) || access.hasSession(context.request()));
+    }
+
+    public CompletionStage<Answer> signIn(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        if (access.sessions().isEmpty()) {
+            return state(true);
+        }
+        if (!(Parameters.body(context).getValue("token") instanceof String token)) {
+            throw AdminErrors.invalid("the body should be {\"token\": \"the admin token\"}");
+        }
+        String client = request.remoteAddress().hostAddress();
+        if (!attempts.allows(client, clock.nanos())) {
+            context.response().putHeader(HttpHeaders.RETRY_AFTER, Integer.toString(SignInAttempts.INTERVAL_SECONDS));
+            throw new AdminException(429, "TooManySignIns",
+                    "too many sign-ins have failed; try again in " + SignInAttempts.INTERVAL_SECONDS + " seconds");
+        }
+        if (!access.isToken(token)) {
+            attempts.failed(client, clock.nanos());
+            throw new AdminException(401, "Unauthorized", "this is not the token that lazuli.admin.token of the nodes names");
+        }
+        boolean https = ConsoleOrigin.of(request).https();
+        context.response().putHeader(HttpHeaders.SET_COOKIE, access.sessions().orElseThrow().begin(https));
+        return state(true);
+    }
+
+    /** The cookie's name is derived from the token, so only who has a session is told it. */
+    public CompletionStage<Answer> signOut(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        if (access.hasSession(request)) {
+            ConsoleOrigin.require(request);
+            boolean https = ConsoleOrigin.of(request).https();
+            context.response().putHeader(HttpHeaders.SET_COOKIE, access.sessions().orElseThrow().end(https));
+        }
+        return state(access.sessions().isEmpty());
+    }
+
+    private CompletionStage<Answer> state(boolean signedIn) {
+        return CompletableFuture.completedStage(
+                Answer.ok(new JsonObject().put("signInRequired", access.sessions().isPresent()).put("signedIn", signedIn)));
+    }
+}

@@ -1,0 +1,99 @@
+package io.lazuli.admin.access;
+
+import io.lazuli.gateway.http.ConsoleCookie;
+import io.lazuli.kernel.Clock;
+import io.lazuli.security.SigningKey;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The console's session cookie: its end, signed with a key that is derived from the admin token and the cloud's name. Nothing
+ * is stored, so it is valid on every node and after a restart, and void once the token changes. The cookie's name is derived
+ * in the same way, so clouds on one host keep their cookies apart.
+ */
+public final class Sessions {
+
+    public static final long LIFETIME_MILLIS = TimeUnit.HOURS.toMillis(12);
+
+    private static final long MAX_SKEW_MILLIS = TimeUnit.MINUTES.toMillis(15);
+    private static final int NAME_BYTES = 6;
+    private static final Pattern VALUE = Pattern.compile("([0-9]{1,18})\\.([0-9a-f]{64})");
+
+    private final String token;
+    private final String cloudName;
+    private final Clock clock;
+    private SigningKey key;
+    private String name;
+
+    /** For one event loop. */
+    Sessions(String token, String cloudName, Clock clock) {
+        this.token = token;
+        this.cloudName = cloudName;
+        this.clock = clock;
+    }
+
+    /** The {@code Set-Cookie} that begins a session. */
+    String begin(boolean secure) {
+        String endMillis = Long.toString(clock.epochMillis() + LIFETIME_MILLIS);
+        String signature = HexFormat.of().formatHex(key().sign("session " + endMillis));
+        return setCookie(endMillis + "." + signature, TimeUnit.MILLISECONDS.toSeconds(LIFETIME_MILLIS), secure);
+    }
+
+    /** The {@code Set-Cookie} that makes a browser forget its session. */
+    String end(boolean secure) {
+        return setCookie("", 0, secure);
+    }
+
+    /** One valid cookie is enough: pages on other ports of the host can add more of the same name. */
+    boolean isSignedIn(List<String> cookieHeaders) {
+        return values(cookieHeaders).anyMatch(this::isValid);
+    }
+
+    private Stream<String> values(List<String> cookieHeaders) {
+        return cookieHeaders.stream().flatMap(header -> Arrays.stream(header.split(";"))).map(String::strip)
+                .filter(cookie -> cookie.startsWith(name() + "=")).map(cookie -> cookie.substring(name().length() + 1));
+    }
+
+    private boolean isValid(String value) {
+        Matcher parts = VALUE.matcher(value);
+        if (!parts.matches()) {
+            return false;
+        }
+        long leftMillis = Long.parseLong(parts.group(1)) - clock.epochMillis();
+        return leftMillis > 0 && leftMillis <= LIFETIME_MILLIS + MAX_SKEW_MILLIS
+                && key().matches("session " + parts.group(1), HexFormat.of().parseHex(parts.group(2)));
+    }
+
+    private String setCookie(String value, long maxAgeSeconds, boolean secure) {
+        return name() + "=" + value + "; Max-Age=" + maxAgeSeconds + "; Path=/api/v1; HttpOnly; SameSite=Strict"
+                + (secure ? "; Secure" : "");
+    }
+
+    private String name() {
+        if (name == null) {
+            name = ConsoleCookie.PREFIX + HexFormat.of().formatHex(key().sign("name"), 0, NAME_BYTES);
+        }
+        return name;
+    }
+
+    /** Made at its first use, so that a node's start does not wait for it. */
+    private SigningKey key() {
+        if (key == null) {
+            byte[] secret = ("console of " + cloudName + "\n" + token).getBytes(StandardCharsets.UTF_8);
+            try {
+                key = new SigningKey(MessageDigest.getInstance("SHA-256").digest(secret));
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException("SHA-256 belongs to every JDK", e);
+            }
+        }
+        return key;
+    }
+}

@@ -1,0 +1,47 @@
+package io.lazuli.monitor.events;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+
+/** What has happened in the cloud; the node module provides it. Stages fail with {@link AdminException}. */
+public interface EventLog {
+
+    /** The newest events that pass the filter and have an id of at most {@code fromId}. */
+    CompletionStage<EventPage> read(Filter filter, long fromId, int maxResults);
+
+    /** What an event is about. The names are stored. */
+    enum Kind { NODE, WARNING, DEPLOYMENT, INSTANCE, JOB, ACCOUNT, LOG }
+
+    /** In ascending order. The names are stored. */
+    enum Severity { INFO, WARNING, ERROR }
+
+    /**
+     * @param action what has happened, as a word for programs, such as {@code joined} or {@code rolled-back}
+     * @param subject the node, deployment or account; empty if it is about the whole cloud
+     * @param message a sentence for people
+     */
+    record Event(long atMillis, Severity severity, Kind kind, String action, String subject, String message) {}
+
+    /** @param id counts the events of the cloud from 1 */
+    record Entry(long id, Event event) {}
+
+    /** @param entries the newest first */
+    record EventPage(List<Entry> entries, OptionalLong nextId) {}
+
+    /**
+     * @param severity the lowest that passes
+     * @param subject empty for any
+     * @param text a part of the message, in any letter case
+     */
+    record Filter(Optional<Kind> kind, Severity severity, String subject, String text) {
+
+        public boolean passes(Event event) {
+            return kind.orElse(event.kind()) == event.kind() && event.severity().compareTo(severity) >= 0
+                    && (subject.isEmpty() || subject.equals(event.subject()))
+                    && event.message().toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT));
+        }
+    }
+}
