@@ -9,17 +9,12 @@
   </parent>
   <artifactId>lazuli-admin</artifactId>
   <name>Lazuli admin</name>
-  <description>The management REST API.</description>
+  <description>The server of the management API: routing, limits, access, sign-in, storage proxy, uploads and live streams.</description>
 
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fabric</artifactId></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-meter</artifactId></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-backup</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-console</artifactId></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-web</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

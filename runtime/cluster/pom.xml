@@ -13,9 +13,9 @@
 
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-admin</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-partition</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -1,6 +1,8 @@
 package io.lazuli.admin;
 
 import io.lazuli.admin.access.AdminAccess;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.server.ServerApi;
 import io.lazuli.kernel.Failures;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -19,8 +21,7 @@ import java.util.function.Supplier;
 /** Answers {@code /metrics}, beside the management API or on a port of its own. */
 public final class MetricsEndpoint implements Handler<HttpServerRequest> {
 
-    static final String PATH = "/metrics";
-
+    private static final String PATH = ServerApi.METRICS.path();
     private static final int MAX_SCRAPES = 8;
     private static final int IDLE_TIMEOUT_SECONDS = 120;
 
@@ -70,9 +71,9 @@ public final class MetricsEndpoint implements Handler<HttpServerRequest> {
 
     private static boolean allows(AdminAccess access, HttpServerRequest request) {
         try {
-            access.check(request);
+            access.check(request, ServerApi.METRICS.permission());
             return true;
-        } catch (AdminException refused) {
+        } catch (ApiException refused) {
             return false;
         }
     }

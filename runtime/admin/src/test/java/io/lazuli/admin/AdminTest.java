@@ -32,23 +32,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of the API over real HTTP, in front of a cloud that only writes down what it is asked. */
 @Timeout(300)
-public abstract class AdminTest {
+abstract class AdminTest {
 
-    public static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    public static final int MAX_PACKAGE = 100_000;
+    static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    static final int MAX_PACKAGE = 100_000;
     static final int MAX_BODY = 80_000;
     static final int MAX_REQUESTS = 8;
-    public static final int MAX_STREAMS = MAX_REQUESTS + 1;
+    static final int MAX_STREAMS = MAX_REQUESTS + 1;
 
     private static Vertx vertx;
 
     @TempDir
     public Path uploads;
 
-    public final FakeCloud cloud = new FakeCloud();
-    public final FakeAccounts accounts = new FakeAccounts(cloud);
-    final FakeDiagnosis nodes = new FakeDiagnosis();
-    public AdminApi api;
+    final FakeCloud cloud = new FakeCloud();
+    AdminApi api;
 
     @BeforeAll
     static void open() {
@@ -70,9 +68,8 @@ public abstract class AdminTest {
         get(vertx.close().toCompletionStage());
     }
 
-    public AdminApi start(AdminSettings settings) throws Exception {
-        return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, new ManagedCloud(cloud, cloud, cloud, accounts, accounts, accounts, null, null, null, accounts, cloud, cloud,
-                new FakePackages(), null, nodes, null),
+    AdminApi start(AdminSettings settings) throws Exception {
+        return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, cloud.routes(),
                 new MetricsEndpoint(List.of(), () -> CompletableFuture.completedStage("up 1\n")), console()));
     }
 
@@ -80,35 +77,35 @@ public abstract class AdminTest {
         return new ConsoleSetup("test", "127.0.0.1", Map.of(), Map.of(), account -> List.of(), Clock.system());
     }
 
-    public AdminSettings settings(Optional<String> token, long requestTimeoutMillis) {
+    AdminSettings settings(Optional<String> token, long requestTimeoutMillis) {
         return settings(token, requestTimeoutMillis, 600_000);
     }
 
-    public AdminSettings settings(Optional<String> token, long requestTimeoutMillis, long streamLifetimeMillis) {
+    AdminSettings settings(Optional<String> token, long requestTimeoutMillis, long streamLifetimeMillis) {
         return new AdminSettings(true, token, uploads, MAX_PACKAGE, MAX_BODY, 1, MAX_REQUESTS, requestTimeoutMillis, 30_000, 60_000, 5_000,
                 MAX_STREAMS, streamLifetimeMillis);
     }
 
-    public HttpResponse<String> call(String method, String path) throws Exception {
+    HttpResponse<String> call(String method, String path) throws Exception {
         return send(method, path, BodyPublishers.noBody());
     }
 
-    public HttpResponse<String> send(String method, String path, BodyPublisher body) throws Exception {
+    HttpResponse<String> send(String method, String path, BodyPublisher body) throws Exception {
         return HTTP.send(request(path).method(method, body).build(), BodyHandlers.ofString());
     }
 
-    public HttpRequest.Builder request(String path) {
+    HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + api.port() + "/api/v1" + path)).timeout(Duration.ofSeconds(60));
     }
 
-    public static void assertError(int status, String code, HttpResponse<String> response) {
+    static void assertError(int status, String code, HttpResponse<String> response) {
         assertEquals(status, response.statusCode(), response.body());
         JsonObject error = new JsonObject(response.body()).getJsonObject("error");
         assertEquals(code, error.getString("code"));
         assertFalse(error.getString("message").isBlank());
     }
 
-    public static <T> T get(CompletionStage<T> stage) throws Exception {
+    static <T> T get(CompletionStage<T> stage) throws Exception {
         return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
 }

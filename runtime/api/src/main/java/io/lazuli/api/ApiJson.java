@@ -73,6 +73,11 @@ public final class ApiJson {
         }
     }
 
+    /** @throws UncheckedIOException if the text is no JSON */
+    public static JsonNode tree(String json) {
+        return read(json, JsonNode.class);
+    }
+
     public static ObjectNode object() {
         return MAPPER.createObjectNode();
     }

@@ -1,8 +1,8 @@
 package io.lazuli.api;
 
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -12,8 +12,8 @@ public interface Call {
     /** After so long the server answers 503, which clients repeat. */
     long timeoutMillis();
 
-    /** The host by which the client has reached this node; empty behind a proxy. An IPv6 address has its brackets. */
-    Optional<String> directHost();
+    /** Where this client reaches the service {@code blob}, {@code queue} or {@code table} of an account. */
+    URI storageEndpoint(String service, String account);
 
     /**
      * Receives the body of an {@link Endpoint.Transport#UPLOAD}.
@@ -23,6 +23,6 @@ public interface Call {
      */
     <T> CompletionStage<T> upload(Function<Path, CompletionStage<T>> use);
 
-    /** The body of an {@link Endpoint.Transport#STREAM}, for one thread that may block. The handler must close it. */
+    /** The body of an {@link Endpoint.Transport#STREAM}, for one thread that may block. The server closes it with its answer. */
     InputStream stream();
 }

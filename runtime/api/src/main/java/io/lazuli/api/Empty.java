@@ -4,4 +4,9 @@ package io.lazuli.api;
 public record Empty() {
 
     public static final Empty INSTANCE = new Empty();
+
+    /** The reply of a stage without a result. */
+    public static Empty after(Void done) {
+        return INSTANCE;
+    }
 }

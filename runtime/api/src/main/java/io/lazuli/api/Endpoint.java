@@ -3,6 +3,7 @@ package io.lazuli.api;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One method at one path of the management API. The server routes by it, clients call by it, and the OpenAPI document is made
@@ -87,6 +88,11 @@ public record Endpoint<Q extends Record, R>(
     /** The same at another path from the root of the server. */
     public Endpoint<Q, R> at(String other) {
         return new Endpoint<>(method, other, summary, permission, reveals, request, reply, statuses, transport);
+    }
+
+    /** Whether a component of its request is {@link InBody}. */
+    public boolean hasBody() {
+        return Stream.of(request.getRecordComponents()).anyMatch(part -> part.isAnnotationPresent(InBody.class));
     }
 
     /** The path and the query that a client sends, escaped. Components that are null are left out of the query. */

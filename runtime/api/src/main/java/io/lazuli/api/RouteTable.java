@@ -39,9 +39,11 @@ public final class RouteTable implements Routes {
     private final Set<String> taken = ConcurrentHashMap.newKeySet();
     private final List<Source<?>> sources = new CopyOnWriteArrayList<>();
     private final Map<Class<?>, Function<Throwable, ApiException>> explanations = new ConcurrentHashMap<>();
+    private volatile boolean sealed;
 
     @Override
     public <Q extends Record, R> void answer(Endpoint<Q, R> endpoint, BiFunction<Q, Call, CompletionStage<Answer<R>>> handler) {
+        requireOpen(endpoint);
         if (!taken.add(endpoint.toString().replaceAll("\\{\\w+}", "{}"))) {
             throw new IllegalArgumentException(endpoint + " is served twice");
         }
@@ -50,12 +52,24 @@ public final class RouteTable implements Routes {
 
     @Override
     public <T extends Record> void publish(Feed<T> feed, Supplier<CompletionStage<T>> sample) {
+        requireOpen(feed.name());
         sources.add(new Source<>(feed, sample));
     }
 
     @Override
     public <X extends Throwable> void explain(Class<X> failure, Function<X, ApiException> error) {
         explanations.put(failure, thrown -> error.apply(failure.cast(thrown)));
+    }
+
+    /** The server calls this when it reads the table. A route that came later would never be served. */
+    public void seal() {
+        sealed = true;
+    }
+
+    private void requireOpen(Object added) {
+        if (sealed) {
+            throw new IllegalStateException(added + " comes too late: the management API has started");
+        }
     }
 
     /** In the order in which they were added. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** What this node knows of the cloud's state; the node module provides it. */
+/** What this node knows of the cloud's state. */
 public interface CloudView {
 
     /** Whether the cloud can serve: storage, fabric and front ends. Answers at once from what this node has heard. */

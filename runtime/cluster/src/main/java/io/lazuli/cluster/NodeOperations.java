@@ -3,9 +3,9 @@ package io.lazuli.cluster;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Gives up storage nodes at a person's wish; the node module provides it. The stages complete when the cloud remembers
+ * Gives up storage nodes at a person's wish. The stages complete when the cloud remembers
  * the wish; what it takes happens by and by, and {@link CloudView#status} shows it. They fail with {@link
- * AdminException} 404 for an unknown node, and with 409 if the wish would lose data or leave data without a majority of
+ * ApiException} 404 for an unknown node, and with 409 if the wish would lose data or leave data without a majority of
  * its copies.
  */
 public interface NodeOperations {

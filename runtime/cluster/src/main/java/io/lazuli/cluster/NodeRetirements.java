@@ -1,6 +1,6 @@
 package io.lazuli.cluster;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.cluster.CloudView.CloudStatus;
 import io.lazuli.cluster.CloudView.NodeStatus;
 import io.lazuli.kernel.Failures;
@@ -45,7 +45,7 @@ public final class NodeRetirements implements NodeOperations {
                 status -> stores.retire(new Retirement(moved.nameAt(addressOf(node, status)), node, kind, fewerCopies)))
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(
                         Failures.cause(failure) instanceof RetirementRefusedException refused
-                                ? new AdminException(CONFLICT, "NodeNeeded", refused.getMessage())
+                                ? new ApiException(CONFLICT, "NodeNeeded", refused.getMessage())
                                 : Failures.cause(failure)));
     }
 
@@ -53,13 +53,13 @@ public final class NodeRetirements implements NodeOperations {
     private static String addressOf(String node, CloudStatus status) {
         Optional<NodeStatus> known = status.nodes().stream().filter(one -> one.id().equals(node)).findFirst();
         if (known.isPresent() && !known.get().roles().contains(MemberFacts.STORAGE)) {
-            throw new AdminException(CONFLICT, "NoStorageNode", node + " keeps no data; it can just be stopped");
+            throw new ApiException(CONFLICT, "NoStorageNode", node + " keeps no data; it can just be stopped");
         }
         // After a restart of all others nobody knows the name of a node that is gone, only where its copies were.
         return known.flatMap(one -> Optional.ofNullable(one.endpoints().get("raft")))
                 .or(() -> status.groups().stream().flatMap(group -> group.replicas().stream())
                         .map(CloudView.ReplicaStatus::address).filter(node::equals).findFirst())
-                .orElseThrow(() -> new AdminException(NOT_FOUND, "NodeNotFound",
+                .orElseThrow(() -> new ApiException(NOT_FOUND, "NodeNotFound",
                         "there is no node " + node + "; lazuli status shows all"));
     }
 }

@@ -1,70 +1,67 @@
 package io.lazuli.entity;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.Answer;
-import io.lazuli.admin.Parameters;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.Call;
+import io.lazuli.api.Routes;
+import io.lazuli.api.entity.EntityApi;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.RoleKind;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** Commands to entities and actors, and the list of live keys. Their JSON travels as text, so that no number is rounded. */
-public record EntityRoutes(EntityOperations entities, long requestTimeoutMillis) {
+/** Commands to entities and actors, and the list of live keys. */
+public record EntityRoutes(EntityOperations entities) {
 
-    private static final long DEFAULT_TIMEOUT_MILLIS = 10_000;
     private static final long STATE_TIMEOUT_MILLIS = 5_000;
     private static final long RESERVE_MILLIS = 500;
 
+    public void addTo(Routes routes) {
+        routes.serve(EntityApi.LIST, this::list);
+        routes.serve(EntityApi.ASK, this::ask);
+    }
+
     /** Ends before the request does, whose time-out is a 503 that clients repeat. */
-    public CompletionStage<Answer> ask(RoutingContext request) {
+    private CompletionStage<EntityApi.Answered> ask(EntityApi.Ask request, Call call) {
         long beganNanos = System.nanoTime();
-        String key = Parameters.text(request, "key", "");
-        long wantedMillis = Parameters.number(request, "timeoutMillis", DEFAULT_TIMEOUT_MILLIS, 1, Integer.MAX_VALUE);
-        byte[] command = request.body().isEmpty() ? new byte[0] : request.body().buffer().getBytes();
-        return role(request).thenCompose(role -> {
-            long leftMillis =
-                    requestTimeoutMillis - RESERVE_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+        long allowedMillis = call.timeoutMillis() - RESERVE_MILLIS;
+        return entities.role(request.name(), request.role()).thenCompose(role -> {
+            long leftMillis = allowedMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
             if (leftMillis < 1) {
-                throw AdminErrors.busy("the deployment has answered too late");
+                throw ApiException.busy("the deployment has answered too late");
             }
-            return entities.ask(role, key, command, Math.min(wantedMillis, leftMillis));
-        }).thenApply(result -> result.failure()
-                .map(reason -> AdminErrors.answer(reason.httpStatus(), reason.code(), result.text()))
-                .orElseGet(() -> Answer.ok(new JsonObject().put("answer", result.text()))));
+            return entities.ask(role, request.key(), request.command(), Math.min(request.timeoutMillis(), leftMillis));
+        }).thenApply(result -> {
+            result.failure().ifPresent(reason -> {
+                throw new ApiException(reason.httpStatus(), reason.code(), result.text());
+            });
+            return new EntityApi.Answered(result.text());
+        });
     }
 
-    public CompletionStage<Answer> list(RoutingContext request) {
-        String key = Parameters.text(request, "key", "");
-        return role(request).thenCompose(role -> {
+    private CompletionStage<EntityApi.Keys> list(EntityApi.ListKeys request) {
+        return entities.role(request.name(), request.role()).thenCompose(role -> {
             if (role.kind() != RoleKind.ENTITY) {
-                throw AdminErrors.invalid("'" + role.role() + "' is an actor role; 'lazuli ps' shows its instances");
+                throw ApiException.invalid("'" + role.role() + "' is an actor role; 'lazuli ps' shows its instances");
             }
-            return entities.list(role, key).thenCompose(listing -> withState(json(listing), role, key));
-        }).thenApply(Answer::ok);
+            return entities.list(role, request.key()).thenCompose(listing -> withState(listing, role, request.key()));
+        });
     }
 
-    private CompletionStage<JsonObject> withState(JsonObject listing, CallableRole role, String key) {
+    private CompletionStage<EntityApi.Keys> withState(EntityOperations.Listing listing, CallableRole role, String key) {
         if (key.isEmpty() || role.stateCommand().isEmpty()) {
-            return CompletableFuture.completedFuture(listing);
+            return CompletableFuture.completedFuture(keys(listing, null, null));
         }
-        byte[] command = new JsonObject().put("type", role.stateCommand()).toBuffer().getBytes();
-        return entities.ask(role, key, command, STATE_TIMEOUT_MILLIS)
-                .thenApply(result -> listing.put(result.failure().isEmpty() ? "state" : "stateError", result.text()));
+        return entities.ask(role, key, ApiJson.write(Map.of("type", role.stateCommand())), STATE_TIMEOUT_MILLIS).thenApply(
+                result -> result.failure().isEmpty() ? keys(listing, result.text(), null) : keys(listing, null, result.text()));
     }
 
-    private CompletionStage<CallableRole> role(RoutingContext request) {
-        return entities.role(Parameters.deployment(request.pathParam("name")), Parameters.role(request.pathParam("role")));
-    }
-
-    private static JsonObject json(EntityOperations.Listing listing) {
-        return new JsonObject().put("live", listing.live()).put("unservedShards", listing.unservedShards())
-                .put("keys", new JsonArray(listing.keys().stream().map(key -> new JsonObject()
-                        .put("key", key.key()).put("live", key.live()).put("node", key.node()).put("instance", key.instance())
-                        .put("mailbox", key.mailbox()).put("idleMillis", key.idleMillis()).put("lastError", key.lastError()))
-                        .toList()));
+    private static EntityApi.Keys keys(EntityOperations.Listing listing, String state, String stateError) {
+        List<EntityApi.Key> keys = listing.keys().stream().map(key -> new EntityApi.Key(
+                key.key(), key.live(), key.node(), key.instance(), key.mailbox(), key.idleMillis(), key.lastError())).toList();
+        return new EntityApi.Keys(listing.live(), listing.unservedShards(), keys, state, stateError);
     }
 }

@@ -2,10 +2,10 @@ package io.lazuli.node;
 
 import com.typesafe.config.Config;
 import io.lazuli.admin.AdminApi;
-import io.lazuli.admin.ManagedCloud;
 import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.api.RouteTable;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.security.AccountKeys;
@@ -44,7 +44,7 @@ final class FrontEnds {
 
     /** @throws NodeStartException if a port is in use */
     static FrontEnds start(
-            Web web, Config config, NodeSettings settings, Clock clock, Partitions.Services services, AccountKeys accounts, ManagedCloud cloud,
+            Web web, Config config, NodeSettings settings, Clock clock, Partitions.Services services, AccountKeys accounts, RouteTable routes,
             MetricsEndpoint metrics, RequestListener... listeners) {
         Vertx vertx = web.vertx();
         String host = settings.bindHost();
@@ -65,7 +65,7 @@ final class FrontEnds {
         ConsoleSetup console = new ConsoleSetup(
                 settings.cloudName(), settings.host(), storagePorts, ConsoleSetup.publicUrls(config), accounts, clock);
         AdminApi admin = NodeStart.await(
-                AdminApi.start(vertx, AdminSettings.of(config), host, ports.admin(), cloud, metrics, console),
+                AdminApi.start(vertx, AdminSettings.of(config), host, ports.admin(), routes, metrics, console),
                 BIND_TIMEOUT_MILLIS, "the management API at port " + ports.admin());
         if (ports.console() != 0) {
             openToBrowsers(admin, ports.console());

@@ -2,10 +2,12 @@ package io.lazuli.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import io.lazuli.admin.ManagedCloud;
+import io.lazuli.api.RouteTable;
+import io.lazuli.backup.routes.TransferRoutes;
 import io.lazuli.cluster.DeadLetterBouncer;
 import io.lazuli.cluster.MemberMemory;
 import io.lazuli.cluster.NodeRetirements;
+import io.lazuli.cluster.NodeRoutes;
 import io.lazuli.cluster.PeerPorts;
 import io.lazuli.cluster.ReadyNotice;
 import io.lazuli.cluster.Roster;
@@ -22,6 +24,7 @@ import io.lazuli.cluster.voters.DamageWarnings;
 import io.lazuli.cluster.voters.DiskWarnings;
 import io.lazuli.cluster.voters.VoterWatch;
 import io.lazuli.entity.Entities;
+import io.lazuli.entity.EntityRoutes;
 import io.lazuli.fabric.Fabric;
 import io.lazuli.fabric.account.AccountKeyCache;
 import io.lazuli.fabric.account.AccountSettings;
@@ -29,7 +32,13 @@ import io.lazuli.fabric.account.Accounts;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.packages.StoredPackages;
+import io.lazuli.fabric.routes.DeploymentRoutes;
+import io.lazuli.fabric.routes.DrainRoutes;
+import io.lazuli.fabric.routes.JobRoutes;
+import io.lazuli.fabric.routes.PackageRoutes;
+import io.lazuli.fabric.routes.UpdateRoutes;
 import io.lazuli.fabric.state.RoleState;
+import io.lazuli.gateway.routes.GatewayRoutes;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.RoleNetwork;
@@ -52,16 +61,22 @@ import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.TimeMemory;
 import io.lazuli.kernel.files.DamagedFileException;
+import io.lazuli.meter.routes.BillingRoutes;
+import io.lazuli.meter.routes.BudgetRoutes;
+import io.lazuli.meter.routes.KnownOwners;
+import io.lazuli.meter.routes.QuotaRoutes;
+import io.lazuli.monitor.diagnosis.DiagnosisRoutes;
 import io.lazuli.monitor.diagnosis.Informant;
 import io.lazuli.monitor.diagnosis.Informants;
 import io.lazuli.monitor.diagnosis.NodeReport;
 import io.lazuli.monitor.events.EventRecorder;
+import io.lazuli.monitor.events.EventRoutes;
 import io.lazuli.monitor.events.StoredEvents;
 import io.lazuli.monitor.metrics.Monitoring;
+import io.lazuli.monitor.status.StatusRoutes;
 import io.lazuli.node.backup.NodeBackups;
 import io.lazuli.node.billing.LogExpiry;
 import io.lazuli.node.billing.NodeBilling;
-import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.node.usage.HourlyRows;
 import io.lazuli.node.usage.NodeUsage;
 import io.lazuli.node.usage.StoredQuotas;
@@ -69,6 +84,7 @@ import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.service.NodeGuardian;
 import io.lazuli.service.NodeStartException;
+import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.storage.chunk.local.DiskChunks;
 import io.lazuli.storage.chunk.node.ChunkNode;
 import io.lazuli.storage.chunk.node.ChunkSettings;
@@ -84,6 +100,10 @@ import io.lazuli.storage.service.manage.CloudAccounts;
 import io.lazuli.storage.service.manage.CloudPartitions;
 import io.lazuli.storage.service.manage.StoredAccountData;
 import io.lazuli.storage.service.manage.StoredChunks;
+import io.lazuli.storage.service.routes.AccountRoutes;
+import io.lazuli.storage.service.routes.LinkRoutes;
+import io.lazuli.storage.service.routes.PartitionRoutes;
+import io.lazuli.storage.service.routes.QueueRoutes;
 import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.disk.StoreRoom;
 import io.lazuli.storage.store.local.StoreDirectory;
@@ -286,14 +306,33 @@ final class NodeStart {
             AnalyticsLogs analytics = new AnalyticsLogs(config, logContainers, all, clock);
             started.push(analytics);
             shutdown.addTask(CoordinatedShutdown.PhaseServiceStop(), "analytics-logs", () -> done(analytics.stop()));
-            FrontEnds frontEnds = FrontEnds.start(web, withUploadsIn(packages.scratch()), settings, clock, services, all, new ManagedCloud(
-                    view, fabric, new AccountQueues(services.queues(), home), all,
-                    new CloudPartitions(services, stores.rowStore(), all, stores.leaderBoard(), clock),
-                    new StoredChunks(chunks.upkeep()), quotas, billing, events, new AccountBlobSettings(services.blobs(), all, level),
-                    new NodeRetirements(view, stores, settings.moved()), gateway, packages, entities.operations(), informants,
-                            backups.server()),
+            RouteTable routes = new RouteTable();
+            new StatusRoutes(view, informants, fabric).addTo(routes);
+            new EventRoutes(events).addTo(routes);
+            new DiagnosisRoutes(informants).addTo(routes);
+            new NodeRoutes(new NodeRetirements(view, stores, settings.moved())).addTo(routes);
+            new DrainRoutes(fabric, () -> StatusRoutes.nodesOf(view)).addTo(routes);
+            new DeploymentRoutes(fabric, gateway::urls).addTo(routes);
+            new UpdateRoutes(fabric, packages, gateway::urls).addTo(routes);
+            new PackageRoutes(packages, fabric.updates()).addTo(routes);
+            new JobRoutes(fabric.jobs()).addTo(routes);
+            new GatewayRoutes(gateway).addTo(routes);
+            new EntityRoutes(entities.operations()).addTo(routes);
+            new QueueRoutes(new AccountQueues(services.queues(), home), all).addTo(routes);
+            new AccountRoutes(all, new AccountBlobSettings(services.blobs(), all, level)).addTo(routes);
+            new LinkRoutes(all, clock).addTo(routes);
+            new PartitionRoutes(new CloudPartitions(services, stores.rowStore(), all, stores.leaderBoard(), clock),
+                    new StoredChunks(chunks.upkeep())).addTo(routes);
+            KnownOwners owners = new KnownOwners(all::keys, fabric::deployment);
+            new QuotaRoutes(quotas, owners).addTo(routes);
+            new BillingRoutes(billing, owners).addTo(routes);
+            new BudgetRoutes(billing, owners).addTo(routes);
+            TransferRoutes transfers = new TransferRoutes(backups.server());
+            transfers.addTo(routes);
+            FrontEnds frontEnds = FrontEnds.start(web, withUploadsIn(packages.scratch()), settings, clock, services, all, routes,
                     monitoring.endpoint(), monitoring.storageRequests(), usage.quotaGate(), usage.storageRequests(), analytics);
-            shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends", () -> done(frontEnds.stop()));
+            shutdown.addTask(CoordinatedShutdown.PhaseServiceUnbind(), "front-ends",
+                    () -> done(frontEnds.stop().whenComplete((closed, failure) -> transfers.close())));
             new ReadyNotice(system, card()).whenServing(view);
         } else {
             new ReadyNotice(system, card()).whenMember();

@@ -1,8 +1,10 @@
 package io.lazuli.admin.access;
 
-import io.lazuli.admin.AdminException;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.Permission;
 import io.lazuli.kernel.SettingsException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -59,22 +61,34 @@ public final class AdminAccess {
         }
     }
 
-    /** @throws AdminException 401 or 403 if this request is not for us */
-    public void check(HttpServerRequest request) {
+    /**
+     * The one check of every route.
+     *
+     * @throws ApiException 401 or 403 if the request lacks the permission
+     */
+    public void check(HttpServerRequest request, Permission needed) {
+        if (needed != Permission.NONE && !permissionOf(request).includes(needed)) {
+            throw new ApiException(403, "Forbidden", "this request needs the permission '" + ApiJson.word(needed) + "'");
+        }
+    }
+
+    /** There is one token, and it has all permissions. So has whoever needs none. */
+    private Permission permissionOf(HttpServerRequest request) {
         if (hasToken(request)) {
-            return;
+            return Permission.OWN;
         }
         if (token.isPresent() && !hasSession(request)) {
-            throw new AdminException(401, "Unauthorized", "the cloud needs the token that lazuli.admin.token of its nodes"
+            throw new ApiException(401, "Unauthorized", "the cloud needs the token that lazuli.admin.token of its nodes"
                     + " names: give it with --token, or as the header 'Authorization: Bearer TOKEN'");
         }
         checkOrigin(request);
         if (token.isPresent() && !request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
             ConsoleOrigin.require(request);
         }
+        return Permission.OWN;
     }
 
-    /** @throws AdminException 403 if there is a sign that a page of another origin has caused this request */
+    /** @throws ApiException 403 if there is a sign that a page of another origin has caused this request */
     public void checkOrigin(HttpServerRequest request) {
         checkHost(request);
         ConsoleOrigin.refuseOtherSites(request);
@@ -101,7 +115,7 @@ public final class AdminAccess {
         return token.isPresent() && same(given.strip(), token.get());
     }
 
-    /** @throws AdminException 403 if there is no token and the request is not from this machine's own pages or programs */
+    /** @throws ApiException 403 if there is no token and the request is not from this machine's own pages or programs */
     public void checkHost(HttpServerRequest request) {
         if (token.isPresent()) {
             return;
@@ -110,7 +124,7 @@ public final class AdminAccess {
         String origin = request.getHeader(HttpHeaders.ORIGIN);
         boolean foreign = origin != null && (authority == null || !origin.equals(request.scheme() + "://" + authority));
         if (foreign || authority == null || !isLocalName(authority.host())) {
-            throw new AdminException(403, "Forbidden",
+            throw new ApiException(403, "Forbidden",
                     "the management API answers only programs on its own machine until lazuli.admin.token is set on the nodes");
         }
     }

@@ -1,7 +1,6 @@
 package io.lazuli.admin.access;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
@@ -19,13 +18,13 @@ public record ConsoleOrigin(boolean https, String host, int port, boolean proxie
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
 
-    /** @throws AdminException 400 if the request names no host */
+    /** @throws ApiException 400 if the request names no host */
     public static ConsoleOrigin of(HttpServerRequest request) {
         String scheme = first(request, "X-Forwarded-Proto");
         String forwardedHost = first(request, "X-Forwarded-Host");
         HostAndPort authority = forwardedHost.isEmpty() ? request.authority() : HostAndPort.parseAuthority(forwardedHost, -1);
         if (authority == null) {
-            throw AdminErrors.invalid("the request has no valid Host or X-Forwarded-Host");
+            throw ApiException.invalid("the request has no valid Host or X-Forwarded-Host");
         }
         boolean https = scheme.equalsIgnoreCase("https");
         int port = authority.port() > 0 ? authority.port() : defaultPort(https);
@@ -47,20 +46,20 @@ public record ConsoleOrigin(boolean https, String host, int port, boolean proxie
         return (https ? "https://" : "http://") + host + (port == defaultPort(https) ? "" : ":" + port);
     }
 
-    /** @throws AdminException 403 unless the request has exactly the console's own {@code Origin} */
+    /** @throws ApiException 403 unless the request has exactly the console's own {@code Origin} */
     static void require(HttpServerRequest request) {
         String own = of(request).text();
         if (!own.equals(request.getHeader(HttpHeaders.ORIGIN))) {
-            throw new AdminException(403, "Forbidden", "only the console at " + own + " may send this request; a proxy in front"
+            throw new ApiException(403, "Forbidden", "only the console at " + own + " may send this request; a proxy in front"
                     + " of it must pass on Host with its port, and set X-Forwarded-Proto");
         }
     }
 
-    /** @throws AdminException 403 if the browser says that a page of another origin has caused the request */
+    /** @throws ApiException 403 if the browser says that a page of another origin has caused the request */
     static void refuseOtherSites(HttpServerRequest request) {
         String site = request.getHeader("Sec-Fetch-Site");
         if (site != null && !site.equals("same-origin") && !site.equals("none")) {
-            throw new AdminException(403, "Forbidden", "the management API does not answer pages of other origins");
+            throw new ApiException(403, "Forbidden", "the management API does not answer pages of other origins");
         }
     }
 }

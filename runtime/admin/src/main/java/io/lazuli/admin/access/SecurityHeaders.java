@@ -1,7 +1,6 @@
 package io.lazuli.admin.access;
 
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.ext.web.RoutingContext;
 
 /** What every answer of the management port tells a browser: no other origin may frame, embed or reinterpret it. */
 public final class SecurityHeaders {
@@ -14,13 +13,12 @@ public final class SecurityHeaders {
 
     private SecurityHeaders() {}
 
-    public static void add(RoutingContext context) {
-        context.response().putHeader(POLICY, OF_PAGES)
+    public static void add(HttpServerResponse response) {
+        response.putHeader(POLICY, OF_PAGES)
                 .putHeader("X-Frame-Options", "DENY")
                 .putHeader("X-Content-Type-Options", "nosniff")
                 .putHeader("Cross-Origin-Resource-Policy", "same-origin")
                 .putHeader("Referrer-Policy", "same-origin");
-        context.next();
     }
 
     /** For what users have stored: it runs no script and has no origin. */

@@ -1,16 +1,12 @@
 package io.lazuli.admin.access;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.AdminException;
-import io.lazuli.admin.Answer;
-import io.lazuli.admin.Parameters;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.RequestReader;
+import io.lazuli.api.server.ServerApi;
 import io.lazuli.kernel.Clock;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Signing in to the console and out of it. These routes are open to clients without a token. For one event loop. */
 public final class SessionRoutes {
@@ -26,27 +22,26 @@ public final class SessionRoutes {
         this.clock = clock;
     }
 
-    public CompletionStage<Answer> show(RoutingContext context) {
+    public ServerApi.Session show(RoutingContext context) {
         return state(access.sessions().isEmpty() || access.hasToken(context.request()) || access.hasSession(context.request()));
     }
 
-    public CompletionStage<Answer> signIn(RoutingContext context) {
+    public ServerApi.Session signIn(RoutingContext context) {
         HttpServerRequest request = context.request();
         if (access.sessions().isEmpty()) {
             return state(true);
         }
-        if (!(Parameters.body(context).getValue("token") instanceof String token)) {
-            throw AdminErrors.invalid("the body should be {\"token\": \"the admin token\"}");
-        }
+        byte[] body = context.body().isEmpty() ? new byte[0] : context.body().buffer().getBytes();
+        String token = ServerApi.Token.read(RequestReader.object(body)).token();
         String client = request.remoteAddress().hostAddress();
         if (!attempts.allows(client, clock.nanos())) {
             context.response().putHeader(HttpHeaders.RETRY_AFTER, Integer.toString(SignInAttempts.INTERVAL_SECONDS));
-            throw new AdminException(429, "TooManySignIns",
+            throw new ApiException(429, "TooManySignIns",
                     "too many sign-ins have failed; try again in " + SignInAttempts.INTERVAL_SECONDS + " seconds");
         }
         if (!access.isToken(token)) {
             attempts.failed(client, clock.nanos());
-            throw new AdminException(401, "Unauthorized", "this is not the token that lazuli.admin.token of the nodes names");
+            throw new ApiException(401, "Unauthorized", "this is not the token that lazuli.admin.token of the nodes names");
         }
         boolean https = ConsoleOrigin.of(request).https();
         context.response().putHeader(HttpHeaders.SET_COOKIE, access.sessions().orElseThrow().begin(https));
@@ -54,7 +49,7 @@ public final class SessionRoutes {
     }
 
     /** The cookie's name is derived from the token, so only who has a session is told it. */
-    public CompletionStage<Answer> signOut(RoutingContext context) {
+    public ServerApi.Session signOut(RoutingContext context) {
         HttpServerRequest request = context.request();
         if (access.hasSession(request)) {
             ConsoleOrigin.require(request);
@@ -64,8 +59,7 @@ public final class SessionRoutes {
         return state(access.sessions().isEmpty());
     }
 
-    private CompletionStage<Answer> state(boolean signedIn) {
-        return CompletableFuture.completedStage(
-                Answer.ok(new JsonObject().put("signInRequired", access.sessions().isPresent()).put("signedIn", signedIn)));
+    private ServerApi.Session state(boolean signedIn) {
+        return new ServerApi.Session(access.sessions().isPresent(), signedIn);
     }
 }

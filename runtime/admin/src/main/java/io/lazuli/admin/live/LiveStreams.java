@@ -1,16 +1,15 @@
 package io.lazuli.admin.live;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.AdminJson;
-import io.lazuli.admin.ManagedCloud;
 import io.lazuli.admin.settings.AdminSettings;
-import io.lazuli.monitor.status.LoadSampler;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.RouteTable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,22 +40,20 @@ public final class LiveStreams {
     private volatile Context loop;
     private volatile boolean stopped;
 
-    public LiveStreams(AdminSettings settings, ManagedCloud cloud) {
+    public LiveStreams(AdminSettings settings, List<RouteTable.Source<?>> sources) {
         this.maxStreams = settings.maxLiveStreams();
         this.lifetimeMillis = settings.liveStreamLifetimeMillis();
-        this.topics = List.of(
-                new Topic("status", true, () -> cloud.view().status().thenApply(AdminJson::status)),
-                new Topic("load", false, new LoadSampler(cloud.diagnosis(), cloud.fabric())::sample));
+        this.topics = sources.stream().map(Topic::new).toList();
     }
 
-    /** For a request whose access has been checked. Throws an {@link AdminException} if there is no place for it. */
+    /** For a request whose access has been checked. Throws an {@link ApiException} if there is no place for it. */
     public void open(RoutingContext request) {
         loop = request.vertx().getOrCreateContext();
         if (stopped) {
-            throw AdminErrors.busy("this node is stopping");
+            throw ApiException.busy("this node is stopping");
         }
         if (streams.size() >= maxStreams) {
-            throw AdminErrors.busy("this node already serves " + maxStreams + " live streams (lazuli.admin.max-live-streams)");
+            throw ApiException.busy("this node already serves " + maxStreams + " live streams (lazuli.admin.max-live-streams)");
         }
         HttpServerResponse stream = request.response().setChunked(true)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream").putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
@@ -113,16 +110,15 @@ public final class LiveStreams {
     private final class Topic {
 
         private final String name;
-        /** Whether the latest event is sent again while a sample is late. That tells readers that the node lives. */
         private final boolean repeats;
-        private final Supplier<CompletionStage<JsonObject>> source;
+        private final Supplier<CompletionStage<? extends Record>> source;
         private String latest = "";
         private boolean sampling;
 
-        Topic(String name, boolean repeats, Supplier<CompletionStage<JsonObject>> source) {
-            this.name = name;
-            this.repeats = repeats;
-            this.source = source;
+        Topic(RouteTable.Source<?> feed) {
+            this.name = feed.feed().name();
+            this.repeats = feed.feed().repeats();
+            this.source = feed.sample()::get;
         }
 
         void sample() {
@@ -135,7 +131,8 @@ public final class LiveStreams {
                     .compose(now -> Future.fromCompletionStage(source.get(), loop)
                             .timeout(SAMPLE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
                     .onComplete(done -> sampling = false)
-                    .onSuccess(json -> publish("event: " + name + "\ndata: " + json.encode() + "\n\n"))
+                    .onSuccess(event -> publish(
+                            "event: " + name + "\ndata: " + new String(ApiJson.write(event), StandardCharsets.UTF_8) + "\n\n"))
                     .onFailure(failure -> {
                         LOG.debug("no sample of {}", name, failure);
                         repeat();

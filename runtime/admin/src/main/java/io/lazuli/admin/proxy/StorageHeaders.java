@@ -1,6 +1,6 @@
 package io.lazuli.admin.proxy;
 
-import io.lazuli.admin.AdminErrors;
+import io.lazuli.api.ApiException;
 import io.lazuli.security.PercentCoding;
 import io.lazuli.security.SharedAccessSignature;
 import io.vertx.core.MultiMap;
@@ -33,7 +33,7 @@ final class StorageHeaders {
 
     /**
      * @param frontEnd {@code http://host:port}, as the request to it names it
-     * @throws AdminException 400 for a copy source that is no blob of the target's account
+     * @throws ApiException 400 for a copy source that is no blob of the target's account
      */
     static Map<String, String> ofRequest(MultiMap given, StorageTarget target, String frontEnd) {
         Map<String, String> passed = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -57,7 +57,7 @@ final class StorageHeaders {
         Matcher parts = SOURCE.matcher(url);
         StorageTarget source = parts.matches() ? StorageTarget.parse(parts.group(1), parts.group(2)) : null;
         if (source == null || !source.account().equals(target.account()) || source.service() != target.service()) {
-            throw AdminErrors.invalid(
+            throw ApiException.invalid(
                     COPY_SOURCE + " must be " + StorageTarget.PREFIX + target.account() + "/blob/CONTAINER/NAME here");
         }
         return source;

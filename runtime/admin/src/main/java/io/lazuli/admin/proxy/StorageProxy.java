@@ -1,8 +1,7 @@
 package io.lazuli.admin.proxy;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.AdminException;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.api.ApiException;
 import io.lazuli.security.KeysUnknownException;
 import io.lazuli.security.SharedKeyScheme;
 import io.lazuli.security.SharedKeySigner;
@@ -30,7 +29,7 @@ import java.util.Set;
  */
 public final class StorageProxy {
 
-    static final int MAX_TRANSFERS = 64;
+    public static final int MAX_TRANSFERS = 64;
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
@@ -54,22 +53,22 @@ public final class StorageProxy {
     }
 
     /**
-     * Fails with {@link AdminException} if the front end cannot be reached; nothing has been answered then.
+     * Fails with {@link ApiException} if the front end cannot be reached; nothing has been answered then.
      *
-     * @throws AdminException if the request is refused
+     * @throws ApiException if the request is refused
      */
     public Future<Void> serve(RoutingContext context) {
         HttpServerRequest request = context.request();
         StorageTarget target = StorageTarget.parse(request.path(), request.query());
         if (request.getHeader("Sec-Fetch-Dest") instanceof String destination && !DESTINATIONS.contains(destination)) {
-            throw new AdminException(403, "Forbidden", "stored files cannot be loaded as '" + destination + "'");
+            throw new ApiException(403, "Forbidden", "stored files cannot be loaded as '" + destination + "'");
         }
         if (request.method().equals(HttpMethod.GET) && target.receivesMessages()) {
-            throw AdminErrors.invalid("a GET changes nothing here: peek with peekonly=true, or receive with POST"
+            throw ApiException.invalid("a GET changes nothing here: peek with peekonly=true, or receive with POST"
                     + " /api/v1/accounts/ACCOUNT/queues/QUEUE/receive");
         }
         if (transfers >= MAX_TRANSFERS) {
-            throw AdminErrors.busy("this node is already passing on " + transfers + " requests to storage");
+            throw ApiException.busy("this node is already passing on " + transfers + " requests to storage");
         }
         RequestOptions signed = sign(request, target);
         StorageTransfer transfer = new StorageTransfer(request, target);
@@ -100,10 +99,10 @@ public final class StorageProxy {
         try {
             keys = setup.keys().keysOf(account);
         } catch (KeysUnknownException e) {
-            throw new AdminException(503, "Unavailable", "this node does not know the cloud's accounts now; try again");
+            throw new ApiException(503, "Unavailable", "this node does not know the cloud's accounts now; try again");
         }
         if (keys.isEmpty()) {
-            throw new AdminException(404, "AccountNotFound", "there is no account '" + account + "'");
+            throw new ApiException(404, "AccountNotFound", "there is no account '" + account + "'");
         }
         return keys.getFirst();
     }

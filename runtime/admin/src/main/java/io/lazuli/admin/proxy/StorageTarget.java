@@ -1,8 +1,7 @@
 package io.lazuli.admin.proxy;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.AdminException;
-import io.lazuli.admin.Parameters;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Name;
 import io.lazuli.security.PercentCoding;
 import io.lazuli.security.QueryString;
 import io.lazuli.security.StorageService;
@@ -28,14 +27,14 @@ public record StorageTarget(String account, StorageService service, String rest,
 
     /**
      * @param path as in the request line, so also {@code query}, which may be null
-     * @throws AdminException 400 or 404
+     * @throws ApiException 400 or 404
      */
     static StorageTarget parse(String path, String query) {
         Matcher parts = PATH.matcher(path);
         if (!parts.matches()) {
-            throw new AdminException(404, "NotFound", "storage is at " + PREFIX + "ACCOUNT/blob, /queue and /table");
+            throw new ApiException(404, "NotFound", "storage is at " + PREFIX + "ACCOUNT/blob, /queue and /table");
         }
-        String account = Parameters.account(parts.group(1));
+        String account = Name.ACCOUNT.checked(parts.group(1));
         StorageService service = StorageService.valueOf(parts.group(2).toUpperCase(Locale.ROOT));
         String rest = parts.group(3) == null ? "" : parts.group(3);
         boolean download = false;
@@ -56,7 +55,7 @@ public record StorageTarget(String account, StorageService service, String rest,
             }
             PercentCoding.decode(rest);
         } catch (IllegalArgumentException e) {
-            throw AdminErrors.invalid("the path or the query is malformed: " + e.getMessage());
+            throw ApiException.invalid("the path or the query is malformed: " + e.getMessage());
         }
         return new StorageTarget(account, service, escape(rest), passed.toString(), download);
     }

@@ -1,7 +1,7 @@
 package io.lazuli.admin.proxy;
 
-import io.lazuli.admin.AdminException;
 import io.lazuli.admin.access.SecurityHeaders;
+import io.lazuli.api.ApiException;
 import io.lazuli.security.StorageService;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -39,7 +39,7 @@ final class StorageTransfer {
     Future<Void> run(Future<HttpClientRequest> connecting) {
         return connecting.compose(this::send).transform(answered -> {
             if (answered.failed()) {
-                return Future.failedFuture(new AdminException(503, "Unavailable",
+                return Future.failedFuture(new ApiException(503, "Unavailable",
                         "the " + target.service().label() + " service of this node did not answer; try again"));
             }
             answer(answered.result());

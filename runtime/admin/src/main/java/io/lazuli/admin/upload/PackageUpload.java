@@ -1,6 +1,6 @@
 package io.lazuli.admin.upload;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -45,10 +45,10 @@ final class PackageUpload {
 
     private Future<Void> into(AsyncFile target, long timeoutMillis) {
         file = target;
-        timer = vertx.setTimer(timeoutMillis, fired -> fail(new AdminException(
+        timer = vertx.setTimer(timeoutMillis, fired -> fail(new ApiException(
                 408, "RequestTimeout", "the upload took more than " + timeoutMillis / 1000 + " s; try again")));
         file.exceptionHandler(this::fail);
-        request.exceptionHandler(failure -> fail(new AdminException(400, "UploadBrokeOff", "the upload was interrupted: " + failure.getMessage())));
+        request.exceptionHandler(failure -> fail(new ApiException(400, "UploadBrokeOff", "the upload was interrupted: " + failure.getMessage())));
         request.handler(this::received);
         request.endHandler(end -> {
             if (!failed) {
@@ -87,7 +87,7 @@ final class PackageUpload {
         }
     }
 
-    static AdminException tooLarge(long maxBytes) {
-        return new AdminException(413, "PackageTooLarge", "the package is too large: at most " + maxBytes + " bytes are allowed");
+    static ApiException tooLarge(long maxBytes) {
+        return new ApiException(413, "PackageTooLarge", "the package is too large: at most " + maxBytes + " bytes are allowed");
     }
 }

@@ -1,8 +1,7 @@
 package io.lazuli.admin.upload;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.AdminException;
 import io.lazuli.admin.settings.AdminSettings;
+import io.lazuli.api.ApiException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -33,7 +32,7 @@ public final class PackageUploads {
     public <T> CompletionStage<T> receive(HttpServerRequest request, Function<Path, CompletionStage<T>> use) {
         checkHeaders(request);
         if (uploads >= settings.maxUploads()) {
-            throw AdminErrors.busy(uploads + " packages are being uploaded to this node");
+            throw ApiException.busy(uploads + " packages are being uploaded to this node");
         }
         uploads++;
         if ("100-continue".equalsIgnoreCase(request.getHeader(HttpHeaders.EXPECT))) {
@@ -50,7 +49,7 @@ public final class PackageUploads {
     private void checkHeaders(HttpServerRequest request) {
         String type = Optional.ofNullable(request.getHeader(HttpHeaders.CONTENT_TYPE)).orElse("");
         if (!JAR_TYPES.contains(type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT))) {
-            throw new AdminException(415, "UnsupportedMediaType", "the body should be a role package, application/java-archive");
+            throw new ApiException(415, "UnsupportedMediaType", "the body should be a role package, application/java-archive");
         }
         String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
         if (length != null && Long.parseLong(length) > settings.maxPackageBytes()) {

@@ -3,7 +3,7 @@ package io.lazuli.admin.proxy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.security.PercentCoding;
 import java.net.URI;
 import java.util.List;
@@ -39,7 +39,7 @@ class StorageTargetTest {
             try {
                 URI uri = URI.create(StorageTarget.parse(PATH + text(), text()).uri());
                 assertTrue(uri.getRawPath().startsWith("/shop/") && uri.getRawFragment() == null, "seed " + seed);
-            } catch (AdminException refused) {
+            } catch (ApiException refused) {
                 assertEquals(400, refused.status(), "seed " + seed);
             } catch (IllegalArgumentException e) {
                 throw new AssertionError("seed " + seed, e);

@@ -1,5 +1,6 @@
 package io.lazuli.api.monitor;
 
+import io.lazuli.api.Answer;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Feed;
@@ -31,6 +32,10 @@ public final class StatusApi {
 
         public static Readiness of(boolean ready, boolean serves, List<String> reasons) {
             return ready ? new Readiness(true, null, null) : new Readiness(false, serves ? true : null, reasons);
+        }
+
+        public Answer<Readiness> answer() {
+            return new Answer<>(ready ? 200 : 503, this);
         }
     }
 

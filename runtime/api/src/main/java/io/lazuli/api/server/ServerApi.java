@@ -31,19 +31,20 @@ public final class ServerApi {
             "/metrics", Permission.READ, Empty.class, byte[].class,
             "Shows this node's metrics in the text format of Prometheus").by(Endpoint.Transport.OPAQUE).atRoot();
     public static final Endpoint<Empty, byte[]> HOME = Endpoint.get(
-            "/", Permission.NONE, Empty.class, byte[].class, "Leads a browser to the console")
-            .answering(302).by(Endpoint.Transport.OPAQUE).atRoot();
+            "/", Permission.NONE, Empty.class, byte[].class, "Serves the page of the console")
+            .by(Endpoint.Transport.OPAQUE).atRoot();
     public static final Endpoint<OfFile, byte[]> CONSOLE = Endpoint.get(
             "/console/{file}", Permission.NONE, OfFile.class, byte[].class, "Serves a file of the console or the manual")
             .by(Endpoint.Transport.OPAQUE).atRoot();
-    public static final Endpoint<OfStorage, byte[]> READ_STORAGE = storage("GET", Permission.READ);
-    public static final Endpoint<OfStorage, byte[]> WRITE_STORAGE = storage("PUT", Permission.OPERATE);
+    public static final Endpoint<OfStorage, byte[]> READ_STORAGE = storage(
+            "GET", Permission.READ, "Signs a request of Azure Storage with the account's key, and passes it on; so also HEAD");
+    public static final Endpoint<OfStorage, byte[]> WRITE_STORAGE = storage(
+            "PUT", Permission.OPERATE, "Does the same for a request that changes something, by any other method too");
 
     private ServerApi() {}
 
-    private static Endpoint<OfStorage, byte[]> storage(String method, Permission permission) {
-        return Endpoint.of(method, "/storage/{account}/{service}/{rest}", permission, OfStorage.class, byte[].class,
-                        "Signs a request of the Azure Storage protocol with the account's key, and passes it on")
+    private static Endpoint<OfStorage, byte[]> storage(String method, Permission permission, String summary) {
+        return Endpoint.of(method, "/storage/{account}/{service}/{rest}", permission, OfStorage.class, byte[].class, summary)
                 .revealing(Reveals.DATA).by(Endpoint.Transport.OPAQUE);
     }
 

@@ -1,17 +1,16 @@
 package io.lazuli.backup.routes;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.AdminException;
-import io.lazuli.admin.upload.RequestStream;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Call;
+import io.lazuli.api.Routes;
 import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.TransferApi;
 import io.lazuli.backup.remote.Operation;
 import io.lazuli.backup.remote.TransferServer;
-import io.vertx.core.Context;
-import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
@@ -19,7 +18,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** The calls of backups and restores that run elsewhere. */
-public final class TransferRoutes {
+public final class TransferRoutes implements AutoCloseable {
 
     private static final int MAX_CALLS = 32;
     private static final long IDLE_THREAD_SECONDS = 10;
@@ -33,39 +32,39 @@ public final class TransferRoutes {
         this.server = server;
     }
 
-    /** Completes on the request's event loop. */
-    public Future<Buffer> serve(RoutingContext request) {
-        String name = request.pathParam("operation");
-        Operation operation = Operation.ofPathName(name).orElse(null);
-        if (operation == null) {
-            return Future.failedFuture(new AdminException(404, "NotFound", "there is nothing at " + request.request().path()));
-        }
-        Context loop = request.vertx().getOrCreateContext();
-        RequestStream body = new RequestStream(request.request(), loop);
+    public void addTo(Routes routes) {
+        routes.serve(TransferApi.CALL, this::serve);
+    }
+
+    private CompletionStage<byte[]> serve(TransferApi.Transfer request, Call call) {
+        Operation operation = Operation.ofPathName(request.operation())
+                .orElseThrow(() -> ApiException.nothingAt(TransferApi.CALL.uri(request)));
+        InputStream body = call.stream();
         try {
-            return Future.fromCompletionStage(CompletableFuture.supplyAsync(() -> call(operation, body), threads), loop);
+            return CompletableFuture.supplyAsync(() -> call(operation, body), threads);
         } catch (RejectedExecutionException e) {
-            body.close();
-            return Future.failedFuture(AdminErrors.busy("this node is already handling " + MAX_CALLS + " calls of backups"));
+            throw ApiException.busy("this node is already handling " + MAX_CALLS + " calls of backups");
         }
     }
 
-    private Buffer call(Operation operation, RequestStream body) {
-        try (body) {
-            return Buffer.buffer(server.serve(operation, body));
+    private byte[] call(Operation operation, InputStream body) {
+        try {
+            return server.serve(operation, body);
         } catch (IOException e) {
-            throw new AdminException(400, "UploadBrokeOff", e.getMessage());
+            throw new ApiException(400, "UploadBrokeOff", e.getMessage());
         } catch (BackupException e) {
             throw switch (e.reason()) {
-                case BUSY -> new AdminException(503, "Unavailable", e.getMessage());
-                case GONE -> new AdminException(410, "Gone", e.getMessage());
-                case EXISTS -> new AdminException(409, "AlreadyExists", e.getMessage());
-                case FAILED -> new AdminException(422, "TransferFailed", e.getMessage());
+                case BUSY -> new ApiException(503, "Unavailable", e.getMessage());
+                case GONE -> new ApiException(410, "Gone", e.getMessage());
+                case EXISTS -> new ApiException(409, "AlreadyExists", e.getMessage());
+                case FAILED -> new ApiException(422, "TransferFailed", e.getMessage());
             };
         }
     }
 
-    public void stop() {
+    /** Interrupts the calls that are under way. For after the server has stopped. */
+    @Override
+    public void close() {
         threads.shutdownNow();
     }
 }

@@ -11,7 +11,5 @@ public record UpdatePolicy(int pauseAfterDomains, long minReadyMillis, long heal
 
     /** An instance's update domain is its index modulo this. Stored updates depend on it. */
     public static final int UPDATE_DOMAINS = 5;
-    /** Of both times. */
-    public static final long MAX_MILLIS = 3_600_000;
     public static final UpdatePolicy DEFAULT = new UpdatePolicy(0, 2_000, 0);
 }

@@ -1,23 +1,29 @@
 package io.lazuli.fabric.routes;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.Parameters;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Name;
+import io.lazuli.api.RequestReader;
+import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.host.Route;
 import io.lazuli.host.packages.PackageLimits;
-import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads from a query what an update shall change, and how. Wrong input is {@link AdminException} 400. */
+/** Reads from the texts of a query what an update shall change, and how. Wrong input is {@link ApiException} 400. */
 final class ChangeParameters {
 
+    private static final int MAX_OVERRIDES = 1_000;
     private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
     /** As in {@code service.conf}: M and MiB count in 1,024, MB in 1,000. */
     private static final Pattern MEMORY = Pattern.compile("([^=]+)= *(\\d{1,6}(?:\\.\\d{1,3})?) *(?i:([mg])(i?b?)) *");
@@ -25,37 +31,84 @@ final class ChangeParameters {
 
     private ChangeParameters() {}
 
-    static UpdateService.Change read(RoutingContext request) {
-        String requestId = Parameters.text(request, "requestId", UUID.randomUUID().toString());
+    static UpdateService.Change read(UpdateApi.Change change) {
+        String requestId = Objects.requireNonNullElseGet(change.requestId(), () -> UUID.randomUUID().toString());
         if (!REQUEST_ID.matcher(requestId).matches()) {
-            throw AdminErrors.invalid("'requestId' must have 1 to 64 characters: A-Z, a-z, 0-9, '_' and '-'");
+            throw ApiException.invalid("'requestId' must have 1 to 64 characters: A-Z, a-z, 0-9, '_' and '-'");
         }
         Overrides overrides = Overrides.of(
-                Parameters.counts(request), Parameters.settings(request), Parameters.routes(request),
-                memoryMib(Parameters.bounded(request.queryParam("memory"))));
+                counts(change.counts()), settings(change.settings()), routes(change.routes()), memoryMib(change.memory()));
         UpdatePolicy policy = new UpdatePolicy(
-                (int) Parameters.number(request, "pauseAfter", 0, 0, UpdatePolicy.UPDATE_DOMAINS),
-                millis(request, "minReadySeconds", UpdatePolicy.DEFAULT.minReadyMillis()),
-                millis(request, "healthTimeoutSeconds", UpdatePolicy.DEFAULT.healthTimeoutMillis()));
-        return new UpdateService.Change(requestId, overrides, Set.copyOf(Parameters.bounded(request.queryParam("unset"))),
-                Parameters.bool(request, "reset", false), policy);
+                change.pauseAfter(), millis(change.minReadySeconds(), UpdatePolicy.DEFAULT.minReadyMillis()),
+                millis(change.healthTimeoutSeconds(), UpdatePolicy.DEFAULT.healthTimeoutMillis()));
+        return new UpdateService.Change(requestId, overrides, Set.copyOf(bounded(change.unset())), change.reset(), policy);
     }
 
-    private static long millis(RoutingContext request, String name, long fallbackMillis) {
-        return 1_000 * Parameters.number(request, name, fallbackMillis / 1_000, 0, UpdatePolicy.MAX_MILLIS / 1_000);
+    private static long millis(Integer seconds, long fallbackMillis) {
+        return seconds == null ? fallbackMillis : 1_000L * seconds;
+    }
+
+    /** @param texts {@code role=n} */
+    static Map<String, Integer> counts(List<String> texts) {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        for (String text : bounded(texts)) {
+            int equals = text.indexOf('=');
+            if (equals < 1) {
+                throw ApiException.invalid("'count=" + text + "' should be count=role=number");
+            }
+            String role = Name.ROLE.checked(text.substring(0, equals));
+            counts.put(role,
+                    (int) RequestReader.number("count of role " + role, text.substring(equals + 1), 0, Integer.MAX_VALUE));
+        }
+        return counts;
+    }
+
+    /** @param texts {@code role.key=value} */
+    static Map<String, Map<String, String>> settings(List<String> texts) {
+        Map<String, Map<String, String>> settings = new LinkedHashMap<>();
+        for (String text : bounded(texts)) {
+            int dot = text.indexOf('.');
+            int equals = text.indexOf('=');
+            if (dot < 1 || equals < dot + 2) {
+                throw ApiException.invalid("'set=" + text + "' should be set=role.key=value");
+            }
+            settings.computeIfAbsent(Name.ROLE.checked(text.substring(0, dot)), role -> new LinkedHashMap<>())
+                    .put(text.substring(dot + 1, equals), text.substring(equals + 1));
+        }
+        return settings;
+    }
+
+    /** @param texts {@code role=host/prefix}, or {@code role=} for none */
+    static Map<String, List<Route>> routes(List<String> texts) {
+        Map<String, List<Route>> routes = new LinkedHashMap<>();
+        for (String text : bounded(texts)) {
+            int equals = text.indexOf('=');
+            if (equals < 1) {
+                throw ApiException.invalid("'route=" + text + "' should be route=role=host/prefix");
+            }
+            List<Route> own = routes.computeIfAbsent(Name.ROLE.checked(text.substring(0, equals)), role -> new ArrayList<>());
+            try {
+                if (equals + 1 < text.length()) {
+                    own.add(Route.parse(text.substring(equals + 1)));
+                }
+            } catch (IllegalArgumentException e) {
+                throw ApiException.invalid(e.getMessage());
+            }
+        }
+        return routes;
     }
 
     /** @param texts {@code role=size} */
     static Map<String, Integer> memoryMib(List<String> texts) {
         Map<String, Integer> byRole = new HashMap<>();
-        for (String text : texts) {
+        for (String text : bounded(texts)) {
             Matcher size = MEMORY.matcher(text);
             long mib = size.matches() ? bytes(size) / MIB : 0;
             if (mib < PackageLimits.MIN_MEMORY_MIB || mib > PackageLimits.MAX_MEMORY_MIB) {
-                throw AdminErrors.invalid("the memory of a role is a size from " + PackageLimits.MIN_MEMORY_MIB + "M to "
+                throw ApiException.invalid("the memory of a role is a size from " + PackageLimits.MIN_MEMORY_MIB + "M to "
                         + PackageLimits.MAX_MEMORY_MIB / 1_024 + "G, such as web=512M, not '" + text + "'");
             }
-            byRole.put(Parameters.role(size.group(1)), (int) mib);
+            byRole.put(Name.ROLE.checked(size.group(1)), (int) mib);
         }
         return byRole;
     }
@@ -63,5 +116,12 @@ final class ChangeParameters {
     private static long bytes(Matcher size) {
         int base = size.group(4).equalsIgnoreCase("b") ? 1_000 : 1_024;
         return Math.round(Double.parseDouble(size.group(2)) * Math.pow(base, size.group(3).equalsIgnoreCase("m") ? 2 : 3));
+    }
+
+    private static List<String> bounded(List<String> texts) {
+        if (texts.size() > MAX_OVERRIDES) {
+            throw ApiException.invalid("at most " + MAX_OVERRIDES + " counts and settings can be given");
+        }
+        return texts;
     }
 }

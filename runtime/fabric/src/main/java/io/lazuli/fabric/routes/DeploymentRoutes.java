@@ -1,109 +1,93 @@
 package io.lazuli.fabric.routes;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.AdminJson;
-import io.lazuli.admin.Answer;
-import io.lazuli.admin.Parameters;
-import io.lazuli.admin.upload.PackageUploads;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.Empty;
+import io.lazuli.api.Name;
+import io.lazuli.api.RequestReader;
+import io.lazuli.api.Routes;
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.FabricService.DeploymentInfo;
+import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.api.FabricService.RoleInfo;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
-import io.lazuli.gateway.routes.GatewayView;
 import io.lazuli.host.InstanceKey;
-import io.lazuli.host.Route;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.WebRoleInfo;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
-/** What the API does with deployments and instances. Keeps nothing. */
-public final class DeploymentRoutes {
+/**
+ * What the API does with deployments and instances.
+ *
+ * @param urls where clients reach a role, its default address first
+ */
+public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<String>> urls) {
 
-    private static final int DEFAULT_LOG_BYTES = 64 << 10;
-    private static final int MAX_LOG_BYTES = 1 << 20;
-
-    private final PackageUploads uploads;
-    private final FabricService fabric;
-    private final GatewayView gateways;
-
-    public DeploymentRoutes(PackageUploads uploads, FabricService fabric, GatewayView gateways) {
-        this.uploads = uploads;
-        this.fabric = fabric;
-        this.gateways = gateways;
+    public void addTo(Routes routes) {
+        FabricErrors.addTo(routes);
+        routes.serve(DeploymentApi.LIST, request -> fabric.deployments()
+                .thenApply(all -> new DeploymentApi.Deployments(all.stream().map(this::deployment).toList())));
+        routes.serve(DeploymentApi.SHOW, request -> fabric.deployment(request.name()).thenApply(this::deployment));
+        routes.serve(DeploymentApi.REMOVE, this::remove);
+        routes.serve(DeploymentApi.START, request -> fabric.setStopped(request.name(), false).thenApply(Empty::after));
+        routes.serve(DeploymentApi.STOP, request -> fabric.setStopped(request.name(), true).thenApply(Empty::after));
+        routes.serve(DeploymentApi.SCALE,
+                request -> fabric.scale(request.name(), request.counts().byRole()).thenApply(this::deployment));
+        routes.serve(DeploymentApi.RESTART, request ->
+                fabric.restart(new InstanceKey(request.name(), request.role(), request.index())).thenApply(Empty::after));
+        routes.serve(DeploymentApi.LOG, this::log);
+        routes.serve(DeploymentApi.INSTANCES, request -> fabric.instances(Optional.ofNullable(request.deployment()))
+                .thenApply(all -> new DeploymentApi.Instances(all.stream().filter(info -> info.staged() == request.staged())
+                        .map(DeploymentRoutes::instance).toList())));
     }
 
-    public CompletionStage<Answer> list(RoutingContext request) {
-        return fabric.deployments().thenApply(deployments -> Answer.ok(AdminJson.deployments(deployments, gateways)));
-    }
-
-    public CompletionStage<Answer> show(RoutingContext request) {
-        return fabric.deployment(name(request)).thenApply(deployment -> Answer.ok(AdminJson.deployment(deployment, gateways)));
-    }
-
-    public CompletionStage<Answer> deploy(RoutingContext context) {
-        String name = name(context);
-        Map<String, Integer> counts = Parameters.counts(context);
-        Map<String, Map<String, String>> overrides = Parameters.settings(context);
-        Map<String, List<Route>> routes = Parameters.routes(context);
-        return uploads.receive(context.request(), file -> fabric.deploy(name, file, counts, overrides, routes))
-                .thenApply(deployment -> Answer.created(AdminJson.deployment(deployment, gateways)));
-    }
-
-    public CompletionStage<Answer> remove(RoutingContext request) {
-        Disposal disposal = switch (Parameters.text(request, "state", "keep")) {
+    private CompletionStage<DeploymentApi.Removal> remove(DeploymentApi.Remove request) {
+        Disposal disposal = switch (request.state()) {
             case "keep" -> Disposal.KEEP;
             case "delete" -> Disposal.DELETE;
             case "delete-all" -> Disposal.DELETE_ALL;
-            default -> throw AdminErrors.invalid("'state' must be keep, delete or delete-all");
+            default -> throw ApiException.invalid("'state' must be keep, delete or delete-all");
         };
-        return fabric.remove(name(request), disposal).thenApply(fate -> fate == StoredState.Fate.NONE ? Answer.accepted()
-                : new Answer(202, new JsonObject().put("state", fate.name().toLowerCase(Locale.ROOT).replace('_', '-'))));
+        return fabric.remove(request.name(), disposal).thenApply(
+                fate -> new DeploymentApi.Removal(fate == StoredState.Fate.NONE ? null : ApiJson.word(fate).replace('_', '-')));
     }
 
-    public CompletionStage<Answer> scale(RoutingContext request) {
-        return fabric.scale(name(request), Parameters.countsInBody(request))
-                .thenApply(deployment -> Answer.ok(AdminJson.deployment(deployment, gateways)));
-    }
-
-    public CompletionStage<Answer> start(RoutingContext request) {
-        return fabric.setStopped(name(request), false).thenApply(done -> Answer.accepted());
-    }
-
-    public CompletionStage<Answer> stop(RoutingContext request) {
-        return fabric.setStopped(name(request), true).thenApply(done -> Answer.accepted());
-    }
-
-    public CompletionStage<Answer> restart(RoutingContext request) {
-        return fabric.restart(instance(request, request.pathParam("role"), request.pathParam("index"))).thenApply(done -> Answer.accepted());
-    }
-
-    public CompletionStage<Answer> instances(RoutingContext request) {
-        Optional<String> deployment = Optional.ofNullable(Parameters.text(request, "deployment", null)).map(Parameters::deployment);
-        boolean staged = Parameters.bool(request, "staged", false);
-        return fabric.instances(deployment)
-                .thenApply(instances -> Answer.ok(AdminJson.instances(instances.stream().filter(info -> info.staged() == staged).toList())));
-    }
-
-    public CompletionStage<Answer> log(RoutingContext request) {
-        String[] instance = Parameters.text(request, "instance", "").split("/", -1);
-        if (instance.length != 2) {
-            throw AdminErrors.invalid("'instance' must be role/index");
+    private CompletionStage<DeploymentApi.Log> log(DeploymentApi.ReadLog request) {
+        String[] parts = request.instance().split("/", -1);
+        if (parts.length != 2) {
+            throw ApiException.invalid("'instance' must be role/index");
         }
-        long offset = Parameters.number(request, "offset", -DEFAULT_LOG_BYTES, Long.MIN_VALUE, Long.MAX_VALUE);
-        int maxBytes = (int) Parameters.number(request, "maxBytes", DEFAULT_LOG_BYTES, 1, MAX_LOG_BYTES);
-        return fabric.readLog(instance(request, instance[0], instance[1]), offset, maxBytes)
-                .thenApply(log -> Answer.ok(AdminJson.log(log)));
+        InstanceKey instance = new InstanceKey(
+                request.name(), Name.ROLE.checked(parts[0]), (int) RequestReader.number("index", parts[1], 0, Integer.MAX_VALUE));
+        return fabric.readLog(instance, request.offset(), request.maxBytes())
+                .thenApply(log -> new DeploymentApi.Log(log.instance().toString(), log.nextOffset(), log.text()));
     }
 
-    private static InstanceKey instance(RoutingContext request, String role, String index) {
-        return new InstanceKey(
-                name(request), Parameters.role(role), (int) Parameters.number("index", index, 0, Integer.MAX_VALUE));
+    Deployment deployment(DeploymentInfo info) {
+        List<Deployment.Role> roles = info.roles().stream().map(role -> new Deployment.Role(
+                role.name(), ApiJson.word(role.kind()), role.instances(), role.ready(), urlsOf(info.name(), role))).toList();
+        return new Deployment(info.name(), info.packageDigest(), info.createdAtMillis(), info.removing(), roles,
+                info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null);
     }
 
-    private static String name(RoutingContext request) {
-        return Parameters.deployment(request.pathParam("name"));
+    private List<String> urlsOf(String deployment, RoleInfo role) {
+        if (role.kind() == RoleKind.WEB) {
+            return urls.apply(new WebRoleInfo(deployment, role.name(), role.routes(), ""));
+        }
+        return role.routes().isEmpty() ? null : urls.apply(new WebRoleInfo(deployment, WebRoleInfo.MAIN_ROLE, List.of(), ""))
+                .stream().map(site -> site + role.name() + "/").toList();
+    }
+
+    private static DeploymentApi.Instance instance(InstanceInfo info) {
+        InstanceKey key = info.key();
+        return new DeploymentApi.Instance(
+                info.version() == 0 ? null : info.version(), key.deployment(), key.role(), key.index(), info.node().orElse(null),
+                info.pid().orElse(null), info.phase().word(), info.restartCount(), info.sinceMillis(), info.lastError());
     }
 }

@@ -1,75 +1,80 @@
 package io.lazuli.fabric.routes;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.AdminException;
-import io.lazuli.admin.Answer;
-import io.lazuli.admin.upload.PackageUploads;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Call;
+import io.lazuli.api.Routes;
+import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.files.FileDigest;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
-/** What the API does with packages, which it names by their digest. It never hands out their bytes. */
-public final class PackageRoutes {
+/** What the API does with packages, which it names by their digest. */
+public record PackageRoutes(PackageSource packages, UpdateService updates) {
 
-    private final PackageSource packages;
-    private final PackageUploads uploads;
+    /** A platform thread for each upload, of which the server admits few: it computes for long. */
+    private static final Executor HASHING = task -> Thread.ofPlatform().name("package-digest").daemon().start(task);
 
-    public PackageRoutes(PackageSource packages, PackageUploads uploads) {
-        this.packages = packages;
-        this.uploads = uploads;
+    public void addTo(Routes routes) {
+        FabricErrors.addTo(routes);
+        routes.serve(PackageApi.STORE, (request, call) -> store(digest(request.digest()), call));
+        routes.serve(PackageApi.FIND, request -> find(digest(request.digest())));
+        routes.serve(PackageApi.NAME, request -> updates.nameOf(digest(request.digest())).thenApply(PackageApi.PackageName::new));
+        routes.serve(PackageApi.SETTINGS,
+                request -> explained(packages.manifest(digest(request.digest())), "read").thenApply(PackageRoutes::settings));
+    }
+
+    private CompletionStage<PackageApi.Stored> store(String digest, Call call) {
+        return call.upload(file -> CompletableFuture.runAsync(() -> verify(file, digest), HASHING)
+                .thenCompose(whole -> explained(packages.store(file), "stored")).thenApply(PackageApi.Stored::new));
     }
 
     /** A package that is found stays for the grace time, so that the client can rely on the answer. */
-    public CompletionStage<Answer> find(RoutingContext request) {
-        String digest = digest(request);
-        return explained(packages.keep(digest), "looked up").thenApply(stored -> stored
-                ? Answer.ok(json(digest)) : AdminErrors.answer(404, "PackageNotFound", "no package " + digest + " is stored"));
-    }
-
-    /** The names of the settings that each role declares, without their values. */
-    public CompletionStage<Answer> settings(RoutingContext request) {
-        return explained(packages.manifest(digest(request)), "read").thenApply(manifest -> {
-            JsonObject roles = new JsonObject();
-            manifest.roles().forEach(role -> roles.put(role.name(), Stream
-                    .concat(role.settings().keySet().stream(), role.requiredSettings().stream()).distinct().sorted().toList()));
-            return Answer.ok(new JsonObject().put("roles", roles));
+    private CompletionStage<PackageApi.Stored> find(String digest) {
+        return explained(packages.keep(digest), "looked up").thenApply(stored -> {
+            if (!stored) {
+                throw new ApiException(404, "PackageNotFound", "no package " + digest + " is stored");
+            }
+            return new PackageApi.Stored(digest);
         });
     }
 
-    public CompletionStage<Answer> put(RoutingContext request) {
-        String digest = digest(request);
-        return uploads.receive(request.request(), file -> request.vertx()
-                .executeBlocking(() -> verified(file, digest), false).toCompletionStage()
-                .thenCompose(whole -> explained(packages.store(whole), "stored"))
-                .thenApply(stored -> Answer.created(json(stored))));
+    private static PackageApi.DeclaredSettings settings(PackageManifest manifest) {
+        Map<String, List<String>> roles = new LinkedHashMap<>();
+        manifest.roles().forEach(role -> roles.put(role.name(),
+                Stream.concat(role.settings().keySet().stream(), role.requiredSettings().stream()).distinct().sorted().toList()));
+        return new PackageApi.DeclaredSettings(roles);
     }
 
-    /** Stores the package in the body of another request, and gives its digest. */
-    CompletionStage<String> store(RoutingContext request) {
-        return uploads.receive(request.request(), file -> explained(packages.store(file), "stored"));
-    }
-
-    private static Path verified(Path file, String digest) throws IOException {
-        String actual = FileDigest.of(file);
-        if (!actual.equals(digest)) {
-            throw new AdminException(400, "DigestMismatch", "the package arrived with the SHA-256 " + actual + ", not " + digest
-                    + "; if it changed while it was sent, send it again");
+    private static void verify(Path file, String digest) {
+        try {
+            String actual = FileDigest.of(file);
+            if (!actual.equals(digest)) {
+                throw new ApiException(400, "DigestMismatch", "the package arrived with the SHA-256 " + actual + ", not " + digest
+                        + "; if it changed while it was sent, send it again");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return file;
     }
 
-    private static <T> CompletionStage<T> explained(CompletionStage<T> call, String action) {
+    static <T> CompletionStage<T> explained(CompletionStage<T> call, String action) {
         return call.exceptionally(failure -> {
             if (Failures.cause(failure) instanceof InvalidPackageException invalid) {
                 throw new FabricException(invalid.code() == InvalidPackageException.Code.TOO_LARGE
@@ -80,19 +85,11 @@ public final class PackageRoutes {
         });
     }
 
-    private static String digest(RoutingContext request) {
-        return digest(request.pathParam("digest"));
-    }
-
     static String digest(String text) {
         String digest = text.toLowerCase(Locale.ROOT);
         if (!FileDigest.isDigest(digest)) {
-            throw AdminErrors.invalid("a package is named by its SHA-256, 64 hexadecimal digits");
+            throw ApiException.invalid("a package is named by its SHA-256, 64 hexadecimal digits");
         }
         return digest;
-    }
-
-    private static JsonObject json(String digest) {
-        return new JsonObject().put("digest", digest);
     }
 }

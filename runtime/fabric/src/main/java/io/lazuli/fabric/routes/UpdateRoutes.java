@@ -1,123 +1,98 @@
 package io.lazuli.fabric.routes;
 
-import static io.lazuli.fabric.routes.PackageRoutes.digest;
-
-import io.lazuli.admin.AdminJson;
-import io.lazuli.admin.Answer;
-import io.lazuli.admin.Parameters;
+import io.lazuli.api.Answer;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.Call;
+import io.lazuli.api.Empty;
+import io.lazuli.api.Routes;
+import io.lazuli.api.fabric.Accepted;
+import io.lazuli.api.fabric.Deployed;
+import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.UpdateService;
-import io.lazuli.fabric.api.UpdateService.Accepted;
 import io.lazuli.fabric.api.UpdateService.IfExists;
-import io.lazuli.gateway.routes.GatewayView;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
+import io.lazuli.host.Route;
+import io.lazuli.host.WebRoleInfo;
+import io.lazuli.host.packages.PackageSource;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
-/** What the API does with the versions of deployments. Keeps nothing. */
-public final class UpdateRoutes {
+/**
+ * What the API does with the versions of deployments.
+ *
+ * @param urls where clients reach a role, its default address first
+ */
+public record UpdateRoutes(FabricService fabric, PackageSource packages, Function<WebRoleInfo, List<String>> urls) {
 
-    /** A PUT of a deployment without any of these creates it from the package in its body. */
-    private static final List<String> DEPLOY_PARAMETERS = List.of("package", "update", "staged", "memory", "requestId");
-
-    private final UpdateService updates;
-    private final GatewayView gateways;
-    private final PackageRoutes packages;
-
-    public UpdateRoutes(UpdateService updates, GatewayView gateways, PackageRoutes packages) {
-        this.updates = updates;
-        this.gateways = gateways;
-        this.packages = packages;
+    public void addTo(Routes routes) {
+        UpdateService updates = fabric.updates();
+        FabricErrors.addTo(routes);
+        routes.answer(UpdateApi.DEPLOY, (request, call) -> request.isPlain() ? create(request, call) : deploy(request, call));
+        routes.answer(UpdateApi.SET, (request, call) ->
+                updates.set(request.name(), ChangeParameters.read(request.change())).thenApply(UpdateRoutes::answer));
+        routes.answer(UpdateApi.ROLL_BACK, (request, call) -> updates
+                .rollBack(request.name(), request.version(), ChangeParameters.read(request.change()))
+                .thenApply(UpdateRoutes::answer));
+        routes.answer(UpdateApi.SWAP, (request, call) ->
+                updates.swap(request.name(), ChangeParameters.read(request.change())).thenApply(UpdateRoutes::answer));
+        routes.answer(UpdateApi.RESUME, (request, call) -> updates.resume(request.name()).thenApply(UpdateRoutes::answer));
+        routes.serve(UpdateApi.DISCARD_STAGED, request -> updates.discardStaged(request.name()).thenApply(Empty::after));
+        routes.serve(UpdateApi.HISTORY, request -> updates.history(request.name()).thenApply(this::history));
+        routes.serve(UpdateApi.DIFF, request -> updates
+                .diff(request.name(), PackageRoutes.digest(request.digest()), ChangeParameters.read(request.change()))
+                .thenApply(found -> new UpdateApi.Differences(found.stream().map(one -> new UpdateApi.Difference(
+                        one.key(), one.before().orElse(null), one.after().orElse(null), one.overridden())).toList())));
     }
 
-    public static boolean takesDeploy(RoutingContext request) {
-        return DEPLOY_PARAMETERS.stream().anyMatch(request.queryParams()::contains);
+    private CompletionStage<Answer<Deployed>> create(UpdateApi.Deploy request, Call call) {
+        Map<String, Integer> counts = ChangeParameters.counts(request.change().counts());
+        Map<String, Map<String, String>> settings = ChangeParameters.settings(request.change().settings());
+        Map<String, List<Route>> webRoutes = ChangeParameters.routes(request.change().routes());
+        return call.upload(file -> fabric.deploy(request.name(), file, counts, settings, webRoutes))
+                .thenApply(created -> new Answer<>(201, new DeploymentRoutes(fabric, urls).deployment(created)));
     }
 
-    public CompletionStage<Answer> deploy(RoutingContext request) {
-        String name = name(request);
-        UpdateService.Change change = ChangeParameters.read(request);
-        IfExists ifExists = Parameters.bool(request, "staged", false) ? IfExists.STAGE
-                : Parameters.bool(request, "update", false) ? IfExists.UPDATE : IfExists.REFUSE;
-        CompletionStage<String> stored = request.queryParams().contains("package")
-                ? CompletableFuture.completedStage(digest(Parameters.text(request, "package", ""))) : packages.store(request);
-        return stored.thenCompose(digest -> updates.deploy(name, digest, ifExists, change)).thenApply(UpdateRoutes::answer);
+    private CompletionStage<Answer<Deployed>> deploy(UpdateApi.Deploy request, Call call) {
+        UpdateService.Change change = ChangeParameters.read(request.change());
+        IfExists ifExists = Boolean.TRUE.equals(request.staged()) ? IfExists.STAGE
+                : Boolean.TRUE.equals(request.update()) ? IfExists.UPDATE : IfExists.REFUSE;
+        CompletionStage<String> stored = request.digest() != null
+                ? CompletableFuture.completedStage(PackageRoutes.digest(request.digest()))
+                : call.upload(file -> PackageRoutes.explained(packages.store(file), "stored"));
+        return stored.thenCompose(digest -> fabric.updates().deploy(request.name(), digest, ifExists, change))
+                .thenApply(UpdateRoutes::answer).thenApply(answer -> new Answer<>(answer.status(), answer.reply()));
     }
 
-    public CompletionStage<Answer> packageName(RoutingContext request) {
-        return updates.nameOf(digest(request.pathParam("digest")))
-                .thenApply(name -> Answer.ok(new JsonObject().put("name", name)));
+    private UpdateApi.History history(UpdateService.History history) {
+        return new UpdateApi.History(
+                history.current(), history.staged() == 0 ? null : history.staged(),
+                history.stagedRoles().stream().map(role -> new UpdateApi.StagedRole(role.role(), urls.apply(role))).toList(),
+                history.update().map(UpdateRoutes::progress).orElse(null),
+                history.versions().stream().map(UpdateRoutes::version).toList());
     }
 
-    public CompletionStage<Answer> set(RoutingContext request) {
-        return updates.set(name(request), ChangeParameters.read(request)).thenApply(UpdateRoutes::answer);
+    private static UpdateApi.Progress progress(UpdateService.Progress update) {
+        List<UpdateApi.Step> steps = update.steps().stream().map(step -> new UpdateApi.Step(
+                step.updateDomain(), step.instances().stream().map(key -> key.role() + "/" + key.index()).toList())).toList();
+        return new UpdateApi.Progress(update.version(), ApiJson.word(update.stage()), update.step(), steps);
     }
 
-    public CompletionStage<Answer> rollBack(RoutingContext request) {
-        int version = (int) Parameters.number(request, "version", 0, 0, Integer.MAX_VALUE);
-        return updates.rollBack(name(request), version, ChangeParameters.read(request)).thenApply(UpdateRoutes::answer);
+    private static UpdateApi.Version version(HistoryEntry entry) {
+        return new UpdateApi.Version(
+                entry.version(), ApiJson.word(entry.cause()), entry.packageDigest(), entry.atMillis(),
+                ApiJson.word(entry.outcome()), entry.error(), entry.overrides().values().keySet().stream().sorted().toList());
     }
 
-    public CompletionStage<Answer> swap(RoutingContext request) {
-        return updates.swap(name(request), ChangeParameters.read(request)).thenApply(UpdateRoutes::answer);
-    }
-
-    public CompletionStage<Answer> resume(RoutingContext request) {
-        return updates.resume(name(request)).thenApply(UpdateRoutes::answer);
-    }
-
-    public CompletionStage<Answer> discardStaged(RoutingContext request) {
-        return updates.discardStaged(name(request)).thenApply(done -> Answer.accepted());
-    }
-
-    public CompletionStage<Answer> diff(RoutingContext request) {
-        return updates.diff(name(request), digest(Parameters.text(request, "package", "")), ChangeParameters.read(request))
-                .thenApply(found -> Answer.ok(new JsonObject().put("differences", AdminJson.array(found, one -> new JsonObject()
-                        .put("key", one.key()).put("before", one.before().orElse(null)).put("after", one.after().orElse(null))
-                        .put("overridden", one.overridden())))));
-    }
-
-    public CompletionStage<Answer> history(RoutingContext request) {
-        return updates.history(name(request)).thenApply(history -> Answer.ok(new JsonObject()
-                .put("current", history.current()).put("staged", history.staged() == 0 ? null : history.staged())
-                .put("stagedRoles", AdminJson.array(history.stagedRoles(),
-                        role -> new JsonObject().put("name", role.role()).put("urls", new JsonArray(gateways.urls(role)))))
-                .put("update", history.update().map(UpdateRoutes::progress).orElse(null))
-                .put("versions", AdminJson.array(history.versions(), UpdateRoutes::entry))));
-    }
-
-    private static JsonObject progress(UpdateService.Progress update) {
-        return new JsonObject().put("version", update.version()).put("stage", word(update.stage())).put("step", update.step())
-                .put("steps", AdminJson.array(update.steps(), step -> new JsonObject().put("updateDomain", step.updateDomain())
-                        .put("instances", step.instances().stream().map(key -> key.role() + "/" + key.index()).toList())));
-    }
-
-    /** The keys of overrides only: their values may be secrets. */
-    private static JsonObject entry(HistoryEntry entry) {
-        return new JsonObject().put("version", entry.version()).put("cause", word(entry.cause()))
-                .put("packageDigest", entry.packageDigest()).put("atMillis", entry.atMillis())
-                .put("outcome", word(entry.outcome())).put("error", entry.error())
-                .put("overridden", entry.overrides().values().keySet().stream().sorted().toList());
-    }
-
-    private static Answer answer(Accepted accepted) {
+    private static Answer<Accepted> answer(UpdateService.Accepted accepted) {
         int status = switch (accepted.effect()) {
             case UNCHANGED -> 200;
             case CREATED -> 201;
             case UPDATING, CANCELLING -> 202;
         };
-        return new Answer(status, new JsonObject().put("effect", word(accepted.effect())).put("version", accepted.version()));
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static String name(RoutingContext request) {
-        return Parameters.deployment(request.pathParam("name"));
+        return new Answer<>(status, new Accepted(ApiJson.word(accepted.effect()), accepted.version()));
     }
 }

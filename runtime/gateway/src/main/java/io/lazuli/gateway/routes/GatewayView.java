@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** What the management API shows of the gateways; the node module provides it. */
+/** What the management API shows of the gateways. */
 public interface GatewayView {
 
     /** Why this node should get no traffic, for people; empty if it should. */

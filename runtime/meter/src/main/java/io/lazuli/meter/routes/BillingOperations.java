@@ -1,5 +1,6 @@
 package io.lazuli.meter.routes;
 
+import io.lazuli.api.ApiException;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.budget.Budgets;
 import java.util.concurrent.CompletionStage;
@@ -12,6 +13,6 @@ public interface BillingOperations {
 
     Budgets budgets();
 
-    /** Runs the work on a thread that may block. Fails with an {@link AdminException} if too much is under way. */
+    /** Runs the work on a thread that may block. Fails with an {@link ApiException} if too much is under way. */
     <T> CompletionStage<T> call(Supplier<T> work);
 }

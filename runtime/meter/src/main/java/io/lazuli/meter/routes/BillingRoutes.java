@@ -1,200 +1,108 @@
 package io.lazuli.meter.routes;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.Answer;
-import io.lazuli.admin.Parameters;
-import io.lazuli.fabric.api.FabricService;
-import io.lazuli.kernel.Blocking;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Routes;
+import io.lazuli.api.meter.BillingApi;
 import io.lazuli.meter.Inputs;
-import io.lazuli.meter.MeterJson;
+import io.lazuli.meter.bill.Bill;
 import io.lazuli.meter.bill.Billing;
-import io.lazuli.meter.bill.Charges;
 import io.lazuli.meter.bill.Scope;
 import io.lazuli.meter.bill.UsageQuery;
-import io.lazuli.meter.budget.Budget;
+import io.lazuli.meter.bill.UsageReport;
 import io.lazuli.meter.price.PriceVersions;
 import io.lazuli.service.usage.Owner;
-import io.lazuli.storage.service.manage.AccountOperations;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
-import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.YearMonth;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Usage, bills, prices, tags and budgets. Requests are read on the event loop, and answered from another thread. */
-public record BillingRoutes(BillingOperations operations, FabricService fabric, AccountOperations accounts) {
-    private static final List<Integer> DEFAULT_WARN_AT = List.of(80);
+/** Usage, bills, prices and tags. Requests are read on the event loop, and answered from another thread. */
+public record BillingRoutes(BillingOperations operations, KnownOwners owners) {
 
-    public CompletionStage<Answer> usage(RoutingContext request) {
-        Optional<LocalDate> from = given(request, "from").map(Inputs::day);
-        Optional<LocalDate> to = given(request, "to").map(Inputs::day);
-        if (given(request, "month").isPresent() && (from.isPresent() || to.isPresent())) {
-            throw AdminErrors.invalid("give either a month or days, not both");
+    public void addTo(Routes routes) {
+        MeterErrors.addTo(routes);
+        routes.serve(BillingApi.USAGE, this::usage);
+        routes.serve(BillingApi.BILL, this::bill);
+        routes.serve(BillingApi.PRICES, request -> pricesAfter(day(request.on()), day -> {}));
+        routes.serve(BillingApi.SET_PRICES,
+                request -> pricesAfter(day(request.from()), day -> billing().setPrices(day, request.sheet().sheet())));
+        routes.serve(BillingApi.REMOVE_PRICES, request -> pricesAfter(day(request.from()), billing()::removePrices));
+        routes.serve(BillingApi.TAGS, request -> tagsAfter(request.owner(), List.of()));
+        routes.serve(BillingApi.SET_TAGS, request -> tagsAfter(request.owner(), request.changes().tags()));
+    }
+
+    private CompletionStage<BillingApi.Usage> usage(BillingApi.ShowUsage request) {
+        Optional<LocalDate> from = Optional.ofNullable(request.from()).map(Inputs::day);
+        Optional<LocalDate> to = Optional.ofNullable(request.to()).map(Inputs::day);
+        if (request.month() != null && (from.isPresent() || to.isPresent())) {
+            throw ApiException.invalid("give either a month or days, not both");
         }
-        YearMonth month = to.map(YearMonth::from).orElseGet(() -> month(request));
-        String per = Parameters.text(request, "per", "total");
-        UsageQuery.Interval interval = Arrays.stream(UsageQuery.Interval.values())
-                .filter(known -> known.name().equalsIgnoreCase(per)).findFirst()
-                .orElseThrow(() -> AdminErrors.invalid("usage is shown per hour or per day, not per '" + per + "'"));
-        UsageQuery query = new UsageQuery(from.orElse(month.atDay(1)), to.orElse(month.atEndOfMonth()), interval,
-                new Scope(Parameters.text(request, "for", "")), Parameters.text(request, "by", ""));
-        return answer(() -> billing().usage(query));
-    }
-
-    public CompletionStage<Answer> bill(RoutingContext request) {
-        YearMonth month = month(request);
-        Scope scope = new Scope(Parameters.text(request, "for", ""));
-        String by = Parameters.text(request, "by", "");
-        return answer(() -> billing().charges(month).bill(scope, by));
-    }
-
-    public CompletionStage<Answer> prices(RoutingContext request) {
-        LocalDate day = day(request, "on");
-        return answer(() -> pricesOn(day));
-    }
-
-    public CompletionStage<Answer> setPrices(RoutingContext request) {
-        LocalDate from = day(request, "from");
-        String sheet = field(Parameters.body(request), "sheet", String.class).orElse("");
-        return answer(() -> {
-            billing().setPrices(from, sheet);
-            return pricesOn(from);
+        YearMonth month = to.map(YearMonth::from).orElseGet(() -> month(request.month()));
+        UsageQuery.Interval interval = Stream.of(UsageQuery.Interval.values())
+                .filter(known -> known.name().equalsIgnoreCase(request.per())).findFirst().orElseThrow(
+                        () -> ApiException.invalid("usage is shown per hour or per day, not per '" + request.per() + "'"));
+        UsageQuery query = new UsageQuery(
+                from.orElse(month.atDay(1)), to.orElse(month.atEndOfMonth()), interval, new Scope(request.scope()), request.by());
+        return operations.call(() -> {
+            UsageReport report = billing().usage(query);
+            return new BillingApi.Usage(report.from(), report.to(), report.scope().text(), report.by(),
+                    report.lines().stream().map(line -> new BillingApi.UsageLine(line.start(), line.group(), line.meter(),
+                            line.resource(), line.variant(), line.quantity(), line.unit())).toList());
         });
     }
 
-    public CompletionStage<Answer> removePrices(RoutingContext request) {
-        LocalDate from = Inputs.day(request.pathParam("from"));
-        return answer(() -> {
-            billing().removePrices(from);
-            return pricesOn(from);
+    private CompletionStage<BillingApi.Bill> bill(BillingApi.ShowBill request) {
+        YearMonth month = month(request.month());
+        Scope scope = new Scope(request.scope());
+        return operations.call(() -> {
+            Bill bill = billing().charges(month).bill(scope, request.by());
+            return new BillingApi.Bill(bill.month(), bill.estimate(), bill.asOf(), bill.currency(), bill.scope().text(),
+                    bill.by(), bill.total(), bill.forecast(), bill.groups().stream().map(BillingRoutes::group).toList());
         });
     }
 
-    private Map<String, Object> pricesOn(LocalDate day) {
-        PriceVersions versions = billing().prices();
-        return new TreeMap<>(Map.of("from", versions.versionOn(day), "sheets", versions.sheets()));
+    private static BillingApi.BillGroup group(Bill.Group group) {
+        return new BillingApi.BillGroup(group.name(), group.total(), group.forecast(), group.lines().stream()
+                .map(line -> new BillingApi.BillLine(line.owner(), line.item(), line.from(), line.quantity(), line.unit(),
+                        line.price(), line.per(), line.amount())).toList());
     }
 
-    /** A POST changes the owner's tags first. */
-    public CompletionStage<Answer> tags(RoutingContext request) {
-        List<String> changes = request.request().method() == HttpMethod.POST
-                ? texts(Parameters.body(request), "tags").orElse(List.of()) : List.of();
-        Optional<Owner> owner = given(request, "owner").map(Inputs::owner);
-        return answer(() -> {
-            owner.ifPresent(this::requireKnown);
+    private CompletionStage<BillingApi.Prices> pricesAfter(LocalDate day, Consumer<LocalDate> change) {
+        return operations.call(() -> {
+            change.accept(day);
+            PriceVersions versions = billing().prices();
+            return new BillingApi.Prices(versions.versionOn(day), versions.sheets());
+        });
+    }
+
+    private CompletionStage<BillingApi.Tags> tagsAfter(String ownerOrNull, List<String> changes) {
+        Optional<Owner> owner = Optional.ofNullable(ownerOrNull).map(Inputs::owner);
+        return operations.call(() -> {
+            owner.ifPresent(one -> owners.require(one, billing()));
             if (!changes.isEmpty()) {
-                billing().tag(owner.orElseThrow(() -> AdminErrors.invalid("the parameter 'owner' is missing")), changes);
+                billing().tag(owner.orElseThrow(() -> ApiException.invalid("the parameter 'owner' is missing")), changes);
             }
             Map<String, Map<String, String>> tags = new TreeMap<>(billing().tags());
             owner.ifPresent(one -> tags.keySet().retainAll(Set.of(one.toString())));
-            return Map.of("tags", tags);
+            return new BillingApi.Tags(tags);
         });
-    }
-
-    public CompletionStage<Answer> budgets() {
-        return budgetsAfter(() -> {});
-    }
-
-    /** What the body leaves out stays as it is. */
-    public CompletionStage<Answer> setBudget(RoutingContext request) {
-        String name = request.pathParam("name");
-        JsonObject body = Parameters.body(request);
-        Optional<Scope> scope = field(body, "scope", String.class).map(Scope::new);
-        BigDecimal amount = Inputs.decimal(field(body, "amount", String.class).orElse(""));
-        Optional<List<Integer>> warnAt = texts(body, "warnAt").map(texts -> texts.stream()
-                .map(text -> (int) Parameters.number("percentage", text.replaceAll("[% ]", ""), 0, Integer.MAX_VALUE)).toList());
-        Optional<String> webhook = field(body, "webhook", String.class);
-        Optional<Boolean> stop = field(body, "stop", Boolean.class);
-        return budgetsAfter(() -> {
-            scope.flatMap(Scope::owner).ifPresent(this::requireKnown);
-            String currency = operations.budgets().currency();
-            operations.budgets().set(name, present -> {
-                Budget former = present.orElse(new Budget(Scope.ALL, amount, currency, DEFAULT_WARN_AT, "", false));
-                if (stop.orElse(former.stop())) {
-                    scope.ifPresent(Scope::requireValueForStop);
-                }
-                return new Budget(scope.orElse(former.scope()), amount, currency, warnAt.orElse(former.warnAt()),
-                        webhook.orElse(former.webhook()), stop.orElse(former.stop()));
-            });
-        });
-    }
-
-    public CompletionStage<Answer> removeBudget(RoutingContext request) {
-        String name = request.pathParam("name");
-        return confirm(name, () -> operations.budgets().remove(name));
-    }
-
-    public CompletionStage<Answer> resumeBudget(RoutingContext request) {
-        String name = request.pathParam("name");
-        return confirm(name, () -> operations.budgets().resume(name));
-    }
-
-    /** Reads no usage, which needs every group of the store. */
-    private CompletionStage<Answer> confirm(String name, Runnable change) {
-        return answer(() -> {
-            change.run();
-            return Map.of("name", name);
-        });
-    }
-
-    private CompletionStage<Answer> budgetsAfter(Runnable change) {
-        return answer(() -> {
-            change.run();
-            return Map.of("budgets", operations.budgets().list());
-        });
-    }
-
-    /** Catches misspelled names. An owner that is gone is known while it has tags, or charges in the open month. */
-    private void requireKnown(Owner owner) {
-        Charges charges = billing().charges(billing().openMonth());
-        String name = owner.toString();
-        if (!charges.tags().containsKey(name) && charges.lines().stream().noneMatch(line -> line.owner().equals(name))) {
-            switch (owner.kind()) {
-                case ACCOUNT -> Blocking.await(accounts.keys(Parameters.account(owner.name())));
-                case DEPLOYMENT -> Blocking.await(fabric.deployment(Parameters.deployment(owner.name())));
-            }
-        }
-    }
-
-    private CompletionStage<Answer> answer(Supplier<Object> work) {
-        return operations.call(() -> Answer.ok(new JsonObject(MeterJson.write(work.get()))));
     }
 
     private Billing billing() {
         return operations.billing();
     }
 
-    private YearMonth month(RoutingContext request) {
-        return given(request, "month").map(Inputs::month).orElseGet(billing()::openMonth);
+    private YearMonth month(String textOrNull) {
+        return textOrNull == null ? billing().openMonth() : Inputs.month(textOrNull);
     }
 
-    private LocalDate day(RoutingContext request, String name) {
-        return given(request, name).map(Inputs::day).orElseGet(billing()::today);
-    }
-
-    private static Optional<String> given(RoutingContext request, String name) {
-        return Optional.ofNullable(Parameters.text(request, name, null));
-    }
-
-    private static Optional<List<String>> texts(JsonObject body, String name) {
-        return field(body, name, JsonArray.class).map(array -> array.stream().map(String::valueOf).toList());
-    }
-
-    private static <T> Optional<T> field(JsonObject body, String name, Class<T> type) {
-        Object value = body.getValue(name);
-        if (value != null && !type.isInstance(value)) {
-            throw AdminErrors.invalid("'" + name + "' must be a " + type.getSimpleName());
-        }
-        return Optional.ofNullable(type.cast(value));
+    private LocalDate day(String textOrNull) {
+        return textOrNull == null ? billing().today() : Inputs.day(textOrNull);
     }
 }

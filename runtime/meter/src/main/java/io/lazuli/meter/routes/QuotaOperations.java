@@ -1,9 +1,10 @@
 package io.lazuli.meter.routes;
 
+import io.lazuli.api.ApiException;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
-/** The quotas of storage accounts. Stages fail with {@link AdminException}. */
+/** The quotas of storage accounts. Stages fail with {@link ApiException}. */
 public interface QuotaOperations {
 
     /**

@@ -1,9 +1,10 @@
 package io.lazuli.monitor.diagnosis;
 
+import io.lazuli.api.ApiException;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** What the nodes of the cloud tell of themselves for a diagnosis; the node module provides it. */
+/** What the nodes of the cloud tell of themselves for a diagnosis. */
 public interface DiagnosisOperations {
 
     /** The id of the node that serves this API. */
@@ -13,7 +14,7 @@ public interface DiagnosisOperations {
     Map<String, Integer> formatLevels();
 
     /**
-     * Asks one node, whatever its duties. Completes with a JSON object, or fails with an {@link AdminException}.
+     * Asks one node, whatever its duties. Completes with a JSON object, or fails with an {@link ApiException}.
      *
      * @param id of the text to go on with; for the topic {@code facts}, the salt of digests
      */

@@ -1,42 +1,27 @@
 package io.lazuli.monitor.diagnosis;
 
-import io.lazuli.admin.AdminErrors;
-import io.lazuli.admin.Answer;
-import io.lazuli.admin.Parameters;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.Routes;
+import io.lazuli.api.monitor.DiagnosisApi;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
-/** Passes the questions of {@code lazuli doctor} and {@code lazuli support-bundle} on to the nodes. Keeps no state. */
-public final class DiagnosisRoutes {
+/** Passes the questions of {@code lazuli doctor} and {@code lazuli support-bundle} on to the nodes. */
+public record DiagnosisRoutes(DiagnosisOperations diagnosis) {
 
     private static final int MAX_WORD_LENGTH = 200;
 
-    private final DiagnosisOperations diagnosis;
-
-    public DiagnosisRoutes(DiagnosisOperations diagnosis) {
-        this.diagnosis = diagnosis;
-    }
-
-    public CompletionStage<Answer> members(RoutingContext request) {
-        JsonObject levels = new JsonObject();
-        diagnosis.formatLevels().forEach(levels::put);
-        return CompletableFuture.completedStage(
-                Answer.ok(new JsonObject().put("node", diagnosis.ownNode()).put("formatLevels", levels)));
-    }
-
-    public CompletionStage<Answer> ask(RoutingContext request) {
-        return diagnosis.ask(
-                        word("node", request.pathParam("node")), word("topic", request.pathParam("topic")),
-                        word("id", Parameters.text(request, "id", "")),
-                        Parameters.number(request, "offset", 0, 0, Long.MAX_VALUE))
-                .thenApply(json -> Answer.ok(new JsonObject(json)));
+    public void addTo(Routes routes) {
+        routes.serve(DiagnosisApi.MEMBERS, request ->
+                CompletableFuture.completedStage(new DiagnosisApi.Members(diagnosis.ownNode(), diagnosis.formatLevels())));
+        routes.serve(DiagnosisApi.ASK, request -> diagnosis
+                .ask(word("node", request.node()), word("topic", request.topic()), word("id", request.id()), request.offset())
+                .thenApply(ApiJson::tree));
     }
 
     private static String word(String name, String value) {
         if (value.length() > MAX_WORD_LENGTH) {
-            throw AdminErrors.invalid("'" + name + "' has more than " + MAX_WORD_LENGTH + " characters");
+            throw ApiException.invalid("'" + name + "' has more than " + MAX_WORD_LENGTH + " characters");
         }
         return value;
     }

@@ -1,6 +1,6 @@
 package io.lazuli.monitor.diagnosis;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatRange;
@@ -42,12 +42,12 @@ public record Informants(ActorSystem<?> system, String ownNode, ActorRef<Informa
                 .handle((reply, failure) -> {
                     if (failure != null) {
                         throw Failures.cause(failure) instanceof TimeoutException
-                                ? new AdminException(503, "Unavailable", node + " did not answer in time")
+                                ? new ApiException(503, "Unavailable", node + " did not answer in time")
                                 : Failures.unchecked(Failures.cause(failure));
                     }
                     if (reply.status() != 200) {
                         String code = reply.status() == 404 ? "NotFound" : "Unavailable";
-                        throw new AdminException(reply.status(), code, reply.text());
+                        throw new ApiException(reply.status(), code, reply.text());
                     }
                     return reply.text();
                 });
@@ -61,6 +61,6 @@ public record Informants(ActorSystem<?> system, String ownNode, ActorRef<Informa
         CompletionStage<Receptionist.Listing> found =
                 Asking.ask(system.receptionist(), replyTo -> Receptionist.find(key, replyTo), FIND_TIMEOUT, system);
         return found.thenApply(listing -> listing.getServiceInstances(key).stream().findFirst().orElseThrow(
-                () -> new AdminException(404, "NodeNotFound", node + " is too old, or out of reach of " + ownNode)));
+                () -> new ApiException(404, "NodeNotFound", node + " is too old, or out of reach of " + ownNode)));
     }
 }

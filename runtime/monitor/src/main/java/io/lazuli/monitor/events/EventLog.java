@@ -1,12 +1,13 @@
 package io.lazuli.monitor.events;
 
+import io.lazuli.api.ApiException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
-/** What has happened in the cloud; the node module provides it. Stages fail with {@link AdminException}. */
+/** What has happened in the cloud. Stages fail with {@link ApiException}. */
 public interface EventLog {
 
     /** The newest events that pass the filter and have an id of at most {@code fromId}. */

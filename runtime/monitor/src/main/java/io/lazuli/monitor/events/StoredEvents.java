@@ -2,7 +2,7 @@ package io.lazuli.monitor.events;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
@@ -90,7 +90,7 @@ public final class StoredEvents implements EventLog {
             try {
                 return scan(filter, fromId, maxResults);
             } catch (StoreUnavailableException e) {
-                throw new AdminException(503, "Unavailable",
+                throw new ApiException(503, "Unavailable",
                         "the events cannot be read while group 0 of the store has no leader");
             }
         }, Thread::startVirtualThread);

@@ -1,6 +1,7 @@
 package io.lazuli.monitor.load;
 
-import io.vertx.core.json.JsonObject;
+import io.lazuli.api.ApiJson;
+import java.util.Objects;
 
 /**
  * What a node answers to the topic {@link #TOPIC}. Counters only grow, so any number of nodes may ask and make their own rates.
@@ -17,15 +18,9 @@ public record LoadCounters(
     public static final String TOPIC = "load";
 
     public static LoadCounters parse(String text) {
-        JsonObject json = new JsonObject(text);
-        return new LoadCounters(
-                json.getString("run"), json.getLong("nanos"), json.getLong("cpuNanos"), json.getInteger("cores"),
-                json.getLong("heapBytes"), json.getLong("maxHeapBytes"), json.getLong("diskFreeBytes"),
-                json.getLong("diskTotalBytes"), tally(json.getJsonObject("storage")), tally(json.getJsonObject("web")));
-    }
-
-    private static RequestTally tally(JsonObject json) {
-        return new RequestTally(json.getLong("errors"),
-                json.getJsonArray("buckets").stream().map(count -> ((Number) count).longValue()).toList());
+        LoadCounters counters = ApiJson.read(text, LoadCounters.class);
+        Objects.requireNonNull(counters.storage, "storage");
+        Objects.requireNonNull(counters.web, "web");
+        return counters;
     }
 }

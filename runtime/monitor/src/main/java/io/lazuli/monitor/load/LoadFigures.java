@@ -1,7 +1,10 @@
 package io.lazuli.monitor.load;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.lazuli.api.monitor.StatusApi.Load;
+import io.lazuli.api.monitor.StatusApi.NodeLoad;
+import io.lazuli.api.monitor.StatusApi.Traffic;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -26,47 +29,48 @@ public final class LoadFigures {
                     tally.plus(other.tally));
         }
 
-        JsonObject json() {
-            JsonObject json = new JsonObject()
-                    .put("requestsPerSecond", rounded(requestsPerSecond)).put("errorsPerSecond", rounded(errorsPerSecond));
-            return tally.requests() == 0 ? json : json
-                    .put("p50Millis", rounded(tally.percentileMillis(0.5)))
-                    .put("p99Millis", rounded(tally.percentileMillis(0.99)));
+        Traffic traffic() {
+            return new Traffic(rounded(requestsPerSecond), rounded(errorsPerSecond), percentile(0.5), percentile(0.99));
+        }
+
+        private Double percentile(double fraction) {
+            return tally.requests() == 0 ? null : rounded(tally.percentileMillis(fraction));
         }
     }
 
     private LoadFigures() {}
 
-    /** A node without an earlier reading of the same run has no rates. The cloud has none if no node has. */
-    public static JsonObject between(Map<String, LoadCounters> before, Map<String, LoadCounters> now) {
-        JsonArray nodes = new JsonArray();
-        JsonObject cloud = new JsonObject().put("nodes", nodes);
+    /**
+     * A node without an earlier reading of the same run has no rates. The cloud has none if no node has.
+     *
+     * @param instances their number by state; null if it is not known
+     */
+    public static Load between(Map<String, LoadCounters> before, Map<String, LoadCounters> now, Map<String, Integer> instances) {
+        List<NodeLoad> nodes = new ArrayList<>();
         Rates allStorage = Rates.NONE;
         Rates allWeb = Rates.NONE;
-        boolean hasRates = false;
         for (Map.Entry<String, LoadCounters> entry : new TreeMap<>(now).entrySet()) {
             LoadCounters counters = entry.getValue();
-            JsonObject node = levels(entry.getKey(), counters);
-            nodes.add(node);
             LoadCounters earlier = before.getOrDefault(entry.getKey(), counters);
             long nanos = counters.nanos() - earlier.nanos();
             if (earlier.run().equals(counters.run()) && nanos > 0 && nanos <= MAX_INTERVAL_NANOS) {
                 Rates storage = Rates.of(counters.storage().minus(earlier.storage()), nanos);
                 Rates web = Rates.of(counters.web().minus(earlier.web()), nanos);
                 double cpu = (double) (counters.cpuNanos() - earlier.cpuNanos()) / nanos / counters.cores();
-                node.put("cpu", rounded(Math.clamp(cpu, 0, 1))).put("storage", storage.json()).put("web", web.json());
+                nodes.add(node(entry.getKey(), counters, rounded(Math.clamp(cpu, 0, 1)), storage.traffic(), web.traffic()));
                 allStorage = allStorage.plus(storage);
                 allWeb = allWeb.plus(web);
-                hasRates = true;
+            } else {
+                nodes.add(node(entry.getKey(), counters, null, null, null));
             }
         }
-        return hasRates ? cloud.put("storage", allStorage.json()).put("web", allWeb.json()) : cloud;
+        return nodes.stream().anyMatch(node -> node.cpu() != null)
+                ? new Load(nodes, allStorage.traffic(), allWeb.traffic(), instances) : new Load(nodes, null, null, instances);
     }
 
-    private static JsonObject levels(String node, LoadCounters counters) {
-        return new JsonObject().put("id", node).put("cores", counters.cores())
-                .put("heapBytes", counters.heapBytes()).put("maxHeapBytes", counters.maxHeapBytes())
-                .put("diskFreeBytes", counters.diskFreeBytes()).put("diskTotalBytes", counters.diskTotalBytes());
+    private static NodeLoad node(String id, LoadCounters counters, Double cpu, Traffic storage, Traffic web) {
+        return new NodeLoad(id, counters.cores(), counters.heapBytes(), counters.maxHeapBytes(), counters.diskFreeBytes(),
+                counters.diskTotalBytes(), cpu, storage, web);
     }
 
     private static double rounded(double value) {

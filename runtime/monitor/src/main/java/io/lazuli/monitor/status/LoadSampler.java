@@ -1,12 +1,13 @@
 package io.lazuli.monitor.status;
 
+import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.monitor.diagnosis.DiagnosisOperations;
 import io.lazuli.monitor.load.LoadCounters;
 import io.lazuli.monitor.load.LoadFigures;
-import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** Asks all members for their counters. One that is too old, slow or gone is left out. One sample at a time. */
-public final class LoadSampler {
+final class LoadSampler {
 
     private static final long ANSWER_TIMEOUT_MILLIS = 1_500;
 
@@ -23,12 +24,12 @@ public final class LoadSampler {
     private final FabricService fabric;
     private volatile Map<String, LoadCounters> before = Map.of();
 
-    public LoadSampler(DiagnosisOperations diagnosis, FabricService fabric) {
+    LoadSampler(DiagnosisOperations diagnosis, FabricService fabric) {
         this.diagnosis = diagnosis;
         this.fabric = fabric;
     }
 
-    public CompletionStage<JsonObject> sample() {
+    CompletionStage<StatusApi.Load> sample() {
         Map<String, CompletableFuture<Optional<LoadCounters>>> asked = new HashMap<>();
         diagnosis.formatLevels().keySet().forEach(node ->
                 asked.put(node, inTime(diagnosis.ask(node, LoadCounters.TOPIC, "", 0).thenApply(LoadCounters::parse))));
@@ -36,16 +37,15 @@ public final class LoadSampler {
                 .thenCombine(inTime(fabric.instances(Optional.empty())), (all, instances) -> {
                     Map<String, LoadCounters> now = new HashMap<>();
                     asked.forEach((node, answer) -> answer.join().ifPresent(counters -> now.put(node, counters)));
-                    JsonObject load = LoadFigures.between(before, now);
+                    StatusApi.Load load = LoadFigures.between(before, now, instances.map(LoadSampler::byState).orElse(null));
                     before = now;
-                    instances.ifPresent(known -> load.put("instances", byState(known)));
                     return load;
                 });
     }
 
-    private static JsonObject byState(List<InstanceInfo> instances) {
-        JsonObject counts = new JsonObject();
-        instances.forEach(instance -> counts.put(instance.phase().word(), counts.getInteger(instance.phase().word(), 0) + 1));
+    private static Map<String, Integer> byState(List<InstanceInfo> instances) {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        instances.forEach(instance -> counts.merge(instance.phase().word(), 1, Integer::sum));
         return counts;
     }
 

@@ -1,9 +1,9 @@
 package io.lazuli.monitor.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
-import io.vertx.core.json.JsonObject;
+import io.lazuli.api.monitor.StatusApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,24 +16,24 @@ class LoadFiguresTest {
     @Test
     void ratesAddUpAndPercentilesAreOfAllRequests() {
         LoadCounters start = counters("a", 0, RequestTally.NONE);
-        JsonObject load = LoadFigures.between(Map.of("fast", start, "slow", start),
-                Map.of("fast", counters("a", 2, tally(180, 0, 3)), "slow", counters("a", 4, tally(20, 8, 500))));
+        StatusApi.Load load = LoadFigures.between(Map.of("fast", start, "slow", start),
+                Map.of("fast", counters("a", 2, tally(180, 0, 3)), "slow", counters("a", 4, tally(20, 8, 500))), null);
 
-        JsonObject storage = load.getJsonObject("storage");
-        assertEquals(95, storage.getDouble("requestsPerSecond"));
-        assertEquals(2, storage.getDouble("errorsPerSecond"));
-        assertEquals(3, storage.getDouble("p50Millis"), 1);
-        assertEquals(500, storage.getDouble("p99Millis"), 150);
-        assertEquals(0.25, load.getJsonArray("nodes").getJsonObject(0).getDouble("cpu"));
-        assertFalse(load.getJsonObject("web").containsKey("p50Millis"));
+        StatusApi.Traffic storage = load.storage();
+        assertEquals(95, storage.requestsPerSecond());
+        assertEquals(2, storage.errorsPerSecond());
+        assertEquals(3, storage.p50Millis(), 1);
+        assertEquals(500, storage.p99Millis(), 150);
+        assertEquals(0.25, load.nodes().getFirst().cpu());
+        assertNull(load.web().p50Millis());
     }
 
     @Test
     void aRestartedNodeOrAnOldReadingGivesNoRates() {
         Map<String, LoadCounters> before = Map.of("node-1", counters("a", 0, tally(100, 0, 1)));
 
-        assertFalse(LoadFigures.between(before, Map.of("node-1", counters("b", 2, RequestTally.NONE))).containsKey("storage"));
-        assertFalse(LoadFigures.between(before, Map.of("node-1", counters("a", 600, tally(200, 0, 1)))).containsKey("storage"));
+        assertNull(LoadFigures.between(before, Map.of("node-1", counters("b", 2, RequestTally.NONE)), null).storage());
+        assertNull(LoadFigures.between(before, Map.of("node-1", counters("a", 600, tally(200, 0, 1))), null).storage());
     }
 
     @Test

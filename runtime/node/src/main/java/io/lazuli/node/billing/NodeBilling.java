@@ -1,7 +1,7 @@
 package io.lazuli.node.billing;
 
 import com.typesafe.config.Config;
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
@@ -87,14 +87,14 @@ public final class NodeBilling implements BillingOperations, AutoCloseable {
     @Override
     public <T> CompletionStage<T> call(Supplier<T> work) {
         if (!calls.tryAcquire()) {
-            return CompletableFuture.failedFuture(new AdminException(503, "ServerBusy",
+            return CompletableFuture.failedFuture(new ApiException(503, "ServerBusy",
                     "this node is already handling " + MAX_CALLS + " billing requests; try again in a moment"));
         }
         return CompletableFuture.supplyAsync(() -> {
             try {
                 return work.get();
             } catch (StoreUnavailableException e) {
-                throw new AdminException(503, "Unavailable", "the store does not answer: " + e.getMessage());
+                throw new ApiException(503, "Unavailable", "the store does not answer: " + e.getMessage());
             } catch (DocumentException e) {
                 throw new MeterException(switch (e.reason()) {
                     case TOO_LONG -> MeterException.Reason.INVALID;

@@ -1,6 +1,6 @@
 package io.lazuli.node.usage;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.Turns;
 import io.lazuli.meter.routes.QuotaOperations;
@@ -73,7 +73,7 @@ public final class StoredQuotas implements QuotaOperations {
                 });
     }
 
-    private static AdminException unavailable(String message) {
-        return new AdminException(503, "Unavailable", message);
+    private static ApiException unavailable(String message) {
+        return new ApiException(503, "Unavailable", message);
     }
 }

@@ -2,14 +2,39 @@ package io.lazuli.node.api;
 
 import com.sun.net.httpserver.HttpServer;
 import io.lazuli.admin.AdminApi;
-import io.lazuli.admin.ManagedCloud;
 import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.api.RouteTable;
+import io.lazuli.backup.routes.TransferRoutes;
+import io.lazuli.cluster.CloudView;
+import io.lazuli.cluster.NodeRoutes;
+import io.lazuli.entity.EntityRoutes;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.routes.DeploymentRoutes;
+import io.lazuli.fabric.routes.DrainRoutes;
+import io.lazuli.fabric.routes.JobRoutes;
+import io.lazuli.fabric.routes.PackageRoutes;
+import io.lazuli.fabric.routes.UpdateRoutes;
+import io.lazuli.gateway.routes.GatewayRoutes;
+import io.lazuli.gateway.routes.GatewayView;
+import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.ManualClock;
+import io.lazuli.meter.routes.BillingRoutes;
+import io.lazuli.meter.routes.BudgetRoutes;
+import io.lazuli.meter.routes.KnownOwners;
+import io.lazuli.meter.routes.QuotaRoutes;
+import io.lazuli.monitor.diagnosis.DiagnosisRoutes;
+import io.lazuli.monitor.events.EventRoutes;
+import io.lazuli.monitor.status.StatusRoutes;
 import io.lazuli.security.SigningKey;
 import io.lazuli.security.StorageService;
+import io.lazuli.storage.service.manage.AccountOperations;
+import io.lazuli.storage.service.routes.AccountRoutes;
+import io.lazuli.storage.service.routes.LinkRoutes;
+import io.lazuli.storage.service.routes.PartitionRoutes;
+import io.lazuli.storage.service.routes.QueueRoutes;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -29,6 +54,7 @@ final class ScriptedCloud implements AutoCloseable {
     final Script script = new Script();
     final AdminApi api;
     private final HttpServer frontEnd;
+    private final TransferRoutes transfers;
 
     ScriptedCloud(Vertx vertx, Path uploads) throws IOException {
         frontEnd = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
@@ -50,11 +76,35 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedFabric fabric = new ScriptedFabric(script);
         ScriptedStorage storage = new ScriptedStorage(script);
         ScriptedMonitor monitor = new ScriptedMonitor(script);
-        ManagedCloud cloud = new ManagedCloud(
-                monitor.view(), fabric.fabric(), storage.queues(), storage.accounts(), storage.partitions(), storage.chunks(),
-                ScriptedMeter.quotas(script), new ScriptedMeter(clock), monitor.events(), storage.blobSettings(), monitor.nodes(),
-                fabric.gateways(), fabric.packages(), fabric.entities(), monitor.diagnosis(), storage.transfers());
-        api = AdminApi.start(vertx, settings, "127.0.0.1", 0, cloud, metrics, console).toCompletableFuture().join();
+        FabricService deployments = fabric.fabric();
+        GatewayView gateways = fabric.gateways();
+        PackageSource packages = fabric.packages();
+        AccountOperations accounts = storage.accounts();
+        CloudView view = monitor.view();
+        KnownOwners owners = new KnownOwners(accounts::keys, deployments::deployment);
+        ScriptedMeter meter = new ScriptedMeter(clock);
+        transfers = new TransferRoutes(storage.transfers());
+        RouteTable routes = new RouteTable();
+        new StatusRoutes(view, monitor.diagnosis(), deployments).addTo(routes);
+        new EventRoutes(monitor.events()).addTo(routes);
+        new DiagnosisRoutes(monitor.diagnosis()).addTo(routes);
+        new NodeRoutes(monitor.nodes()).addTo(routes);
+        new DrainRoutes(deployments, () -> StatusRoutes.nodesOf(view)).addTo(routes);
+        new DeploymentRoutes(deployments, gateways::urls).addTo(routes);
+        new UpdateRoutes(deployments, packages, gateways::urls).addTo(routes);
+        new PackageRoutes(packages, deployments.updates()).addTo(routes);
+        new JobRoutes(deployments.jobs()).addTo(routes);
+        new GatewayRoutes(gateways).addTo(routes);
+        new EntityRoutes(fabric.entities()).addTo(routes);
+        new QueueRoutes(storage.queues(), accounts).addTo(routes);
+        new AccountRoutes(accounts, storage.blobSettings()).addTo(routes);
+        new LinkRoutes(accounts, clock).addTo(routes);
+        new PartitionRoutes(storage.partitions(), storage.chunks()).addTo(routes);
+        new QuotaRoutes(ScriptedMeter.quotas(script), owners).addTo(routes);
+        new BillingRoutes(meter, owners).addTo(routes);
+        new BudgetRoutes(meter, owners).addTo(routes);
+        transfers.addTo(routes);
+        api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console).toCompletableFuture().join();
     }
 
     int storagePort() {
@@ -64,6 +114,7 @@ final class ScriptedCloud implements AutoCloseable {
     @Override
     public void close() {
         api.stop().toCompletableFuture().join();
+        transfers.close();
         frontEnd.stop(0);
     }
 }

@@ -1,6 +1,6 @@
 package io.lazuli.node.api;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.cluster.CloudView;
 import io.lazuli.cluster.CloudView.GroupStatus;
 import io.lazuli.cluster.CloudView.NodeStatus;
@@ -40,7 +40,7 @@ record ScriptedMonitor(Script script) {
     NodeOperations nodes() {
         return script.fake(NodeOperations.class, Map.of("remove", (Reply) given -> {
             if (given[0].equals("node-1")) {
-                throw new AdminException(409, "NodeNeeded", "because");
+                throw new ApiException(409, "NodeNeeded", "because");
             }
             return null;
         }));
@@ -58,7 +58,7 @@ record ScriptedMonitor(Script script) {
         return script.fake(DiagnosisOperations.class, Map.of(
                 "ownNode", "node-1", "formatLevels", new TreeMap<>(Map.of("node-1", 7, "old", 6)), "ask", (Reply) given -> {
                     if (given[0].equals("old")) {
-                        throw new AdminException(404, "NodeNotFound", "too old");
+                        throw new ApiException(404, "NodeNotFound", "too old");
                     }
                     return given[1].equals("load") ? load(readings.incrementAndGet()) : "{ \"text\": \"a\", \"next\": null }";
                 }));

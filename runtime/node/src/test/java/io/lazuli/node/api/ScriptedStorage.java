@@ -1,6 +1,6 @@
 package io.lazuli.node.api;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupSource;
 import io.lazuli.api.backup.RestoreTarget;
@@ -66,7 +66,7 @@ record ScriptedStorage(Script script) {
                         new QueueOperations.QueuePage(List.of(new QueueOperations.QueueInfo("lines", 5)), next(given[0])),
                 "delete", (Reply) given -> {
                     if (!given[0].equals("lines")) {
-                        throw new AdminException(404, "QueueNotFound", "there is no queue " + given[0]);
+                        throw new ApiException(404, "QueueNotFound", "there is no queue " + given[0]);
                     }
                     return null;
                 },

@@ -1,6 +1,6 @@
 package io.lazuli.storage.service.manage;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.storage.partition.blob.BlobService;
@@ -48,17 +48,17 @@ public final class AccountBlobSettings implements BlobSettingsOperations {
     public CompletionStage<String> setLifecycle(String account, byte[] policy) {
         try {
             return keepLifecycle(account, supported(LifecyclePolicy.read(policy), level.current()));
-        } catch (AdminException e) {
+        } catch (ApiException e) {
             return CompletableFuture.failedStage(e);
         } catch (LifecyclePolicy.Malformed e) {
-            return CompletableFuture.failedStage(new AdminException(400, "InvalidLifecyclePolicy", e.getMessage()));
+            return CompletableFuture.failedStage(new ApiException(400, "InvalidLifecyclePolicy", e.getMessage()));
         }
     }
 
     /** The rules, if every node of a cloud at that level follows them in full. */
     static List<LifecycleRule> supported(List<LifecycleRule> rules, int formatLevel) {
         if (formatLevel < FormatLevel.UPDATES && rules.stream().anyMatch(LifecycleRule::usesTagsOrCreation)) {
-            throw new AdminException(503, "Unavailable", "not every node of the cloud is known to support blobIndexMatch and "
+            throw new ApiException(503, "Unavailable", "not every node of the cloud is known to support blobIndexMatch and "
                     + "the creation age of base blobs; upgrade and start all nodes first");
         }
         return rules;
@@ -78,7 +78,7 @@ public final class AccountBlobSettings implements BlobSettingsOperations {
 
     private CompletionStage<ServiceProperties> properties(String account) {
         return accounts.keysOf(account).isEmpty()
-                ? CompletableFuture.failedStage(new AdminException(404, "AccountNotFound", "there is no account '" + account + "'"))
+                ? CompletableFuture.failedStage(new ApiException(404, "AccountNotFound", "there is no account '" + account + "'"))
                 : blobs.getServiceProperties(account);
     }
 

@@ -1,13 +1,14 @@
 package io.lazuli.storage.service.manage;
 
+import io.lazuli.api.ApiException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The cloud's storage accounts; the node module provides it. Names are validated by the caller. Stages fail with
- * {@link AdminException} or {@link io.lazuli.fabric.api.FabricException}. A change is durable when it is answered.
+ * The cloud's storage accounts. Names are validated by the caller. Stages fail with
+ * {@link ApiException} or {@link io.lazuli.fabric.api.FabricException}. A change is durable when it is answered.
  */
 public interface AccountOperations {
 

@@ -1,16 +1,14 @@
 package io.lazuli.storage.service.manage;
 
+import io.lazuli.api.ApiException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What an account's owner sets for its blobs beside the blob service's own protocol; the node module provides it. Stages fail with
- * {@link AdminException}. A change is durable when it is answered and followed by all front ends within seconds.
+ * What an account's owner sets for its blobs beside the blob service's own protocol. Stages fail with
+ * {@link ApiException}. A change is durable when it is answered and followed by all front ends within seconds.
  */
 public interface BlobSettingsOperations {
-
-    /** The longest time for which deleted containers can be kept. */
-    int MAX_CONTAINER_RETENTION_DAYS = 365;
 
     CompletionStage<BlobSettings> blobSettings(String account);
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The bytes of blobs on the cloud's storage nodes; the node module provides it. */
+/** The bytes of blobs on the cloud's storage nodes. */
 public interface ChunkView {
 
     /** Every storage node, in the order of their ids. Takes as long as a node that does not answer is waited for. */

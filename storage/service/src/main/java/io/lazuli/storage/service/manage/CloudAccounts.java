@@ -1,6 +1,6 @@
 package io.lazuli.storage.service.manage;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountKeyCache;
 import io.lazuli.fabric.account.AccountReply.Changed;
@@ -109,7 +109,7 @@ public final class CloudAccounts implements AccountKeys, AccountOperations {
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(StorageFailures.forAdmin(failure)))
                 .thenCompose(found -> found.isEmpty()
                         ? service.delete(account).thenApply(CloudAccounts::change)
-                        : CompletableFuture.failedStage(new AdminException(409, "AccountHoldsImmutableBlobs", "account '" + account
+                        : CompletableFuture.failedStage(new ApiException(409, "AccountHoldsImmutableBlobs", "account '" + account
                                 + "' cannot be deleted: its container '" + found.get() + "' holds blobs under an immutability policy or a legal hold")));
     }
 

@@ -1,6 +1,7 @@
 package io.lazuli.storage.service.manage;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.storage.PartitionApi.Kind;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.storage.model.PartitionId;
@@ -63,7 +64,7 @@ public final class CloudPartitions implements PartitionView {
         int slash = marker.indexOf('/');
         if (!marker.isEmpty() && slash < 0) {
             return CompletableFuture.failedStage(
-                    new AdminException(400, "InvalidRequest", "'marker' is none that this API has given"));
+                    new ApiException(400, "InvalidRequest", "'marker' is none that this API has given"));
         }
         String account = slash < 0 ? "" : marker.substring(0, slash);
         return accounts.list(account, MAX_ACCOUNTS).thenCompose(page -> {

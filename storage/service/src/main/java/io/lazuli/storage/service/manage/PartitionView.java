@@ -1,10 +1,12 @@
 package io.lazuli.storage.service.manage;
 
+import io.lazuli.api.ApiException;
+import io.lazuli.api.storage.PartitionApi.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The partitions of the cloud's data; the node module provides it. Stages fail with {@link AdminException}. */
+/** The partitions of the cloud's data. Stages fail with {@link ApiException}. */
 public interface PartitionView {
 
     /**
@@ -14,9 +16,6 @@ public interface PartitionView {
      * @param maxTables at least 1
      */
     CompletionStage<PartitionPage> ranges(Kind kind, String marker, int maxTables);
-
-    /** Containers and queues take the place of tables. A queue is one range, of which only the number of messages is known. */
-    enum Kind { TABLES, CONTAINERS, QUEUES }
 
     /** @param nextMarker where the next page starts */
     record PartitionPage(List<RangeStatus> ranges, Optional<String> nextMarker) {

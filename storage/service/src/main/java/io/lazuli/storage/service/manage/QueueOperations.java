@@ -1,12 +1,13 @@
 package io.lazuli.storage.service.manage;
 
+import io.lazuli.api.ApiException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Queues of one storage account, as far as managing a cloud needs them; the node module provides it.
- * Arguments are validated by the caller. Stages fail with {@link AdminException}, which carries the status and the
+ * Queues of one storage account, as far as managing a cloud needs them.
+ * Arguments are validated by the caller. Stages fail with {@link ApiException}, which carries the status and the
  * storage service's error code (e.g. 404 {@code QueueNotFound}).
  */
 public interface QueueOperations {

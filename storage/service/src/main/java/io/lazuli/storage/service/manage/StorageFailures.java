@@ -1,6 +1,6 @@
 package io.lazuli.storage.service.manage;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.kernel.Failures;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.store.StoreUnavailableException;
@@ -14,12 +14,12 @@ final class StorageFailures {
     static Throwable forAdmin(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof StoreUnavailableException unavailable && unavailable.isDamaged()) {
-            return new AdminException(500, "Damaged", unavailable.getMessage());
+            return new ApiException(500, "Damaged", unavailable.getMessage());
         }
         if (cause instanceof StoreUnavailableException) {
-            return new AdminException(503, "Unavailable", "a group of the store did not answer in time; try again");
+            return new ApiException(503, "Unavailable", "a group of the store did not answer in time; try again");
         }
         return cause instanceof StorageException storage
-                ? new AdminException(storage.error().status(), storage.error().code(), storage.error().message()) : cause;
+                ? new ApiException(storage.error().status(), storage.error().code(), storage.error().message()) : cause;
     }
 }

@@ -1,28 +1,34 @@
 package io.lazuli.storage.service.routes;
 
-import io.lazuli.admin.AdminJson;
-import io.lazuli.admin.Answer;
-import io.lazuli.admin.Parameters;
+import io.lazuli.api.Routes;
+import io.lazuli.api.storage.PartitionApi;
+import io.lazuli.storage.service.manage.ChunkView;
 import io.lazuli.storage.service.manage.PartitionView;
-import io.vertx.ext.web.RoutingContext;
-import java.util.concurrent.CompletionStage;
+import io.lazuli.storage.service.manage.PartitionView.RangeStatus;
 
-/** Shows the range partitions. Keeps no state. */
-public final class PartitionRoutes {
+/** Shows the range partitions, and the bytes of blobs by node. */
+public record PartitionRoutes(PartitionView partitions, ChunkView chunks) {
 
-    private static final int DEFAULT_PAGE = 100;
-    private static final int MAX_PAGE = 1_000;
-
-    private final PartitionView partitions;
-
-    public PartitionRoutes(PartitionView partitions) {
-        this.partitions = partitions;
+    public void addTo(Routes routes) {
+        routes.serve(PartitionApi.RANGES, request -> partitions.ranges(request.kind(), request.marker(), request.maxTables())
+                .thenApply(page -> new PartitionApi.Ranges(
+                        page.ranges().stream().map(PartitionRoutes::range).toList(), page.nextMarker().orElse(null))));
+        routes.serve(PartitionApi.CHUNKS, request -> chunks.chunks()
+                .thenApply(nodes -> new PartitionApi.Chunks(nodes.stream().map(PartitionRoutes::ofNode).toList())));
     }
 
-    public CompletionStage<Answer> list(RoutingContext request) {
-        int maxTables = (int) Parameters.number(request, "maxTables", DEFAULT_PAGE, 1, MAX_PAGE);
-        PartitionView.Kind kind = Parameters.choice(request, "kind", PartitionView.Kind.class).orElse(PartitionView.Kind.TABLES);
-        return partitions.ranges(kind, Parameters.text(request, "marker", ""), maxTables)
-                .thenApply(page -> Answer.ok(AdminJson.partitions(page)));
+    private static PartitionApi.KeyRange range(RangeStatus range) {
+        return new PartitionApi.KeyRange(
+                range.account(), range.table(), range.partition(), range.low(), range.high(), range.group(),
+                range.node().orElse(null), range.state(), range.entities(), range.bytes(), range.writesPerSecond(),
+                range.readsPerSecond());
+    }
+
+    private static PartitionApi.NodeChunks ofNode(ChunkView.NodeChunks node) {
+        return node.held().map(held -> new PartitionApi.NodeChunks(
+                node.node(), true, held.notWritable(), held.chunks(), held.contentBytes(), held.files(), held.fileBytes(),
+                held.freeBytes(), held.missingChunks(), held.comparedAtMillis(), held.damagedChunks(), held.damagedFound(),
+                held.lostFound(), held.repairedChunks(), held.fetchedChunks(), held.verifiedBytes(), held.scrubbedAtMillis(),
+                held.refusedForClock())).orElseGet(() -> PartitionApi.NodeChunks.silent(node.node()));
     }
 }

@@ -1,109 +1,91 @@
 package io.lazuli.storage.service.routes;
 
-import io.lazuli.admin.AdminJson;
-import io.lazuli.admin.Answer;
-import io.lazuli.admin.Parameters;
+import io.lazuli.api.Answer;
+import io.lazuli.api.Empty;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.Name;
+import io.lazuli.api.Routes;
+import io.lazuli.api.storage.QueueApi;
 import io.lazuli.role.delivery.QueueOptions;
 import io.lazuli.storage.service.manage.AccountOperations;
 import io.lazuli.storage.service.manage.QueueOperations;
-import io.vertx.core.Context;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
+import io.lazuli.storage.service.manage.QueueOperations.QueueMessage;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** What the API does with the queues of one account. Keeps no state. */
-public final class QueueRoutes {
+/**
+ * What the API does with queues.
+ *
+ * @param own those of the cloud's own account
+ */
+public record QueueRoutes(QueueOperations own, AccountOperations accounts) {
 
-    private static final int DEFAULT_PAGE = 1_000;
-    private static final int MAX_PAGE = 5_000;
-    private static final int MAX_MESSAGES = 32;
-    private static final long DEFAULT_VISIBILITY_SECONDS = 30;
-    private static final long MAX_VISIBILITY_SECONDS = 7 * 24 * 3_600;
+    /** For so long a poison message is hidden while it is moved. */
+    private static final long REQUEUE_VISIBILITY_MILLIS = 30_000;
 
-    private final QueueOperations queues;
-
-    public QueueRoutes(QueueOperations queues) {
-        this.queues = queues;
+    public void addTo(Routes routes) {
+        routes.serve(QueueApi.OWN_ACCOUNT, request -> CompletableFuture.completedStage(new QueueApi.OwnAccount(own.account())));
+        serve(routes, QueueApi.LIST, QueueRoutes::list);
+        answer(routes, QueueApi.CREATE, (queues, request) ->
+                queues.create(request.queue()).thenApply(created -> new Answer<>(created ? 201 : 200, Empty.INSTANCE)));
+        serve(routes, QueueApi.DELETE, (queues, request) -> queues.delete(request.queue()).thenApply(Empty::after));
+        serve(routes, QueueApi.PUT,
+                (queues, request) -> queues.put(request.queue(), request.message().text()).thenApply(QueueApi.MessageId::new));
+        serve(routes, QueueApi.RECEIVE, QueueRoutes::receive);
+        serve(routes, QueueApi.PEEK,
+                (queues, request) -> queues.peek(request.queue(), request.count()).thenApply(QueueRoutes::messages));
+        serve(routes, QueueApi.REQUEUE, QueueRoutes::requeue);
     }
 
-    /** The action in the account that the path names, if that exists. Where the path names none, in this one. */
-    public Function<RoutingContext, CompletionStage<Answer>> inAccount(
-            AccountOperations accounts, BiFunction<QueueRoutes, RoutingContext, CompletionStage<Answer>> action) {
-        return request -> {
-            String account = request.pathParam("account");
-            if (account == null) {
-                return action.apply(this, request);
-            }
-            Context eventLoop = request.vertx().getOrCreateContext();
-            return accounts.keys(Parameters.account(account)).thenComposeAsync(
-                    exists -> action.apply(new QueueRoutes(queues.of(account)), request),
-                    task -> eventLoop.runOnContext(nothing -> task.run()));
-        };
+    private <Q extends Record & QueueApi.InAccount, R> void serve(
+            Routes routes, Endpoint<Q, R> endpoint, BiFunction<QueueOperations, Q, CompletionStage<R>> action) {
+        answer(routes, endpoint, (queues, request) ->
+                action.apply(queues, request).thenApply(reply -> new Answer<>(endpoint.statuses().getFirst(), reply)));
     }
 
-    public CompletionStage<Answer> account(RoutingContext request) {
-        return CompletableFuture.completedStage(Answer.ok(new JsonObject().put("name", queues.account())));
+    /** Serves the action in the own account, and in any that the path names and that exists. */
+    private <Q extends Record & QueueApi.InAccount, R> void answer(
+            Routes routes, Endpoint<Q, R> endpoint, BiFunction<QueueOperations, Q, CompletionStage<Answer<R>>> action) {
+        routes.answer(endpoint, (request, call) -> action.apply(own, request));
+        routes.answer(QueueApi.inAccount(endpoint), (request, call) ->
+                accounts.keys(request.account()).thenCompose(exists -> action.apply(own.of(request.account()), request)));
     }
 
-    public CompletionStage<Answer> list(RoutingContext request) {
-        int maxResults = (int) Parameters.number(request, "maxResults", DEFAULT_PAGE, 1, MAX_PAGE);
-        return queues.list(Parameters.text(request, "marker", ""), maxResults).thenApply(page -> Answer.ok(AdminJson.queues(page)));
+    private static CompletionStage<QueueApi.Queues> list(QueueOperations queues, QueueApi.ListQueues request) {
+        return queues.list(request.marker(), request.maxResults()).thenApply(page -> new QueueApi.Queues(
+                page.queues().stream().map(queue -> new QueueApi.Queue(queue.name(), queue.approximateMessageCount())).toList(),
+                page.nextMarker().orElse(null)));
     }
 
-    public CompletionStage<Answer> create(RoutingContext request) {
-        return queues.create(queue(request)).thenApply(created -> created ? Answer.created(new JsonObject()) : Answer.ok());
-    }
-
-    public CompletionStage<Answer> delete(RoutingContext request) {
-        return queues.delete(queue(request)).thenApply(done -> Answer.ok());
-    }
-
-    public CompletionStage<Answer> put(RoutingContext request) {
-        return queues.put(queue(request), Parameters.messageText(request))
-                .thenApply(id -> Answer.created(new JsonObject().put("id", id)));
-    }
-
-    public CompletionStage<Answer> receive(RoutingContext request) {
-        String queue = queue(request);
-        int count = (int) Parameters.number(request, "count", 1, 1, MAX_MESSAGES);
-        long seconds = Parameters.number(request, "visibilityTimeoutSeconds", DEFAULT_VISIBILITY_SECONDS, 1, MAX_VISIBILITY_SECONDS);
-        boolean delete = Parameters.bool(request, "delete", false);
-        return queues.receive(queue, count, seconds * 1_000)
-                .thenCompose(messages -> delete ? deleteAll(queue, messages) : CompletableFuture.completedStage(messages))
-                .thenApply(messages -> Answer.ok(AdminJson.messages(messages)));
-    }
-
-    private CompletionStage<List<QueueOperations.QueueMessage>> deleteAll(String queue, List<QueueOperations.QueueMessage> messages) {
-        CompletableFuture<?>[] deletions = messages.stream()
-                .map(message -> queues.deleteMessage(queue, message.id(), message.popReceipt()).toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(deletions).thenApply(done -> messages);
-    }
-
-    public CompletionStage<Answer> peek(RoutingContext request) {
-        int count = (int) Parameters.number(request, "count", 1, 1, MAX_MESSAGES);
-        return queues.peek(queue(request), count).thenApply(messages -> Answer.ok(AdminJson.messages(messages)));
+    private static CompletionStage<QueueApi.Messages> receive(QueueOperations queues, QueueApi.Receive request) {
+        return queues.receive(request.queue(), request.count(), request.visibilityTimeoutSeconds() * 1_000)
+                .thenCompose(messages -> forEach(request.delete() ? messages : List.of(),
+                        message -> queues.deleteMessage(request.queue(), message.id(), message.popReceipt()))
+                        .thenApply(deleted -> messages(messages)));
     }
 
     /** Moves the oldest poison messages back. Each is put before it is deleted, so a failure can double it but not lose it. */
-    public CompletionStage<Answer> requeue(RoutingContext request) {
-        String queue = queue(request);
-        String poison = Parameters.queue(queue + QueueOptions.POISON_SUFFIX);
-        int count = (int) Parameters.number(request, "count", 1, 1, MAX_MESSAGES);
-        return queues.peek(queue, 1)
-                .thenCompose(exists -> queues.receive(poison, count, DEFAULT_VISIBILITY_SECONDS * 1_000))
-                .thenCompose(messages -> CompletableFuture.allOf(messages.stream()
-                                .map(message -> queues.put(queue, message.text())
-                                        .thenCompose(id -> queues.deleteMessage(poison, message.id(), message.popReceipt())))
-                                .map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new))
-                        .thenApply(done -> Answer.ok(new JsonObject().put("requeued", messages.size()))));
+    private static CompletionStage<QueueApi.Requeued> requeue(QueueOperations queues, QueueApi.Oldest request) {
+        String poison = Name.QUEUE.checked(request.queue() + QueueOptions.POISON_SUFFIX);
+        return queues.peek(request.queue(), 1)
+                .thenCompose(exists -> queues.receive(poison, request.count(), REQUEUE_VISIBILITY_MILLIS))
+                .thenCompose(messages -> forEach(messages, message -> queues.put(request.queue(), message.text())
+                        .thenCompose(id -> queues.deleteMessage(poison, message.id(), message.popReceipt())))
+                        .thenApply(moved -> new QueueApi.Requeued(messages.size())));
     }
 
-    private static String queue(RoutingContext request) {
-        return Parameters.queue(request.pathParam("queue"));
+    private static CompletionStage<Void> forEach(
+            List<QueueMessage> messages, Function<QueueMessage, CompletionStage<Void>> action) {
+        return CompletableFuture.allOf(
+                messages.stream().map(action).map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new));
+    }
+
+    private static QueueApi.Messages messages(List<QueueMessage> messages) {
+        return new QueueApi.Messages(messages.stream().map(message -> new QueueApi.Message(
+                message.id(), message.popReceipt(), message.text(), message.dequeueCount(), message.insertedAtMillis(),
+                message.expiresAtMillis(), message.error().isEmpty() ? null : message.error())).toList());
     }
 }

@@ -3,7 +3,7 @@ package io.lazuli.storage.service.manage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.partition.properties.LifecycleRule;
 import io.lazuli.storage.partition.properties.LifecycleRule.Ages;
@@ -18,7 +18,7 @@ class AccountBlobSettingsTest {
     @Test
     void rulesThatAnOlderNodeWouldMisreadWaitForTheFormatLevel() {
         for (List<LifecycleRule> rules : List.of(rules(Map.of("a", "b"), Ages.NEVER), rules(Map.of(), DELETE))) {
-            assertThrows(AdminException.class, () -> AccountBlobSettings.supported(rules, FormatLevel.WEB_ROLES));
+            assertThrows(ApiException.class, () -> AccountBlobSettings.supported(rules, FormatLevel.WEB_ROLES));
             assertEquals(rules, AccountBlobSettings.supported(rules, FormatLevel.UPDATES));
         }
         List<LifecycleRule> plain = rules(Map.of(), Ages.NEVER);

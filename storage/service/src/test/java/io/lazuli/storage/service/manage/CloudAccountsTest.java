@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
-import io.lazuli.admin.AdminException;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountKey;
 import io.lazuli.fabric.account.AccountKeyCache;
@@ -87,7 +88,7 @@ class CloudAccountsTest {
         List<String> seen = new ArrayList<>();
         Optional<String> marker = Optional.of("");
         while (marker.isPresent()) {
-            PartitionPage page = get(partitions.ranges(PartitionView.Kind.TABLES, marker.get(), 1));
+            PartitionPage page = get(partitions.ranges(PartitionApi.Kind.TABLES, marker.get(), 1));
             for (RangeStatus range : page.ranges()) {
                 seen.add(range.account() + " " + range.table() + " [" + range.low() + "," + range.high() + ")");
             }
@@ -103,7 +104,7 @@ class CloudAccountsTest {
         made.add("shop");
         held.put("shop", "pictures");
         ExecutionException failure = assertThrows(ExecutionException.class, () -> get(accounts.delete("shop")));
-        AdminException refused = assertInstanceOf(AdminException.class, failure.getCause());
+        ApiException refused = assertInstanceOf(ApiException.class, failure.getCause());
         assertEquals(409, refused.status());
         assertEquals("AccountHoldsImmutableBlobs", refused.code());
         assertTrue(refused.getMessage().contains("'pictures'"), refused.getMessage());

@@ -1,11 +1,12 @@
-package io.lazuli.admin.proxy;
+package io.lazuli.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.admin.AdminTest;
+import io.lazuli.admin.proxy.StorageProxy;
+import io.lazuli.admin.proxy.StorageTarget;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.AccountKeys;

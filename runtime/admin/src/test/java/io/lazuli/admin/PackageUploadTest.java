@@ -1,11 +1,9 @@
-package io.lazuli.admin.upload;
+package io.lazuli.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.admin.AdminTest;
-import io.lazuli.fabric.api.FabricErrorCode;
-import io.lazuli.fabric.api.FabricException;
+import io.lazuli.api.ApiException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.Socket;
@@ -23,20 +21,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Packages that come with a deployment: their files, limits and ends. */
 class PackageUploadTest extends AdminTest {
 
     @Test
     void anUploadReachesTheCloudWholeAndItsFileIsRemoved() throws Exception {
-        HttpResponse<String> response = send("PUT",
-                "/deployments/words?count=counter%3D3&count=web=0&set=counter.queue%3Da%3Db&set=counter.dotted.key=%20x&set=web.k=",
-                BodyPublishers.ofByteArray(new byte[MAX_PACKAGE]));
+        HttpResponse<String> response = send("PUT", "/deployments/words", BodyPublishers.ofByteArray(new byte[MAX_PACKAGE]));
         assertEquals(201, response.statusCode(), response.body());
-        assertEquals("words", new JsonObject(response.body()).getString("name"));
-        assertEquals(List.of("deploy words 100000 bytes {counter=3, web=0} {counter={queue=a=b, dotted.key= x}, web={k=}}"), cloud.calls);
+        assertEquals(List.of("deploy words 100000 bytes"), cloud.calls);
         assertTrue(cloud.uploaded.startsWith(uploads));
         assertNoUploadsAreLeft();
     }
@@ -58,13 +51,6 @@ class PackageUploadTest extends AdminTest {
         assertNoUploadsAreLeft();
     }
 
-    @ParameterizedTest
-    @CsvSource({"count=counter", "count==3", "count=counter%3Dx", "count=counter%3D-1", "set=counter", "set=counter.key", "set=.key%3Dv", "set=counter.%3Dv"})
-    void wrongCountsAndSettingsAreRefused(String query) throws Exception {
-        assertError(400, "InvalidRequest", send("PUT", "/deployments/words?" + query, BodyPublishers.ofByteArray(new byte[100])));
-        assertEquals(List.of(), cloud.calls);
-    }
-
     @Test
     void anotherKindOfBodyThanAPackageIsRefused() throws Exception {
         HttpRequest request = request("/deployments/words").header("Content-Type", "application/json").PUT(BodyPublishers.ofString("{}")).build();
@@ -73,7 +59,7 @@ class PackageUploadTest extends AdminTest {
 
     @Test
     void aRefusedPackageIsAnsweredWithTheReasonAndItsFileIsRemoved() throws Exception {
-        cloud.failure = new FabricException(FabricErrorCode.INVALID_PACKAGE, "the package has no class X");
+        cloud.failure = new ApiException(400, "InvalidPackage", "the package has no class X");
         HttpResponse<String> response = send("PUT", "/deployments/words", BodyPublishers.ofByteArray(new byte[100]));
         assertError(400, "InvalidPackage", response);
         assertEquals("the package has no class X", new JsonObject(response.body()).getJsonObject("error").getString("message"));

@@ -1,10 +1,8 @@
-package io.lazuli.admin.live;
+package io.lazuli.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.admin.AdminTest;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -22,14 +20,6 @@ class LiveStreamsTest extends AdminTest {
 
         assertEquals(Optional.of("text/event-stream"), stream.headers().firstValue("Content-Type"));
         assertEquals(new JsonObject(call("GET", "/status").body()), first("status", stream));
-    }
-
-    @Test
-    void oldAndSilentNodesAreLeftOutOfTheLoad() throws Exception {
-        JsonArray figures = first("load", openStream()).getJsonArray("nodes");
-
-        assertEquals(1, figures.size());
-        assertEquals(30, figures.getJsonObject(0).getInteger("diskFreeBytes"));
     }
 
     @Test

@@ -1,0 +1,62 @@
+package io.lazuli.admin;
+
+import io.lazuli.admin.access.ConsoleOrigin;
+import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.admin.upload.PackageUploads;
+import io.lazuli.admin.upload.RequestStream;
+import io.lazuli.api.Call;
+import io.lazuli.api.RawRequest;
+import io.lazuli.security.ConnectionString;
+import io.lazuli.security.StorageService;
+import io.vertx.ext.web.RoutingContext;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** A request of Vert.x as a service's handler sees it. */
+record HttpCall(RoutingContext context, long timeoutMillis, PackageUploads uploads, ConsoleSetup setup)
+        implements RawRequest, Call {
+
+    @Override
+    public String pathPart(String name) {
+        return context.pathParam(name);
+    }
+
+    @Override
+    public List<String> queryValues(String name) {
+        return context.queryParam(name);
+    }
+
+    @Override
+    public byte[] body() {
+        return context.body().isEmpty() ? new byte[0] : context.body().buffer().getBytes();
+    }
+
+    /** The host by which the client has reached this node leads to its front ends too. A proxy's host does not. */
+    @Override
+    public URI storageEndpoint(String service, String account) {
+        StorageService known = StorageService.valueOf(service.toUpperCase(Locale.ROOT));
+        if (setup.publicUrls().containsKey(known)) {
+            return URI.create(setup.publicUrls().get(known) + "/" + account);
+        }
+        ConsoleOrigin origin = ConsoleOrigin.of(context.request());
+        String host = origin.proxied() ? setup.announcedHost() : origin.host();
+        return ConnectionString.endpoint(account, host, setup.ports().get(known));
+    }
+
+    @Override
+    public <T> CompletionStage<T> upload(Function<Path, CompletionStage<T>> use) {
+        return uploads.receive(context.request(), use);
+    }
+
+    @Override
+    public InputStream stream() {
+        RequestStream body = new RequestStream(context.request(), context.vertx().getOrCreateContext());
+        context.addEndHandler(end -> body.close());
+        return body;
+    }
+}

@@ -1,0 +1,53 @@
+package io.lazuli.fabric.routes;
+
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Empty;
+import io.lazuli.api.Routes;
+import io.lazuli.api.cluster.NodeApi;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * What the API does with the instances of nodes that are drained or stop.
+ *
+ * @param nodes all of the cloud, as this node knows them
+ */
+public record DrainRoutes(FabricService fabric, Supplier<CompletionStage<List<StatusApi.Node>>> nodes) {
+
+    /** Nodes stop one after the other. If they have not after this, whoever announced it has given up. */
+    private static final Duration STOP_TIME = Duration.ofSeconds(30);
+    private static final Duration STOP_TIME_PER_NODE = Duration.ofSeconds(10);
+
+    public void addTo(Routes routes) {
+        FabricErrors.addTo(routes);
+        routes.serve(NodeApi.DRAIN, request -> setDrained(request.node(), true));
+        routes.serve(NodeApi.RESUME, request -> setDrained(request.node(), false));
+        routes.serve(NodeApi.STOPPING, request -> stopping(request.nodes()));
+    }
+
+    private CompletionStage<Empty> setDrained(String name, boolean drained) {
+        return nodes.get().thenCompose(all -> {
+            if (all.stream().noneMatch(node -> node.id().equals(name))) {
+                throw new ApiException(404, "NodeNotFound", "there is no node " + name + "; lazuli status shows all");
+            }
+            return fabric.setDrained(new NodeId(name), drained);
+        }).thenApply(Empty::after);
+    }
+
+    /** The named nodes are about to stop. If no compute node is left then, instances stop now instead of moving. */
+    private CompletionStage<Empty> stopping(List<String> stopping) {
+        return nodes.get().thenCompose(all -> {
+            boolean othersGoOn = all.stream().anyMatch(node ->
+                    node.state().equals("up") && node.roles().contains(MemberFacts.COMPUTE) && !stopping.contains(node.id()));
+            return othersGoOn ? CompletableFuture.<Void>completedStage(null)
+                    : fabric.suspendInstances(STOP_TIME.plus(STOP_TIME_PER_NODE.multipliedBy(all.size())));
+        }).thenApply(Empty::after);
+    }
+}

@@ -1,0 +1,46 @@
+package io.lazuli.monitor.status;
+
+import io.lazuli.api.Routes;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.cluster.CloudView;
+import io.lazuli.cluster.CloudView.GroupStatus;
+import io.lazuli.cluster.CloudView.NodeStatus;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.monitor.diagnosis.DiagnosisOperations;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+
+/** Shows the state of the cloud, when asked and as the events of {@code /live}. */
+public record StatusRoutes(CloudView cloud, DiagnosisOperations diagnosis, FabricService fabric) {
+
+    public void addTo(Routes routes) {
+        routes.answer(StatusApi.READY, (request, call) -> cloud.readiness()
+                .thenApply(known -> StatusApi.Readiness.of(known.ready(), known.serves(), known.reasons()).answer()));
+        routes.serve(StatusApi.STATUS, request -> status());
+        routes.publish(StatusApi.STATUS_FEED, this::status);
+        routes.publish(StatusApi.LOAD_FEED, new LoadSampler(diagnosis, fabric)::sample);
+    }
+
+    /** Those of the status, without waiting for the store or the fabric. */
+    public static CompletionStage<List<StatusApi.Node>> nodesOf(CloudView cloud) {
+        return cloud.nodes().thenApply(nodes -> nodes.stream().map(StatusRoutes::node).toList());
+    }
+
+    private CompletionStage<StatusApi.Status> status() {
+        return cloud.status().thenApply(status -> new StatusApi.Status(
+                status.cloud(), status.mode(), status.ready(), status.nodes().stream().map(StatusRoutes::node).toList(),
+                status.groups().stream().map(StatusRoutes::group).toList(), status.problems()));
+    }
+
+    private static StatusApi.Node node(NodeStatus node) {
+        return new StatusApi.Node(node.id(), node.pid(), node.state(), node.roles().stream().sorted().toList(),
+                node.faultDomain(), node.startedAtMillis(), new TreeMap<>(node.endpoints()), node.warnings());
+    }
+
+    private static StatusApi.Group group(GroupStatus group) {
+        List<StatusApi.Replica> replicas = group.replicas().stream()
+                .map(one -> new StatusApi.Replica(one.node(), one.address(), one.alive(), one.lagEntries())).toList();
+        return new StatusApi.Group(group.group(), group.leader().orElse(null), group.term(), group.appliedIndex(), replicas);
+    }
+}
