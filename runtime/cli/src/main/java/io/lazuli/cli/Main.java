@@ -1,7 +1,7 @@
 package io.lazuli.cli;
 
 import io.lazuli.cli.account.AccountCommand;
-import io.lazuli.cli.admin.Endpoint;
+import io.lazuli.cli.admin.AdminUrl;
 import io.lazuli.cli.backup.BackupCommands;
 import io.lazuli.cli.billing.BillingCommands;
 import io.lazuli.cli.blob.BlobCommand;
@@ -191,7 +191,7 @@ public final class Main implements Runnable, GlobalOptions {
 
     @Override
     public List<String> givenEndpoints() {
-        return endpoints.stream().map(Endpoint::parse).toList();
+        return endpoints.stream().map(AdminUrl::parse).toList();
     }
 
     @Override

@@ -300,6 +300,18 @@ class CommandLineTest {
     }
 
     @Test
+    void theRehearsalOfTheLauncherRunsWithoutACloud(@TempDir Path empty) {
+        assertEquals(0, run("rehearse", "--data", empty.toString()), this::err);
+    }
+
+    @Test
+    void anAnswerOfAnotherFormIsRefusedInOneLine() {
+        admin.answers("GET /queues", 200, "{\"queues\":7}");
+        assertEquals(1, lazuli("queue", "list"));
+        assertTrue(err().matches("lazuli: the cloud sent an answer that this program cannot read: .*\n"), err());
+    }
+
+    @Test
     void aKeyIsRolledByItsNumber() {
         admin.answers("POST /accounts/shop/keys/2/roll", 200, "{}");
         assertEquals(0, lazuli("account", "roll-key", "shop", "2"));

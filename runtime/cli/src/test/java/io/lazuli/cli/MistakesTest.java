@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.cli.Terminal.Output;
-import io.lazuli.cli.admin.Endpoint;
+import io.lazuli.cli.admin.AdminUrl;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ class MistakesTest {
         "host:1,http://host:1", "host,http://host:10080", "10.0.0.1:2/,http://10.0.0.1:2", "[::1]:2,http://[::1]:2",
         "HTTPS://host,https://host", "http://host:1/api/v1/,http://host:1", "https://host/lazuli,https://host/lazuli"})
     void anEndpointIsCompleted(String typed, String url) {
-        assertEquals(url, Endpoint.parse(typed));
+        assertEquals(url, AdminUrl.parse(typed));
     }
 
     @ParameterizedTest

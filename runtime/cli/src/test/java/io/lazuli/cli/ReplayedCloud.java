@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -92,8 +94,7 @@ final class ReplayedCloud implements AutoCloseable {
             }
         });
         String body = new String(http.getRequestBody().readAllBytes(), UTF_8);
-        (body.startsWith("{") ? SORTED.writeValueAsString(SORTED.readValue(body, Object.class)) : body).lines()
-                .forEach(line -> lines.add(withoutIds(">| " + line)));
+        (body.startsWith("{") ? canonicalJson(body) : body).lines().forEach(line -> lines.add(withoutIds(">| " + line)));
         return lines;
     }
 
@@ -103,6 +104,13 @@ final class ReplayedCloud implements AutoCloseable {
         return parts.length == 1 ? parts[0] : Stream.of(parts[1].split("&"))
                 .sorted(Comparator.comparing(parameter -> parameter.split("=", 2)[0]))
                 .collect(Collectors.joining("&", parts[0] + "?", ""));
+    }
+
+    /** Nor does the order of fields, and a node takes a field that is null for a missing one. */
+    private static String canonicalJson(String body) throws IOException {
+        Map<?, ?> fields = SORTED.readValue(body, Map.class);
+        fields.values().removeIf(Objects::isNull);
+        return SORTED.writeValueAsString(fields);
     }
 
     private static String withoutIds(String text) {

@@ -94,7 +94,13 @@ public final class DeploymentApi {
 
     public record ListInstances(
             @InQuery("All if it is not given") @Named(Name.DEPLOYMENT) String deployment,
-            @InQuery(value = "Lists those of staged versions instead", fallback = "false") Boolean staged) {}
+            @InQuery(value = "Lists those of staged versions instead", fallback = "false") Boolean staged) {
+
+        /** Those of the live version; of all deployments if the name is null. */
+        public static ListInstances of(String deployment) {
+            return new ListInstances(deployment, null);
+        }
+    }
 
     public record Instances(List<Instance> instances) {}
 
@@ -104,5 +110,11 @@ public final class DeploymentApi {
      */
     public record Instance(
             @Omittable Integer version, String deployment, String role, int index, @Nullable String node, @Nullable Long pid,
-            String state, int restartCount, long sinceMillis, String lastError) {}
+            String state, int restartCount, long sinceMillis, String lastError) {
+
+        /** {@code role/index}, which names it within its deployment. */
+        public String shortName() {
+            return role + "/" + index;
+        }
+    }
 }

@@ -49,7 +49,12 @@ public final class JobApi {
             String deployment, String role, int number, String state, @Nullable Integer exitCode, @Nullable String error,
             String trigger, List<String> arguments, int version, long dueMillis, int missed, int attempt,
             @Nullable Integer retriedAs, @Nullable String node, @Nullable Long startedAtMillis, @Nullable Long endedAtMillis,
-            @Omittable RunLog log) {}
+            @Omittable RunLog log) {
+
+        public boolean hasEnded() {
+            return endedAtMillis != null;
+        }
+    }
 
     /** @param skipped whether a part before the text is no longer kept */
     public record RunLog(String text, long nextOffset, boolean skipped) {}

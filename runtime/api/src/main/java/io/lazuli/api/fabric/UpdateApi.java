@@ -55,7 +55,11 @@ public final class UpdateApi {
             @InQuery("For so long a new instance must be Ready") @Range(max = 3_600) Integer minReadySeconds,
             @InQuery("So long its code may take to become Ready") @Range(max = 3_600) Integer healthTimeoutSeconds,
             @InQuery("A key that gets the package's value again") List<String> unset,
-            @InQuery(value = "Whether all keys get the package's values again", fallback = "false") Boolean reset) {}
+            @InQuery(value = "Whether all keys get the package's values again", fallback = "false") Boolean reset) {
+
+        /** Gives nothing. */
+        public static final Change NONE = new Change(null, null, null, null, null, null, null, null, null, null);
+    }
 
     public record Deploy(
             @InPath @Named(Name.DEPLOYMENT) String name,

@@ -1,8 +1,9 @@
 package io.lazuli.cli.account;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.AccountApi;
+import io.lazuli.api.storage.OfAccount;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
@@ -13,7 +14,6 @@ import io.lazuli.cli.terminal.Table;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +29,10 @@ import picocli.CommandLine.Spec;
         name = "account", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
         description = "Manages storage accounts: their keys, settings, quotas and lifecycle rules.",
         subcommands = {
-            AccountCommand.Create.class, AccountCommand.ListAccounts.class, AccountCommand.Keys.class, AccountCommand.RollKey.class,
-            AccountCommand.Delete.class, AccountCommand.Set.class, AccountCommand.Lifecycle.class, AccountCommand.ShowConnectionString.class,
+            AccountCommand.Create.class, AccountCommand.ListAccounts.class, AccountCommand.Keys.class,
+                    AccountCommand.RollKey.class,
+            AccountCommand.Delete.class, AccountCommand.Set.class, AccountCommand.Lifecycle.class,
+            AccountCommand.ShowConnectionString.class,
             QuotaCommand.class
         })
 public final class AccountCommand implements Runnable {
@@ -43,19 +45,9 @@ public final class AccountCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "'account' needs a command");
     }
 
-    static String path(String account) {
-        return "/accounts/" + AdminClient.encode(account);
-    }
-
-    private static ArrayNode all(AdminClient admin) {
-        ArrayNode accounts = JsonNodeFactory.instance.arrayNode();
-        String marker = "";
-        do {
-            JsonNode page = admin.get("/accounts" + (marker.isEmpty() ? "" : "?marker=" + AdminClient.encode(marker)));
-            page.path("accounts").forEach(accounts::add);
-            marker = page.path("nextMarker").asText("");
-        } while (!marker.isEmpty());
-        return accounts;
+    private static List<Reply<AccountApi.Account>> all(AdminClient admin) {
+        return admin.pages(AccountApi.LIST, marker -> new AccountApi.ListAccounts(null, marker), AccountApi.Accounts::nextMarker)
+                .stream().flatMap(page -> page.elements(AccountApi.Accounts::accounts, "accounts").stream()).toList();
     }
 
     /** What every command about one account has. */
@@ -68,10 +60,13 @@ public final class AccountCommand implements Runnable {
             return account;
         }
 
+        final OfAccount ofAccount() {
+            return new OfAccount(account);
+        }
+
         /** Says which nodes could not be reached. */
-        final void noteUnconfirmed(JsonNode change) {
-            List<String> nodes = new ArrayList<>();
-            change.path("unconfirmedNodes").forEach(node -> nodes.add(node.asText()));
+        final void noteUnconfirmed(AccountApi.Changed change) {
+            List<String> nodes = change.unconfirmedNodes();
             if (!nodes.isEmpty()) {
                 console().note(String.join(", ", nodes) + (nodes.size() == 1 ? " does not answer and" : " do not answer and")
                         + " may use the former accounts and keys for up to a minute");
@@ -87,13 +82,9 @@ public final class AccountCommand implements Runnable {
 
         @Override
         public Integer call() {
-            JsonNode created = admin().put(path(account()));
-            noteUnconfirmed(created);
-            if (json) {
-                printJson(created);
-            } else {
-                console().print("Created " + account() + ".");
-            }
+            Reply<AccountApi.Changed> created = admin().ask(AccountApi.CREATE, ofAccount());
+            noteUnconfirmed(created.value());
+            print(created, json, changed -> "Created " + account() + ".");
             return 0;
         }
     }
@@ -106,17 +97,17 @@ public final class AccountCommand implements Runnable {
 
         @Override
         public Integer call() {
-            ArrayNode accounts = all(admin());
+            List<Reply<AccountApi.Account>> accounts = all(admin());
             if (json) {
                 printJson(Map.of("accounts", accounts));
                 return 0;
             }
             Table table = new Table("ACCOUNT", "STATE", "CREATED");
-            accounts.forEach(account -> {
-                long created = account.path("createdAtMillis").asLong();
-                table.row(account.path("name").asText(), account.path("state").asText(),
+            for (AccountApi.Account account : Reply.values(accounts)) {
+                long created = account.createdAtMillis();
+                table.row(account.name(), account.state(),
                         created == 0 ? "-" : Instant.ofEpochMilli(created).truncatedTo(ChronoUnit.SECONDS));
-            });
+            }
             console().print(table.toString());
             return 0;
         }
@@ -127,7 +118,8 @@ public final class AccountCommand implements Runnable {
 
         enum Switch { on, off }
 
-        @Option(names = "--versioning", paramLabel = "on|off", description = "Whether to keep earlier versions of blobs that are changed or deleted.")
+        @Option(names = "--versioning", paramLabel = "on|off",
+                description = "Whether to keep earlier versions of blobs that are changed or deleted.")
         private Switch versioning;
 
         @Option(names = "--container-retention", paramLabel = "DAYS",
@@ -139,23 +131,12 @@ public final class AccountCommand implements Runnable {
 
         @Override
         public Integer call() {
-            List<String> changes = new ArrayList<>();
-            if (versioning != null) {
-                changes.add("versioning=" + (versioning == Switch.on));
-            }
-            if (containerRetentionDays != null) {
-                changes.add("containerRetentionDays=" + containerRetentionDays);
-            }
-            String path = path(account()) + "/blob-settings";
-            JsonNode settings = changes.isEmpty() ? admin().get(path) : admin().put(path + "?" + String.join("&", changes));
-            if (json) {
-                printJson(settings);
-                return 0;
-            }
-            Table table = new Table("SETTING", "VALUE");
-            table.row("versioning", settings.path("versioning").asBoolean() ? "on" : "off");
-            table.row("container-retention", settings.path("containerRetentionDays").asInt() + " days");
-            console().print(table.toString());
+            Reply<AccountApi.BlobSettings> reply = versioning == null && containerRetentionDays == null
+                    ? admin().ask(AccountApi.BLOB_SETTINGS, ofAccount())
+                    : admin().ask(AccountApi.SET_BLOB_SETTINGS, new AccountApi.SetBlobSettings(
+                            account(), versioning == null ? null : versioning == Switch.on, containerRetentionDays));
+            print(reply, json, settings -> new Table("SETTING", "VALUE").row("versioning", settings.versioning() ? "on" : "off")
+                    .row("container-retention", settings.containerRetentionDays() + " days").toString());
             return 0;
         }
     }
@@ -181,14 +162,14 @@ public final class AccountCommand implements Runnable {
 
         @Override
         public Integer call() {
-            String path = path(account()) + "/lifecycle";
             if (change == null) {
-                printJson(admin().get(path));
+                printJson(admin().ask(AccountApi.LIFECYCLE, ofAccount()));
             } else if (change.clear) {
-                admin().delete(path);
+                admin().call(AccountApi.CLEAR_LIFECYCLE, ofAccount());
                 console().print(account() + " has no lifecycle rules now.");
             } else {
-                int rules = admin().putFile(path, change.file, "application/json").path("rules").size();
+                int rules = admin().upload(AccountApi.SET_LIFECYCLE, new AccountApi.SetLifecycle(account(), null), change.file)
+                        .path("rules").size();
                 console().print(account() + " has " + rules + (rules == 1 ? " lifecycle rule now." : " lifecycle rules now."));
             }
             return 0;
@@ -203,17 +184,10 @@ public final class AccountCommand implements Runnable {
 
         @Override
         public Integer call() {
-            JsonNode keys = admin().get(path(account()) + "/keys");
-            if (json) {
-                printJson(keys);
-                return 0;
-            }
-            Table table = new Table("KEY", "VALUE");
-            table.row("1", keys.path("key1").asText());
-            if (keys.has("key2")) {
-                table.row("2", keys.path("key2").asText());
-            }
-            console().print(table.toString());
+            print(admin().ask(AccountApi.KEYS, ofAccount()), json, keys -> {
+                Table table = new Table("KEY", "VALUE").row("1", keys.key1());
+                return (keys.key2() == null ? table : table.row("2", keys.key2())).toString();
+            });
             return 0;
         }
     }
@@ -227,7 +201,7 @@ public final class AccountCommand implements Runnable {
 
         @Override
         public Integer call() {
-            noteUnconfirmed(admin().post(path(account()) + "/keys/" + number + "/roll", Map.of()));
+            noteUnconfirmed(admin().call(AccountApi.ROLL_KEY, new AccountApi.RollKey(account(), number)));
             console().print("Rolled key " + number + " of " + account() + ".");
             return 0;
         }
@@ -240,13 +214,14 @@ public final class AccountCommand implements Runnable {
         /** A large account takes long; it goes on without this. */
         private static final long DELETE_TIMEOUT_MILLIS = 120_000;
 
-        @Option(names = "--no-wait", description = "Return before all data are deleted. The keys stop working at once in any case.")
+        @Option(names = "--no-wait",
+                description = "Return before all data are deleted. The keys stop working at once in any case.")
         private boolean noWait;
 
         @Override
         public Integer call() {
             AdminClient admin = admin();
-            noteUnconfirmed(admin.delete(path(account())));
+            noteUnconfirmed(admin.call(AccountApi.DELETE, ofAccount()));
             long deadline = System.nanoTime() + DELETE_TIMEOUT_MILLIS * 1_000_000;
             while (!noWait) {
                 Optional<String> state = state(admin);
@@ -254,11 +229,13 @@ public final class AccountCommand implements Runnable {
                     break;
                 }
                 if (state.get().equals("active")) {
-                    throw new CliException(account() + " was not deleted and is active again, because some of its blobs became immutable; "
+                    throw new CliException(account()
+                            + " was not deleted and is active again, because some of its blobs became immutable; "
                             + "delete it when they no longer are");
                 }
                 if (System.nanoTime() - deadline > 0) {
-                    throw new CliException("the data of " + account() + " are still being deleted; 'lazuli account list' shows when they are gone");
+                    throw new CliException("the data of " + account()
+                            + " are still being deleted; 'lazuli account list' shows when they are gone");
                 }
                 console().progress("deleting the data of " + account());
                 Processes.pause();
@@ -269,50 +246,50 @@ public final class AccountCommand implements Runnable {
 
         /** Empty if there is no such account. */
         private Optional<String> state(AdminClient admin) {
-            for (JsonNode account : all(admin)) {
-                if (account.path("name").asText().equals(account())) {
-                    return Optional.of(account.path("state").asText());
-                }
-            }
-            return Optional.empty();
+            return Reply.values(all(admin)).stream().filter(listed -> listed.name().equals(account())).findFirst()
+                    .map(AccountApi.Account::state);
         }
     }
 
-    @Command(name = "connection-string", description = "Prints the connection string with which Azure Storage SDKs use an account.")
+    @Command(name = "connection-string",
+            description = "Prints the connection string with which Azure Storage SDKs use an account.")
     static final class ShowConnectionString extends OneAccount {
 
         @Option(names = "--node", paramLabel = "ID", description = "The node to connect to (default: the first that is up).")
         private String node;
 
-        @Option(names = "--key", paramLabel = "1|2", defaultValue = "1", description = "The key to use (default: ${DEFAULT-VALUE}).")
+        @Option(names = "--key", paramLabel = "1|2", defaultValue = "1",
+                description = "The key to use (default: ${DEFAULT-VALUE}).")
         private int number;
 
         @Override
         public Integer call() {
             AdminClient admin = admin();
-            JsonNode keys = admin.get(path(account()) + "/keys");
-            String key = keys.path("key" + number).asText("");
-            if (key.isEmpty()) {
-                throw new CliException(account() + " has no key " + number + "; 'lazuli account keys " + account() + "' shows its keys");
+            AccountApi.Keys keys = admin.call(AccountApi.KEYS, ofAccount());
+            String key = number == 1 ? keys.key1() : number == 2 ? keys.key2() : null;
+            if (key == null || key.isEmpty()) {
+                throw new CliException(account() + " has no key " + number + "; 'lazuli account keys " + account()
+                        + "' shows its keys");
             }
-            JsonNode endpoints = endpoints(admin.get("/status"));
+            Map<String, String> endpoints = endpoints(admin.call(StatusApi.STATUS));
             console().print(ConnectionString.of(
-                    account(), key, endpoints.path("queue").asText(), endpoint(endpoints, "table"), endpoint(endpoints, "blob")));
+                    account(), key, endpoints.get("queue"), endpoint(endpoints, "table"), endpoint(endpoints, "blob")));
             return 0;
         }
 
-        private static Optional<String> endpoint(JsonNode endpoints, String service) {
-            return Optional.of(endpoints.path(service).asText("")).filter(url -> !url.isEmpty());
+        private static Optional<String> endpoint(Map<String, String> endpoints, String service) {
+            return Optional.ofNullable(endpoints.get(service)).filter(url -> !url.isEmpty());
         }
 
-        private JsonNode endpoints(JsonNode status) {
-            for (JsonNode candidate : status.path("nodes")) {
-                boolean wanted = node == null ? candidate.path("state").asText().equals("up") : candidate.path("id").asText().equals(node);
-                if (wanted && candidate.path("endpoints").has("queue")) {
-                    return candidate.path("endpoints");
+        private Map<String, String> endpoints(StatusApi.Status status) {
+            for (StatusApi.Node candidate : status.nodes()) {
+                boolean wanted = node == null ? candidate.state().equals("up") : candidate.id().equals(node);
+                if (wanted && candidate.endpoints().containsKey("queue")) {
+                    return candidate.endpoints();
                 }
             }
-            throw new CliException((node == null ? "no node with the role 'edge' is up" : "there is no node '" + node + "' with the role 'edge'")
+            throw new CliException((node == null ? "no node with the role 'edge' is up" : "there is no node '" + node
+                    + "' with the role 'edge'")
                     + "; 'lazuli status' shows the nodes");
         }
     }

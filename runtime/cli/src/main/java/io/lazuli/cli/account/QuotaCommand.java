@@ -1,11 +1,10 @@
 package io.lazuli.cli.account;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.meter.QuotaApi;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.function.ToLongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -26,26 +25,23 @@ final class QuotaCommand extends AccountCommand.OneAccount {
 
     @Override
     public Integer call() {
-        List<String> changes = new ArrayList<>();
-        if (bytes != null) {
-            changes.add("bytes=" + (bytes.equalsIgnoreCase(NONE) ? 0 : parseBytes(bytes)));
-        }
-        if (transactions != null) {
-            changes.add("transactionsPerSecond=" + (transactions.equalsIgnoreCase(NONE) ? 0 : parseRate(transactions)));
-        }
-        String path = AccountCommand.path(account()) + "/quota";
-        JsonNode quota = changes.isEmpty() ? admin().get(path) : admin().put(path + "?" + String.join("&", changes));
-        if (json) {
-            printJson(quota);
-            return 0;
-        }
-        double maxBytes = quota.path("bytes").asDouble();
-        long rate = quota.path("transactionsPerSecond").asLong();
-        Table table = new Table("QUOTA", "LIMIT", "USED");
-        table.row("bytes", maxBytes == 0 ? NONE : ByteCount.of(maxBytes), ByteCount.of(quota.path("storedBytes").asDouble()));
-        table.row("transactions", rate == 0 ? NONE : rate + "/s", "-");
-        console().print(table.toString());
+        Long maxBytes = limit(bytes, QuotaCommand::parseBytes);
+        Long maxRate = limit(transactions, QuotaCommand::parseRate);
+        print(maxBytes == null && maxRate == null ? admin().ask(QuotaApi.SHOW, ofAccount())
+                : admin().ask(QuotaApi.SET, new QuotaApi.SetQuota(account(), maxBytes, maxRate)), json, QuotaCommand::table);
         return 0;
+    }
+
+    /** Null if the option is not given. */
+    private static Long limit(String option, ToLongFunction<String> parser) {
+        return option == null ? null : Long.valueOf(option.equalsIgnoreCase(NONE) ? 0 : parser.applyAsLong(option));
+    }
+
+    private static String table(QuotaApi.Quota quota) {
+        long rate = quota.transactionsPerSecond();
+        return new Table("QUOTA", "LIMIT", "USED")
+                .row("bytes", quota.bytes() == 0 ? NONE : ByteCount.of(quota.bytes()), ByteCount.of(quota.storedBytes()))
+                .row("transactions", rate == 0 ? NONE : rate + "/s", "-").toString();
     }
 
     static long parseBytes(String text) {

@@ -1,16 +1,21 @@
 package io.lazuli.cli.admin;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.Empty;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.ErrorReply;
+import io.lazuli.api.backup.TransferApi;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.AccountApi;
 import io.lazuli.backup.remote.RemoteCloud;
 import io.lazuli.cli.terminal.CliException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
@@ -18,7 +23,6 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
@@ -43,8 +48,8 @@ public final class AdminClient {
     private static final Duration UPLOAD_TIMEOUT = Duration.ofHours(2);
     private static final int SERVICE_UNAVAILABLE = 503;
     private static final String TIMED_OUT = "OperationTimedOut";
+    private static final String JSON = "application/json";
 
-    private final ObjectMapper json = new ObjectMapper();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).build();
     private final List<String> endpoints;
@@ -85,15 +90,11 @@ public final class AdminClient {
     public Readiness readiness() {
         try {
             HttpResponse<String> response = http.send(
-                    request(endpoints.getFirst(), "/ready", quickTimeout).GET().build(), BodyHandlers.ofString());
-            JsonNode answer = parse(response.body());
-            if (!answer.has("ready")) {
-                result(response);
-            }
-            List<String> reasons = new ArrayList<>();
-            answer.path("reasons").forEach(reason -> reasons.add(reason.asText()));
-            boolean ready = answer.path("ready").asBoolean();
-            return new Readiness(ready, ready || answer.path("serves").asBoolean(), String.join("; ", reasons));
+                    request(endpoints.getFirst(), StatusApi.READY.path(), quickTimeout).build(), BodyHandlers.ofString());
+            JsonNode json = parse(response.body());
+            // A node that is not ready says why, with the status 503.
+            StatusApi.Readiness told = Reply.read(json.has("ready") ? json : result(response), StatusApi.READY.reply()).value();
+            return new Readiness(told.ready(), told.ready() || Boolean.TRUE.equals(told.serves()), reasons(told));
         } catch (IOException e) {
             throw new CliException(endpoints.getFirst() + " does not answer: " + reason(e));
         } catch (InterruptedException e) {
@@ -102,50 +103,86 @@ public final class AdminClient {
         }
     }
 
-    /** @throws AdminException if the cloud refuses; @throws CliException if no node answers */
+    /**
+     * Sends a request and waits for its reply.
+     *
+     * @throws AdminException if the cloud refuses
+     * @throws CliException if no node answers
+     */
+    public <Q extends Record, R> R call(Endpoint<Q, R> endpoint, Q request) {
+        return ask(endpoint, request).value();
+    }
+
+    public <R> R call(Endpoint<Empty, R> endpoint) {
+        return ask(endpoint).value();
+    }
+
+    /** As {@link #call}, for a command that may print the reply as it came. */
+    public <Q extends Record, R> Reply<R> ask(Endpoint<Q, R> endpoint, Q request) {
+        Optional<byte[]> body = endpoint.body(request)
+                .or(() -> endpoint.method().equals("POST") ? Optional.of(ApiJson.write(Empty.INSTANCE)) : Optional.empty());
+        return Reply.read(send(endpoint.method(), endpoint.uri(request),
+                body.map(BodyPublishers::ofByteArray).orElseGet(BodyPublishers::noBody), body.isPresent() ? JSON : "",
+                quickTimeout), endpoint.reply());
+    }
+
+    public <R> Reply<R> ask(Endpoint<Empty, R> endpoint) {
+        return ask(endpoint, Empty.INSTANCE);
+    }
+
+    /**
+     * Asks for all pages of a list.
+     *
+     * @param request for the page at a marker, which is null for the first
+     */
+    public <Q extends Record, R> List<Reply<R>> pages(
+            Endpoint<Q, R> endpoint, Function<String, Q> request, Function<R, String> nextMarker) {
+        List<Reply<R>> pages = new ArrayList<>();
+        String marker = null;
+        do {
+            pages.add(ask(endpoint, request.apply(marker)));
+            marker = nextMarker.apply(pages.getLast().value());
+        } while (marker != null && !marker.isEmpty());
+        return pages;
+    }
+
+    /** As {@link #call}, with a file as the body: a package if the endpoint takes one, or else JSON. */
+    public <Q extends Record, R> R upload(Endpoint<Q, R> endpoint, Q request, Path file) {
+        return upload(endpoint, request, file, sentBytes -> { });
+    }
+
+    /** {@code progress} is told the bytes sent so far, from 0 again if another node is tried; on any thread. */
+    public <Q extends Record, R> R upload(Endpoint<Q, R> endpoint, Q request, Path file, LongConsumer progress) {
+        String contentType = endpoint.transport() == Endpoint.Transport.UPLOAD ? "application/java-archive" : JSON;
+        try {
+            JsonNode answer =
+                    send(endpoint.method(), endpoint.uri(request), new FileBody(file, progress), contentType, UPLOAD_TIMEOUT);
+            return Reply.read(answer, endpoint.reply()).value();
+        } catch (FileNotFoundException e) {
+            throw new CliException(file + " does not exist or cannot be read");
+        }
+    }
+
+    /** For tests, which read the API as other clients do. The path is below {@link Endpoint#BASE}. */
     public JsonNode get(String path) {
-        return call("GET", path, BodyPublishers.noBody(), "", quickTimeout);
+        return send("GET", Endpoint.BASE + path, BodyPublishers.noBody(), "", quickTimeout);
     }
 
+    /** For tests, as {@link #get}. */
     public JsonNode post(String path, Object body) {
-        return call("POST", path, text(body), "application/json", quickTimeout);
-    }
-
-    /** For a body that is JSON already. */
-    public JsonNode postJson(String path, String body) {
-        return call("POST", path, BodyPublishers.ofString(body), "application/json", quickTimeout);
+        return send("POST", Endpoint.BASE + path, BodyPublishers.ofByteArray(ApiJson.write(body)), JSON, quickTimeout);
     }
 
     /** The cloud as backups and restores see it. Fails at once if no node answers or the token is wrong. */
     public RemoteCloud transfers() {
-        get("/accounts");
+        call(AccountApi.LIST, new AccountApi.ListAccounts(null, null));
         return new RemoteCloud(endpoints.stream().map(endpoint -> new NodeConnection(this, endpoint)).toList());
     }
 
     /** To one node only. The caller watches the time. */
-    Future<HttpResponse<byte[]>> putAt(String endpoint, String path, BodyPublisher body) {
-        return http.sendAsync(request(endpoint, path, UPLOAD_TIMEOUT).PUT(body).build(), BodyHandlers.ofByteArray());
-    }
-
-    public JsonNode put(String path) {
-        return call("PUT", path, BodyPublishers.noBody(), "", quickTimeout);
-    }
-
-    public JsonNode delete(String path) {
-        return call("DELETE", path, BodyPublishers.noBody(), "", quickTimeout);
-    }
-
-    public JsonNode putFile(String path, Path file, String contentType) {
-        return putFile(path, file, contentType, sentBytes -> { });
-    }
-
-    /** @param progress is told the bytes sent so far, from 0 again if another node is tried; on any thread */
-    public JsonNode putFile(String path, Path file, String contentType, LongConsumer progress) {
-        try {
-            return call("PUT", path, new FileBody(file, progress), contentType, UPLOAD_TIMEOUT);
-        } catch (FileNotFoundException e) {
-            throw new CliException(file + " does not exist or cannot be read");
-        }
+    Future<HttpResponse<byte[]>> transferAt(String endpoint, TransferApi.Transfer step, BodyPublisher body) {
+        HttpRequest.Builder request = request(endpoint, TransferApi.CALL.uri(step), UPLOAD_TIMEOUT);
+        return http.sendAsync(request.method(TransferApi.CALL.method(), body).build(), BodyHandlers.ofByteArray());
     }
 
     public List<String> endpoints() {
@@ -154,18 +191,13 @@ public final class AdminClient {
 
     /** The metrics of the node at that endpoint, in the text format of Prometheus; empty if it does not give them in time. */
     public CompletableFuture<Optional<String>> metrics(String endpoint) {
-        return http.sendAsync(requestOutsideApi(endpoint, "/metrics", quickTimeout).build(), BodyHandlers.ofString())
+        return http.sendAsync(request(endpoint, "/metrics", quickTimeout).build(), BodyHandlers.ofString())
                 .orTimeout(quickTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((response, failure) -> Optional.ofNullable(response)
                         .filter(answer -> answer.statusCode() == 200).map(HttpResponse::body));
     }
 
-    /** Percent-encoding for a path segment or a query value. */
-    public static String encode(String value) {
-        return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
-    private JsonNode call(String method, String path, BodyPublisher body, String contentType, Duration timeout) {
+    private JsonNode send(String method, String path, BodyPublisher body, String contentType, Duration timeout) {
         if (endpoints.isEmpty()) {
             throw new CliException("there is no cloud in " + whoseCloud + "; start one with 'lazuli up'");
         }
@@ -206,15 +238,11 @@ public final class AdminClient {
     }
 
     private HttpRequest.Builder request(String endpoint, String path, Duration timeout) {
-        return requestOutsideApi(endpoint, "/api/v1" + path, timeout);
-    }
-
-    private HttpRequest.Builder requestOutsideApi(String endpoint, String path, Duration timeout) {
         HttpRequest.Builder request;
         try {
             request = HttpRequest.newBuilder(URI.create(endpoint + path)).timeout(timeout);
         } catch (IllegalArgumentException e) {
-            throw Endpoint.invalid(endpoint);
+            throw AdminUrl.invalid(endpoint);
         }
         try {
             token.ifPresent(value -> request.header("Authorization", "Bearer " + value.strip()));
@@ -238,33 +266,26 @@ public final class AdminClient {
 
     AdminException refusal(int status, String text) {
         JsonNode body = parse(text);
-        JsonNode error = body.path("error");
-        String message = error.path("message").asText("");
-        if (message.isEmpty() && body.path("reasons").isArray()) {
-            List<String> reasons = new ArrayList<>();
-            body.path("reasons").forEach(reason -> reasons.add(reason.asText()));
-            message = "not ready: " + String.join("; ", reasons);
+        // Whatever answers in place of a node may have JSON of any form.
+        ErrorReply.Problem error = body.path("error").isObject()
+                ? Reply.read(body, ErrorReply.class).value().error() : new ErrorReply.Problem("", "");
+        String message = error.message();
+        if (message.isEmpty()) {
+            message = body.path("reasons").isArray() ? "not ready: " + reasons(Reply.read(body, StatusApi.READY.reply()).value())
+                    : "the cloud answered with HTTP status " + status;
         }
-        return new AdminException(status, error.path("code").asText("HTTP" + status),
-                message.isEmpty() ? "the cloud answered with HTTP status " + status : message);
+        return new AdminException(status, error.code().isEmpty() ? "HTTP" + status : error.code(), message);
     }
 
-    private JsonNode parse(String text) {
-        if (text == null || text.isBlank()) {
-            return MissingNode.getInstance();
-        }
-        try {
-            return json.readTree(text);
-        } catch (JsonProcessingException e) {
-            return MissingNode.getInstance();
-        }
+    private static String reasons(StatusApi.Readiness readiness) {
+        return readiness.reasons() == null ? "" : String.join("; ", readiness.reasons());
     }
 
-    private BodyPublisher text(Object body) {
+    private static JsonNode parse(String text) {
         try {
-            return BodyPublishers.ofString(json.writeValueAsString(body));
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(e);
+            return text.isBlank() ? MissingNode.getInstance() : ApiJson.read(text, JsonNode.class);
+        } catch (UncheckedIOException noJson) {
+            return MissingNode.getInstance();
         }
     }
 

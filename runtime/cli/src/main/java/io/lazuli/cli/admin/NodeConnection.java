@@ -2,6 +2,7 @@ package io.lazuli.cli.admin;
 
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.TransferApi;
 import io.lazuli.backup.remote.Connection;
 import io.lazuli.backup.remote.Operation;
 import java.io.FilterInputStream;
@@ -25,7 +26,7 @@ record NodeConnection(AdminClient admin, String endpoint) implements Connection 
     @Override
     public byte[] call(Operation operation, InputStream body, long lengthBytes) throws IOException {
         WatchedBody watched = new WatchedBody(body);
-        Future<HttpResponse<byte[]>> answer = admin.putAt(endpoint, "/transfer/" + operation.pathName(),
+        Future<HttpResponse<byte[]>> answer = admin.transferAt(endpoint, new TransferApi.Transfer(operation.pathName()),
                 BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> watched), lengthBytes));
         try {
             boolean slow = operation == Operation.CHECKPOINT || operation == Operation.FINISH;

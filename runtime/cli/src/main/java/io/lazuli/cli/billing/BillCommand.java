@@ -1,6 +1,6 @@
 package io.lazuli.cli.billing;
 
-import io.lazuli.cli.command.Query;
+import io.lazuli.api.meter.BillingApi;
 import io.lazuli.cli.report.BillLayout;
 import picocli.CommandLine.Command;
 
@@ -9,6 +9,6 @@ public final class BillCommand extends ReportCommand {
 
     @Override
     public Integer call() {
-        return report("/bill", new Query(), BillLayout::of);
+        return report(admin().ask(BillingApi.BILL, new BillingApi.ShowBill(month, scope, by)), BillLayout::of);
     }
 }

@@ -1,13 +1,11 @@
 package io.lazuli.cli.billing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.api.meter.BudgetApi;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
+import io.lazuli.cli.report.Report;
 import io.lazuli.cli.terminal.Table;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.StringJoiner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,27 +22,23 @@ public final class BudgetCommand extends CloudCommand {
         return options().execute("budget", "list");
     }
 
-    private static String path(String name) {
-        return "/budgets/" + AdminClient.encode(name);
-    }
-
-    private static String table(JsonNode answer) {
+    private static String table(BudgetApi.Budgets answer) {
         Table table = new Table("BUDGET", "FOR", "AMOUNT", "SPENT", "FORECAST", "WARNS AT", "STOPS", "WEBHOOK");
         StringBuilder warnings = new StringBuilder();
-        for (JsonNode budget : answer.path("budgets")) {
+        for (BudgetApi.Budget budget : answer.budgets()) {
             StringJoiner warnAt = new StringJoiner(" ");
-            budget.path("warnAt").forEach(percent -> warnAt.add(percent + "%"));
-            String scope = budget.path("scope").asText();
-            String stops = budget.path("resumed").asBoolean() ? "not this month" : "yes";
-            table.row(budget.path("name").asText(), scope.isEmpty() ? "the cloud" : scope,
-                    budget.path("amount").asText() + " " + budget.path("currency").asText(), budget.path("spent").asText(),
-                    budget.path("forecast").asText(), warnAt, budget.path("stop").asBoolean() ? stops : "no",
-                    budget.path("webhookHost").asText());
-            if (!budget.path("text").asText().isEmpty()) {
-                warnings.append("\nWarning: ").append(budget.path("text").asText());
+            budget.warnAt().forEach(percent -> warnAt.add(percent + "%"));
+            String scope = budget.scope();
+            String stops = budget.resumed() ? "not this month" : "yes";
+            table.row(budget.name(), scope.isEmpty() ? "the cloud" : scope,
+                    Report.exact(budget.amount()) + " " + budget.currency(), Report.exact(budget.spent()),
+                    Report.exact(budget.forecast()), warnAt, budget.stop() ? stops : "no",
+                    budget.webhookHost());
+            if (!budget.text().isEmpty()) {
+                warnings.append("\nWarning: ").append(budget.text());
             }
         }
-        return answer.path("budgets").isEmpty() ? "No budgets." : table.toString() + warnings;
+        return answer.budgets().isEmpty() ? "No budgets." : table.toString() + warnings;
     }
 
     @Command(name = "list", description = "Shows the budgets, and what is spent in the open month.")
@@ -54,12 +48,7 @@ public final class BudgetCommand extends CloudCommand {
 
         @Override
         public Integer call() {
-            JsonNode answer = admin().get("/budgets");
-            if (json) {
-                printJson(answer);
-            } else {
-                console().print(table(answer));
-            }
+            print(admin().ask(BudgetApi.LIST), json, BudgetCommand::table);
             return 0;
         }
     }
@@ -87,13 +76,8 @@ public final class BudgetCommand extends CloudCommand {
 
         @Override
         public Integer call() {
-            Map<String, Object> body = new LinkedHashMap<>();
-            body.put("amount", amount);
-            body.put("scope", scope);
-            body.put("warnAt", warnAt);
-            body.put("webhook", webhook);
-            body.put("stop", stop);
-            console().print(table(admin().post(path(name), body)));
+            BudgetApi.BudgetChange change = new BudgetApi.BudgetChange(scope, amount, warnAt, webhook, stop);
+            console().print(table(admin().call(BudgetApi.SET, new BudgetApi.SetBudget(name, change))));
             return 0;
         }
     }
@@ -105,7 +89,7 @@ public final class BudgetCommand extends CloudCommand {
 
         @Override
         public Integer call() {
-            admin().post(path(name) + "/resume", Map.of());
+            admin().call(BudgetApi.RESUME, new BudgetApi.OfBudget(name));
             console().print("Resumed. " + STARTS_AGAIN);
             return 0;
         }
@@ -119,7 +103,7 @@ public final class BudgetCommand extends CloudCommand {
 
         @Override
         public Integer call() {
-            admin().delete(path(name));
+            admin().call(BudgetApi.REMOVE, new BudgetApi.OfBudget(name));
             console().print("Removed. " + STARTS_AGAIN);
             return 0;
         }

@@ -1,10 +1,9 @@
 package io.lazuli.cli.billing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.meter.BillingApi;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
-import io.lazuli.cli.command.Query;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
@@ -13,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -31,19 +29,17 @@ public final class PricesCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        JsonNode prices = admin().get("/prices" + new Query().add("on", day));
-        if (json) {
-            printJson(prices);
-        } else {
-            console().print(Console.plain(prices.path("sheets").path(prices.path("from").asText()).asText()).stripTrailing());
-            console().note(versions(prices));
+        Reply<BillingApi.Prices> reply = admin().ask(BillingApi.PRICES, new BillingApi.ShowPrices(day));
+        print(reply, json, prices -> Console.plain(prices.sheets().getOrDefault(prices.from(), "")).stripTrailing());
+        if (!json) {
+            console().note(versions(reply.value()));
         }
         return 0;
     }
 
-    private static String versions(JsonNode prices) {
-        return "Versions: the default" + prices.path("sheets").properties().stream().skip(1)
-                .map(version -> ", from " + version.getKey()).collect(Collectors.joining()) + ".";
+    private static String versions(BillingApi.Prices prices) {
+        return "Versions: the default" + prices.sheets().keySet().stream().skip(1)
+                .map(version -> ", from " + version).collect(Collectors.joining()) + ".";
     }
 
     @Command(name = "set", description = "Adds a price sheet, or replaces the one of the same date.")
@@ -60,8 +56,9 @@ public final class PricesCommand extends CloudCommand {
 
         @Override
         public Integer call() {
-            JsonNode prices = admin().post("/prices" + new Query().add("from", from), Map.of("sheet", read()));
-            console().print("The prices apply from " + prices.path("from").asText() + ". " + versions(prices));
+            BillingApi.Prices prices =
+                    admin().call(BillingApi.SET_PRICES, new BillingApi.SetPrices(from, new BillingApi.Sheet(read())));
+            console().print("The prices apply from " + prices.from() + ". " + versions(prices));
             return 0;
         }
 
@@ -86,7 +83,7 @@ public final class PricesCommand extends CloudCommand {
 
         @Override
         public Integer call() {
-            console().print(versions(admin().delete("/prices/" + AdminClient.encode(from))));
+            console().print(versions(admin().call(BillingApi.REMOVE_PRICES, new BillingApi.RemovePrices(from))));
             return 0;
         }
     }

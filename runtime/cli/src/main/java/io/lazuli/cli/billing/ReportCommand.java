@@ -1,8 +1,7 @@
 package io.lazuli.cli.billing;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.command.Query;
 import io.lazuli.cli.report.Report;
 import java.util.function.Function;
 import picocli.CommandLine.ArgGroup;
@@ -23,25 +22,24 @@ abstract class ReportCommand extends CloudCommand {
     }
 
     @Option(names = "--month", paramLabel = "YYYY-MM", description = "The month in UTC (default: the open one).")
-    private String month;
+    String month;
 
     @Option(names = "--for", paramLabel = "SCOPE", description = "Only account/NAME, deployment/NAME or those with KEY=VALUE.")
-    private String scope;
+    String scope;
 
     @Option(names = "--by", paramLabel = "KEY", description = "Split by the values of this tag.")
-    private String by;
+    String by;
 
     @ArgGroup
     private Format format = new Format();
 
-    final int report(String path, Query query, Function<JsonNode, Report> layout) {
-        JsonNode answer = admin().get(path + query.add("month", month).add("for", scope).add("by", by));
+    final <R> int report(Reply<R> answer, Function<R, Report> layout) {
         if (format.json) {
             printJson(answer);
         } else if (format.csv) {
-            console().printRaw(layout.apply(answer).csv());
+            console().printRaw(layout.apply(answer.value()).csv());
         } else {
-            console().print(format.html ? layout.apply(answer).html() : layout.apply(answer).table());
+            console().print(format.html ? layout.apply(answer.value()).html() : layout.apply(answer.value()).table());
         }
         return 0;
     }

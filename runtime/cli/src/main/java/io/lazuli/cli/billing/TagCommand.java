@@ -1,11 +1,10 @@
 package io.lazuli.cli.billing;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.meter.BillingApi;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.command.Query;
 import io.lazuli.cli.terminal.Table;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,16 +23,15 @@ public final class TagCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        String path = "/tags" + new Query().add("owner", owner);
-        JsonNode answer = changes.isEmpty() ? admin().get(path) : admin().post(path, Map.of("tags", changes));
-        if (json) {
-            printJson(answer);
-            return 0;
-        }
-        Table table = new Table("OWNER", "KEY", "VALUE");
-        answer.path("tags").properties().forEach(tagged -> tagged.getValue().properties()
-                .forEach(tag -> table.row(tagged.getKey(), tag.getKey(), tag.getValue().asText())));
-        console().print(answer.path("tags").isEmpty() ? "No tags." : table.toString());
+        Reply<BillingApi.Tags> reply = changes.isEmpty() ? admin().ask(BillingApi.TAGS, new BillingApi.ShowTags(owner))
+                : admin().ask(BillingApi.SET_TAGS, new BillingApi.SetTags(owner, new BillingApi.TagChanges(changes)));
+        print(reply, json, TagCommand::table);
         return 0;
+    }
+
+    private static String table(BillingApi.Tags all) {
+        Table table = new Table("OWNER", "KEY", "VALUE");
+        all.tags().forEach((tagged, tags) -> tags.forEach((key, value) -> table.row(tagged, key, value)));
+        return all.tags().isEmpty() ? "No tags." : table.toString();
     }
 }

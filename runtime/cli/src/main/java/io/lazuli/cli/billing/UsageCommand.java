@@ -1,6 +1,6 @@
 package io.lazuli.cli.billing;
 
-import io.lazuli.cli.command.Query;
+import io.lazuli.api.meter.BillingApi;
 import io.lazuli.cli.report.UsageLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,7 +19,7 @@ public final class UsageCommand extends ReportCommand {
 
     @Override
     public Integer call() {
-        return report("/usage", new Query().add("from", from).add("to", to).add("per", per),
+        return report(admin().ask(BillingApi.USAGE, new BillingApi.ShowUsage(from, to, month, per, scope, by)),
                 usage -> UsageLayout.of(usage, per != null));
     }
 }

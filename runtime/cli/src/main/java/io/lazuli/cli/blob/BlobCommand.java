@@ -1,9 +1,12 @@
 package io.lazuli.cli.blob;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.AccountApi;
+import io.lazuli.api.storage.OfAccount;
+import io.lazuli.api.storage.QueueApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
@@ -59,7 +62,7 @@ public final class BlobCommand implements Runnable {
     }
 
     /** What every command about blobs has. */
-    abstract static class OfAccount extends CloudCommand {
+    abstract static class InAccount extends CloudCommand {
 
         private static final int MAX_PARALLEL = 64;
         private static final int NOT_FOUND = 404;
@@ -92,11 +95,11 @@ public final class BlobCommand implements Runnable {
             if (account == null) {
                 account = ownAccount(admin);
             }
-            String key = admin.get("/accounts/" + AdminClient.encode(account) + "/keys").path("key1").asText("");
+            String key = admin.call(AccountApi.KEYS, new OfAccount(account)).key1();
             List<String> endpoints = new ArrayList<>();
-            for (JsonNode node : admin.get("/status").path("nodes")) {
-                String endpoint = node.path("endpoints").path("blob").asText("");
-                if (node.path("state").asText().equals("up") && !endpoint.isEmpty()) {
+            for (StatusApi.Node node : admin.call(StatusApi.STATUS).nodes()) {
+                String endpoint = node.endpoints().getOrDefault("blob", "");
+                if (node.state().equals("up") && !endpoint.isEmpty()) {
                     endpoints.add(endpoint + "/" + account);
                 }
             }
@@ -109,7 +112,7 @@ public final class BlobCommand implements Runnable {
         /** Nodes of earlier releases do not tell it. */
         private static String ownAccount(AdminClient admin) {
             try {
-                return admin.get("/own-account").path("name").asText();
+                return admin.call(QueueApi.OWN_ACCOUNT).name();
             } catch (AdminException e) {
                 if (e.status() != NOT_FOUND) {
                     throw e;
@@ -144,7 +147,7 @@ public final class BlobCommand implements Runnable {
     @Command(name = "put", description = {
         "Uploads files, and directories with all that is in them. Creates the container if it does not exist.",
         "To continue an interrupted upload, run the command again."})
-    static final class Put extends OfAccount {
+    static final class Put extends InAccount {
 
         @Parameters(index = "0..*", arity = "2..*", hideParamSyntax = true, paramLabel = "FILE... CONTAINER[/NAME]",
                 description = "The files, then their destination. For several files it must be a container or end with a slash.")
@@ -211,7 +214,7 @@ public final class BlobCommand implements Runnable {
 
     @Command(name = "get", description = {
         "Downloads a blob, or all blobs below a name that ends with a slash.", "To continue an interrupted download, run the command again."})
-    static final class Get extends OfAccount {
+    static final class Get extends InAccount {
 
         @Parameters(index = "0", paramLabel = "CONTAINER/NAME", description = "The blob, or a container or name that ends with a slash.")
         private String from;
@@ -248,7 +251,7 @@ public final class BlobCommand implements Runnable {
     }
 
     @Command(name = "list", description = "Lists the blobs of a container, or those whose names begin with a prefix.")
-    static final class ListBlobs extends OfAccount {
+    static final class ListBlobs extends InAccount {
 
         private static final DateTimeFormatter HTTP_DATE =
                 DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH).withZone(ZoneOffset.UTC);
@@ -294,7 +297,7 @@ public final class BlobCommand implements Runnable {
 
     @Destroys
     @Command(name = "rm", description = "Deletes a blob and its snapshots, or several blobs with -r.")
-    static final class Remove extends OfAccount {
+    static final class Remove extends InAccount {
 
         private static final int PARALLEL = 8;
 
@@ -334,7 +337,7 @@ public final class BlobCommand implements Runnable {
     }
 
     @Command(name = "cp", description = "Copies a blob inside the cloud.")
-    static final class Copy extends OfAccount {
+    static final class Copy extends InAccount {
 
         private static final long POLL_MILLIS = 250;
 
@@ -377,7 +380,7 @@ public final class BlobCommand implements Runnable {
     }
 
     @Command(name = "url", description = "Prints a URL that lets anybody read a blob or container until it expires.")
-    static final class Url extends OfAccount {
+    static final class Url extends InAccount {
 
         @Parameters(paramLabel = "CONTAINER[/NAME]", description = "The blob or container.")
         private String address;

@@ -81,7 +81,7 @@ final class TreeDownload {
     /** A blob waits until all names that begin with its own are begun, so no more wait than a name has characters. */
     private void pass(boolean plainNames) throws IOException {
         Deque<Listed> waiting = new ArrayDeque<>();
-        BlobCommand.OfAccount.eachPage(client, prefix, page -> {
+        BlobCommand.InAccount.eachPage(client, prefix, page -> {
             // Other tools leave empty blobs to stand for directories.
             List<Listed> files = page.stream().filter(blob -> blob.lengthBytes() > 0 || !blob.name().endsWith("/")).toList();
             List<Listed> due = files.stream().filter(blob -> TargetDirectory.isPlain(nameOf(blob)) == plainNames).toList();
@@ -153,7 +153,7 @@ final class TreeDownload {
         try {
             step.run();
         } catch (IOException e) {
-            failed(blob, BlobCommand.OfAccount.reason(e));
+            failed(blob, BlobCommand.InAccount.reason(e));
         } catch (CliException e) {
             if (client.hasGivenUp() || Thread.currentThread().isInterrupted()) {
                 throw e;

@@ -1,5 +1,6 @@
 package io.lazuli.cli.command;
 
+import io.lazuli.cli.admin.Reply;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -9,6 +10,7 @@ import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.Console;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -16,8 +18,6 @@ import picocli.CommandLine.Spec;
 /** What every command has at hand: the console, the cloud's directory and a client of its management API. */
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
 public abstract class CloudCommand implements Callable<Integer> {
-
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     @Spec
     private CommandSpec spec;
@@ -61,14 +61,18 @@ public abstract class CloudCommand implements Callable<Integer> {
 
     public final void printJson(Object value) {
         try {
-            console().print(JSON.writeValueAsString(value));
+            console().print(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsString(value));
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(e);
         }
     }
 
-    /** A path below {@code /deployments}. */
-    public static String deploymentPath(String name) {
-        return "/deployments/" + AdminClient.encode(name);
+    /** Prints the reply as it came if {@code json} is set, and else the text that is made from it. */
+    public final <R> void print(Reply<R> reply, boolean json, Function<R, String> text) {
+        if (json) {
+            printJson(reply);
+        } else {
+            console().print(text.apply(reply.value()));
+        }
     }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.cli.admin.Endpoint;
+import io.lazuli.cli.admin.AdminUrl;
 import io.lazuli.cli.context.Contexts.Context;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.config.TextEncoding;
@@ -54,7 +54,7 @@ public record ContextFile(Path path) {
 
     private Context context(Map.Entry<String, JsonNode> entry) {
         List<String> endpoints = new ArrayList<>();
-        entry.getValue().path("endpoints").forEach(endpoint -> endpoints.add(Endpoint.parse(endpoint.asText())));
+        entry.getValue().path("endpoints").forEach(endpoint -> endpoints.add(AdminUrl.parse(endpoint.asText())));
         if (endpoints.isEmpty()) {
             throw new CliException("the context '" + entry.getKey() + "' in " + path + " has no list of 'endpoints'");
         }

@@ -2,7 +2,13 @@ package io.lazuli.cli.demo;
 
 import static io.lazuli.cli.demo.Timeline.seconds;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.Instance;
+import io.lazuli.api.fabric.DeploymentApi.ListInstances;
+import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.api.fabric.UpdateApi.Change;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.QueueApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.local.CloudDirectory;
@@ -120,10 +126,10 @@ final class Demonstration {
     private void deploy() {
         long begin = System.nanoTime();
         long workMillis = Math.clamp(INSTANCES * WATCHABLE_MILLIS / expectedLines, 0, MAX_WORK_MILLIS);
-        admin.putFile(
-                "/deployments/" + DEPLOYMENT + "?count=" + AdminClient.encode(ROLE + "=" + INSTANCES)
-                        + "&set=" + AdminClient.encode(ROLE + ".work-millis=" + workMillis),
-                home.resolve("samples/word-count.jar"), "application/java-archive");
+        Change change = new Change(null, List.of(ROLE + "=" + INSTANCES), List.of(ROLE + ".work-millis=" + workMillis),
+                null, null, null, null, null, null, null);
+        admin.upload(UpdateApi.DEPLOY, new UpdateApi.Deploy(DEPLOYMENT, change, null, null, null),
+                home.resolve("samples/word-count.jar"));
         long deadline = begin + DEPLOY_TIMEOUT_MILLIS * 1_000_000;
         while (ready() < INSTANCES) {
             if (System.nanoTime() - deadline > 0) {
@@ -157,10 +163,10 @@ final class Demonstration {
     /** One that runs an instance, is nobody's endpoint, and leads most of the store: the one whose death hurts most. */
     private LocalNode chooseVictim() {
         Map<String, Integer> leads = new HashMap<>();
-        admin.get("/status").path("groups").forEach(group -> leads.merge(group.path("leader").asText(), 1, Integer::sum));
+        admin.call(StatusApi.STATUS).groups().forEach(group -> leads.merge(group.leader(), 1, Integer::sum));
         List<String> hosts = new ArrayList<>();
-        admin.get("/instances?deployment=" + DEPLOYMENT).path("instances")
-                .forEach(instance -> hosts.add(instance.path("node").asText()));
+        admin.call(DeploymentApi.INSTANCES, ListInstances.of(DEPLOYMENT)).instances()
+                .forEach(instance -> hosts.add(instance.node()));
         return cloud.nodes().stream()
                 .filter(node -> !node.equals(endpoint))
                 .max(Comparator.comparing((LocalNode node) -> hosts.contains(node.id())).thenComparing(node -> leads.getOrDefault(node.id(), 0)))
@@ -209,9 +215,9 @@ final class Demonstration {
             return;
         }
         try {
-            for (JsonNode queue : admin.get("/queues").path("queues")) {
-                if (queue.path("name").asText().equals("totals")) {
-                    totalsWaiting = queue.path("approximateMessageCount").asLong();
+            for (QueueApi.Queue queue : admin.call(QueueApi.LIST, new QueueApi.ListQueues(null, null, null)).queues()) {
+                if (queue.name().equals("totals")) {
+                    totalsWaiting = queue.approximateMessageCount();
                 }
             }
         } catch (AdminException | CliException e) {
@@ -228,10 +234,10 @@ final class Demonstration {
         try {
             int ready = 0;
             List<String> shown = new ArrayList<>();
-            for (JsonNode instance : admin.get("/instances?deployment=" + DEPLOYMENT).path("instances")) {
-                String state = instance.path("state").asText();
-                shown.add(instance.path("role").asText() + "/" + instance.path("index").asText() + " " + state
-                        + (instance.path("node").asText("").isEmpty() ? "" : " on " + instance.path("node").asText()));
+            for (Instance instance : admin.call(DeploymentApi.INSTANCES, ListInstances.of(DEPLOYMENT)).instances()) {
+                String state = instance.state();
+                shown.add(instance.shortName() + " " + state
+                        + (instance.node() == null ? "" : " on " + instance.node()));
                 ready += state.equalsIgnoreCase("Ready") ? 1 : 0;
             }
             instances = String.join(", ", shown);

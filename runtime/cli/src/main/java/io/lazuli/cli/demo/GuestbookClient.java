@@ -3,15 +3,16 @@ package io.lazuli.cli.demo;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -60,7 +61,8 @@ final class GuestbookClient implements AutoCloseable {
 
     /** @return whether the signature was acknowledged */
     boolean sign(String id, String name, String message, byte[] picture) {
-        String form = "id=" + id + "&name=" + AdminClient.encode(name) + "&message=" + AdminClient.encode(message)
+        String form = "id=" + id + "&name=" + URLEncoder.encode(name, StandardCharsets.UTF_8) + "&message="
+                + URLEncoder.encode(message, StandardCharsets.UTF_8)
                 + "&picture=" + Base64.getUrlEncoder().withoutPadding().encodeToString(picture);
         return send(request("entries").header("Idempotency-Key", id).header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpRequest.BodyPublishers.ofString(form)).build()).isPresent();

@@ -1,6 +1,11 @@
 package io.lazuli.cli.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.Instance;
+import io.lazuli.api.fabric.DeploymentApi.ListInstances;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.demo.GuestbookClient.Entry;
@@ -15,7 +20,6 @@ import io.lazuli.cli.terminal.Console;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +45,7 @@ final class GuestbookDemonstration {
     private final CloudStarter.Result cloud;
     private final AdminClient admin;
     private final Timeline timeline;
-    private List<JsonNode> instances = List.of();
+    private List<Instance> instances = List.of();
 
     GuestbookDemonstration(Console console, Path home, CloudStarter.Result cloud) {
         this.console = console;
@@ -54,7 +58,8 @@ final class GuestbookDemonstration {
     GuestbookProof run() {
         timeline.started(cloud);
         long beginMillis = timeline.millis();
-        admin.putFile("/deployments/" + DEPLOYMENT, home.resolve("samples/guestbook.jar"), "application/java-archive");
+        admin.upload(UpdateApi.DEPLOY, new UpdateApi.Deploy(DEPLOYMENT, Change.NONE, null, null, null),
+                home.resolve("samples/guestbook.jar"));
         URI url = url();
         // Java does not resolve *.localhost. The gateway serves every web role below this path, too.
         URI base = URI.create("http://127.0.0.1:" + url.getPort() + "/.lazuli/roles/" + DEPLOYMENT + "/web/");
@@ -66,8 +71,8 @@ final class GuestbookDemonstration {
     }
 
     private URI url() {
-        return admin.get("/deployments/" + DEPLOYMENT).findValues("urls").stream().filter(urls -> !urls.isEmpty()).findFirst()
-                .map(urls -> URI.create(urls.get(0).asText()))
+        return admin.call(DeploymentApi.SHOW, new OfDeployment(DEPLOYMENT)).roles().stream()
+                .filter(role -> role.urls() != null).flatMap(role -> role.urls().stream()).findFirst().map(URI::create)
                 .orElseThrow(() -> new CliException("the cloud has given the guestbook no address"));
     }
 
@@ -152,29 +157,23 @@ final class GuestbookDemonstration {
     /** @return how many are ready */
     private long lookAtInstances() {
         try {
-            List<JsonNode> seen = new ArrayList<>();
-            admin.get("/instances?deployment=" + DEPLOYMENT).path("instances").forEach(seen::add);
-            instances = seen;
+            instances = admin.call(DeploymentApi.INSTANCES, ListInstances.of(DEPLOYMENT)).instances();
         } catch (AdminException e) {
             if (e.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
                 throw e;
             }
         }
-        return instances.stream().filter(instance -> instance.path("state").asText().equalsIgnoreCase("Ready")).count();
+        return instances.stream().filter(instance -> instance.state().equalsIgnoreCase("Ready")).count();
     }
 
     private List<String> instancesOn(LocalNode node) {
-        return instances.stream().filter(instance -> instance.path("node").asText().equals(node.id()))
-                .map(GuestbookDemonstration::name).toList();
+        return instances.stream().filter(instance -> node.id().equals(instance.node()))
+                .map(Instance::shortName).toList();
     }
 
     private String states() {
         return String.join(", ", instances.stream().map(instance -> String.join(
-                " ", name(instance), instance.path("state").asText(), instance.path("lastError").asText("")).strip()).toList());
-    }
-
-    private static String name(JsonNode instance) {
-        return instance.path("role").asText() + "/" + instance.path("index").asText();
+                " ", instance.shortName(), instance.state(), instance.lastError()).strip()).toList());
     }
 
     private void print(GuestbookProof proof) {

@@ -1,13 +1,15 @@
 package io.lazuli.cli.demo;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.Instance;
+import io.lazuli.api.fabric.DeploymentApi.ListInstances;
+import io.lazuli.api.storage.QueueApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -44,7 +46,7 @@ final class Recovery {
 
     /** Creates the queues that are written to later. */
     void prepare(AdminClient patient) {
-        PROBES.forEach(queue -> patient.put("/queues/" + queue));
+        PROBES.forEach(queue -> patient.call(QueueApi.CREATE, new QueueApi.OfQueue(null, queue)));
     }
 
     /** The victim dies now. */
@@ -80,7 +82,7 @@ final class Recovery {
     private void probe(String queue) {
         while (!stopped) {
             try {
-                admin.post("/queues/" + queue + "/messages", Map.of("text", "probe"));
+                admin.call(QueueApi.PUT, new QueueApi.Put(null, queue, new QueueApi.NewMessage("probe")));
                 served.add(queue);
                 if (served.size() == PROBES.size()) {
                     queuesMillis = sinceKillMillis();
@@ -96,9 +98,9 @@ final class Recovery {
         while (!stopped) {
             try {
                 int ready = 0;
-                for (JsonNode instance : admin.get("/instances?deployment=" + deployment).path("instances")) {
-                    boolean elsewhere = !instance.path("node").asText().equals(victim);
-                    if (elsewhere && instance.path("state").asText().equalsIgnoreCase("Ready")) {
+                for (Instance instance : admin.call(DeploymentApi.INSTANCES, ListInstances.of(deployment)).instances()) {
+                    boolean elsewhere = !victim.equals(instance.node());
+                    if (elsewhere && instance.state().equalsIgnoreCase("Ready")) {
                         ready++;
                     }
                 }

@@ -1,9 +1,17 @@
 package io.lazuli.cli.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.lazuli.cli.admin.Patience.patiently;
+
+import io.lazuli.api.fabric.Accepted;
+import io.lazuli.api.fabric.Deployed;
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.PackageApi;
+import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.command.Query;
 import io.lazuli.cli.terminal.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,45 +51,49 @@ public final class DeployCommand extends UpdateCommand {
     @Override
     public Integer call() {
         Path file = packageFile(source);
-        Query query = overrides.query();
+        Change change = overrides.change();
         AdminClient admin = admin();
         Optional<String> digest = PackageSender.send(admin, console(), file);
         if (digest.isEmpty()) {
-            return deployToEarlierRelease(admin, file, query);
+            return deployToEarlierRelease(admin, file, change);
         }
         SettingWarnings.print(admin, console(), digest::get, overrides.settingKeys());
         String given = name != null ? name
-                : UpdateWatch.patiently(() -> admin.get("/packages/" + digest.get() + "/name")).path("name").asText();
+                : patiently(() -> admin.call(PackageApi.NAME, new PackageApi.OfPackage(digest.get()))).name();
         boolean named = name != null || !given.isEmpty();
         String deployment = named ? given : defaultName(file);
         boolean guessed = !named && !deployment.equals(ownName(file));
         if (guessed) {
             refuseToReplace(admin, deployment, file);
         }
-        policy.addTo(query.add("package", digest.get()).add("update", !guessed).add("staged", staged));
-        JsonNode accepted = UpdateWatch.patiently(() -> admin.put(deploymentPath(deployment) + query));
-        // A first version with a migration comes as an update.
-        boolean created = accepted.path("effect").asText().equals("created")
-                && UpdateWatch.patiently(() -> admin.get(deploymentPath(deployment) + "/history")).path("current").asInt() > 0;
-        return created ? awaitCreated(admin, deployment) : follow(admin, deployment, accepted);
+        UpdateApi.Deploy request = new UpdateApi.Deploy(deployment, policy.addTo(change), staged, !guessed, digest.get());
+        Deployed deployed = patiently(() -> admin.call(UpdateApi.DEPLOY, request));
+        return deployed instanceof Accepted accepted && isUpdate(admin, deployment, accepted)
+                ? follow(admin, deployment, accepted) : awaitCreated(admin, deployment);
     }
 
-    private int deployToEarlierRelease(AdminClient admin, Path file, Query query) {
+    /** A first version with a migration comes as an update. */
+    private static boolean isUpdate(AdminClient admin, String deployment, Accepted accepted) {
+        return !accepted.effect().equals("created")
+                || patiently(() -> admin.call(UpdateApi.HISTORY, new OfDeployment(deployment))).current() == 0;
+    }
+
+    private int deployToEarlierRelease(AdminClient admin, Path file, Change change) {
         if (staged || overrides.setsMemory()) {
             throw new CliException("the cloud's version of Lazuli knows neither --staged nor --memory; upgrade it first");
         }
         String deployment = name != null ? name : defaultName(file);
         console().progress("storing " + file.getFileName());
-        admin.putFile(deploymentPath(deployment) + query, file, "application/java-archive");
+        admin.upload(UpdateApi.DEPLOY, new UpdateApi.Deploy(deployment, change, null, null, null), file);
         return awaitCreated(admin, deployment);
     }
 
     private static void refuseToReplace(AdminClient admin, String deployment, Path file) {
         try {
-            JsonNode existing = admin.get(deploymentPath(deployment));
+            Deployment existing = admin.call(DeploymentApi.SHOW, new OfDeployment(deployment));
             throw new CliException(file.getFileName() + " would replace the deployment '" + deployment + "' (package "
-                    + UpdateWatch.shortDigest(existing.path("packageDigest")) + ", roles "
-                    + String.join(", ", existing.path("roles").findValuesAsText("name"))
+                    + UpdateWatch.shortDigest(existing.packageDigest()) + ", roles "
+                    + String.join(", ", existing.roles().stream().map(Deployment.Role::name).toList())
                     + "); add '--name " + deployment + "' to update it, or choose another --name");
         } catch (AdminException e) {
             if (e.status() != NOT_FOUND) {

@@ -1,14 +1,18 @@
 package io.lazuli.cli.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.command.Query;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,31 +37,30 @@ public final class DiffCommand extends CloudCommand {
     @Override
     public Integer call() {
         Path file = DeployCommand.packageFile(source);
-        Query query = overrides.query();
+        Change change = overrides.change();
         AdminClient admin = admin();
-        admin.get(deploymentPath(name));
+        admin.call(DeploymentApi.SHOW, new OfDeployment(name));
         String digest = PackageSender.send(admin, console(), file)
                 .orElseThrow(() -> new CliException("the cloud's version of Lazuli knows no updates; upgrade it first"));
-        query.add("package", digest);
         SettingWarnings.print(admin, console(), () -> digest, overrides.settingKeys());
-        JsonNode answer = admin.get(deploymentPath(name) + "/diff" + query);
+        Reply<UpdateApi.Differences> answer = admin.ask(UpdateApi.DIFF, new UpdateApi.Diff(name, digest, change));
         if (json) {
             printJson(answer);
         } else {
-            print(answer.path("differences"));
+            print(answer.value().differences());
         }
         return 0;
     }
 
-    private void print(JsonNode differences) {
+    private void print(List<UpdateApi.Difference> differences) {
         Table table = new Table("KEY", "NOW", "AFTERWARDS");
         List<String> kept = new ArrayList<>();
-        for (JsonNode difference : differences) {
-            String key = difference.path("key").asText();
-            if (difference.path("before").equals(difference.path("after"))) {
+        for (UpdateApi.Difference difference : differences) {
+            String key = difference.key();
+            if (Objects.equals(difference.before(), difference.after())) {
                 kept.add(key);
             } else {
-                table.row(key, shown(key, difference.path("before")), shown(key, difference.path("after")));
+                table.row(key, shown(key, difference.before()), shown(key, difference.after()));
             }
         }
         console().print(kept.size() == differences.size() ? "Nothing would change." : table.toString());
@@ -66,7 +69,7 @@ public final class DiffCommand extends CloudCommand {
         }
     }
 
-    private static String shown(String key, JsonNode value) {
-        return key.equals("package") ? UpdateWatch.shortDigest(value) : value.asText("-");
+    private static String shown(String key, String value) {
+        return value == null ? "-" : key.equals("package") ? UpdateWatch.shortDigest(value) : value;
     }
 }

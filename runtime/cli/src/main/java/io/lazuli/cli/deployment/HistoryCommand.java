@@ -1,9 +1,12 @@
 package io.lazuli.cli.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.api.fabric.UpdateApi.History;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.Table;
 import java.time.Instant;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,33 +23,32 @@ public final class HistoryCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        JsonNode history = admin().get(deploymentPath(name) + "/history");
-        if (json) {
-            printJson(history);
-            return 0;
-        }
-        Table table = new Table("VERSION", "BY", "PACKAGE", "TIME", "OUTCOME", "NOW", "ERROR");
-        for (JsonNode entry : history.path("versions")) {
-            int version = entry.path("version").asInt();
-            table.row(version, entry.path("cause").asText(), UpdateWatch.shortDigest(entry.path("packageDigest")),
-                    Instant.ofEpochSecond(entry.path("atMillis").asLong() / 1_000), entry.path("outcome").asText(),
-                    standing(history, version), entry.path("error").asText());
-        }
-        console().print(table.toString());
+        print(admin().ask(UpdateApi.HISTORY, new OfDeployment(name)), json, HistoryCommand::table);
         return 0;
     }
 
-    private static String standing(JsonNode history, int version) {
-        JsonNode update = history.path("update");
-        if (update.path("version").asInt() == version) {
-            int step = update.path("step").asInt() + 1;
-            int steps = update.path("steps").size();
-            String stage = update.path("stage").asText();
+    private static String table(History history) {
+        Table table = new Table("VERSION", "BY", "PACKAGE", "TIME", "OUTCOME", "NOW", "ERROR");
+        for (UpdateApi.Version entry : history.versions()) {
+            int version = entry.version();
+            table.row(version, entry.cause(), UpdateWatch.shortDigest(entry.packageDigest()),
+                    Instant.ofEpochSecond(entry.atMillis() / 1_000), entry.outcome(),
+                    standing(history, version), entry.error());
+        }
+        return table.toString();
+    }
+
+    private static String standing(History history, int version) {
+        UpdateApi.Progress update = history.update();
+        if (update != null && update.version() == version) {
+            int step = update.step() + 1;
+            int steps = update.steps().size();
+            String stage = update.stage();
             return step > steps || stage.equals("migrating") ? stage : stage + ", step " + step + " of " + steps;
         }
-        if (history.path("current").asInt() == version) {
+        if (history.current() == version) {
             return "live";
         }
-        return history.path("staged").asInt() == version ? "staged" : "";
+        return Objects.equals(history.staged(), version) ? "staged" : "";
     }
 }

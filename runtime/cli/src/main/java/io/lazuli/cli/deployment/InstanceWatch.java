@@ -1,12 +1,16 @@
 package io.lazuli.cli.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.Instance;
+import io.lazuli.api.fabric.DeploymentApi.ListInstances;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -27,9 +31,9 @@ final class InstanceWatch {
             try {
                 int wanted = 0;
                 int ready = 0;
-                for (JsonNode role : admin.get(CloudCommand.deploymentPath(deployment)).path("roles")) {
-                    wanted += role.path("instances").asInt();
-                    ready += role.path("ready").asInt();
+                for (Deployment.Role role : admin.call(DeploymentApi.SHOW, new OfDeployment(deployment)).roles()) {
+                    wanted += role.instances();
+                    ready += role.ready();
                 }
                 if (ready == wanted && settled(admin, deployment, wanted)) {
                     console.clearProgress();
@@ -52,10 +56,10 @@ final class InstanceWatch {
         }
     }
 
-    private static void requireNoFailure(JsonNode instance) {
-        String state = instance.path("state").asText();
+    private static void requireNoFailure(Instance instance) {
+        String state = instance.state();
         if (state.equals("Cycling") || state.equals("Failed")) {
-            throw new CliException(PsCommand.instanceName(instance) + " has failed: " + instance.path("lastError").asText());
+            throw new CliException(instance.shortName() + " has failed: " + instance.lastError());
         }
     }
 
@@ -66,12 +70,12 @@ final class InstanceWatch {
 
     private static String states(AdminClient admin, String deployment) {
         Map<String, Integer> states = new TreeMap<>();
-        instances(admin, deployment).forEach(instance -> states.merge(instance.path("state").asText(), 1, Integer::sum));
+        instances(admin, deployment).forEach(instance -> states.merge(instance.state(), 1, Integer::sum));
         return states.isEmpty() ? "" : " " + states.toString().replace('{', '(').replace('}', ')').replace("=", ": ");
     }
 
-    private static JsonNode instances(AdminClient admin, String deployment) {
-        return admin.get("/instances?deployment=" + AdminClient.encode(deployment)).path("instances");
+    static List<Instance> instances(AdminClient admin, String deployment) {
+        return admin.call(DeploymentApi.INSTANCES, ListInstances.of(deployment)).instances();
     }
 
     static CliException notReady(String deployment, int timeoutSeconds) {

@@ -1,6 +1,6 @@
 package io.lazuli.cli.deployment;
 
-import io.lazuli.cli.command.Query;
+import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.terminal.CliException;
 import java.util.List;
 import java.util.Set;
@@ -36,14 +36,14 @@ final class OverrideOptions {
     @Option(names = "--reset", description = "Return to the package's values wherever this command sets no others.")
     private boolean reset;
 
-    Query query() {
-        Query query = new Query().add("reset", reset ? true : null);
-        Counts.parse(counts).forEach((role, count) -> query.add("count", role + "=" + count));
-        settings.forEach(setting -> query.add("set", assignment(setting).group()));
-        routes.forEach(route -> query.add("route", route.contains("=") ? route : "web=" + route));
-        memories.forEach(memory -> query.add("memory", memory));
-        unset.forEach(key -> addUnset(query, key));
-        return query;
+    Change change() {
+        Overrides all = new Overrides();
+        Counts.parse(counts).forEach((role, count) -> all.counts().add(role + "=" + count));
+        settings.forEach(setting -> all.settings().add(assignment(setting).group()));
+        routes.forEach(route -> all.routes().add(route.contains("=") ? route : "web=" + route));
+        all.memory().addAll(memories);
+        unset.forEach(key -> addUnset(all, key));
+        return all.change(reset);
     }
 
     List<SettingWarnings.Key> settingKeys() {
@@ -62,25 +62,25 @@ final class OverrideOptions {
     }
 
     /** An argument of {@code lazuli set}. */
-    static void addAssignment(Query query, String text) {
+    static void addAssignment(Overrides all, String text) {
         Matcher assignment = assignment(text);
         String role = assignment.group(1);
         String property = property(assignment.group(2));
         String value = assignment.group(3);
         switch (property) {
-            case "instances" -> query.add("count", role + "=" + value);
-            case "memory" -> query.add("memory", role + "=" + value);
-            case "routes" -> Stream.of(value.split(",", -1)).forEach(route -> query.add("route", role + "=" + route.strip()));
-            default -> query.add("set", role + "." + property.substring(SETTINGS.length()) + "=" + value);
+            case "instances" -> all.counts().add(role + "=" + value);
+            case "memory" -> all.memory().add(role + "=" + value);
+            case "routes" -> Stream.of(value.split(",", -1)).forEach(route -> all.routes().add(role + "=" + route.strip()));
+            default -> all.settings().add(role + "." + property.substring(SETTINGS.length()) + "=" + value);
         }
     }
 
-    static void addUnset(Query query, String text) {
+    static void addUnset(Overrides all, String text) {
         Matcher key = KEY.matcher(text);
         if (!key.matches()) {
             throw new CliException("'" + text + "' is not a key: write ROLE.KEY");
         }
-        query.add("unset", key.group(1) + "." + property(key.group(2)));
+        all.unset().add(key.group(1) + "." + property(key.group(2)));
     }
 
     private static String property(String key) {

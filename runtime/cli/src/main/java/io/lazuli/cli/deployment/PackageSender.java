@@ -1,5 +1,8 @@
 package io.lazuli.cli.deployment;
 
+import static io.lazuli.cli.admin.Patience.patiently;
+
+import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.ByteCount;
@@ -32,9 +35,9 @@ final class PackageSender {
         }
         console.progress("reading " + file.getFileName());
         String digest = digestOf(file);
-        String path = "/packages/" + digest;
+        PackageApi.OfPackage request = new PackageApi.OfPackage(digest);
         try {
-            lookUp(admin, path);
+            lookUp(admin, request);
             return Optional.of(digest);
         } catch (AdminException e) {
             if (e.status() != NOT_FOUND) {
@@ -44,20 +47,20 @@ final class PackageSender {
                 return Optional.empty();
             }
         }
-        admin.putFile(path, file, "application/java-archive", progress(console, file.getFileName().toString(), bytes));
+        admin.upload(PackageApi.STORE, request, file, progress(console, file.getFileName().toString(), bytes));
         console.clearProgress();
         return Optional.of(digest);
     }
 
     /** Waits for a cloud that is getting over the loss of a node, but not for one that is not there. */
-    private static void lookUp(AdminClient admin, String path) {
+    private static void lookUp(AdminClient admin, PackageApi.OfPackage request) {
         try {
-            admin.get(path);
+            admin.call(PackageApi.FIND, request);
         } catch (AdminException e) {
             if (e.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
                 throw e;
             }
-            UpdateWatch.patiently(() -> admin.get(path));
+            patiently(() -> admin.call(PackageApi.FIND, request));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.lazuli.cli.deployment;
 
-import io.lazuli.cli.command.Query;
+import io.lazuli.api.fabric.UpdateApi.Change;
 import java.util.UUID;
 import picocli.CommandLine.Option;
 
@@ -20,8 +20,8 @@ final class PolicyOptions {
     private Integer healthTimeoutSeconds;
 
     /** With a request id, so that the request can be repeated. */
-    Query addTo(Query query) {
-        return query.add("pauseAfter", pauseAfter).add("minReadySeconds", minReadySeconds)
-                .add("healthTimeoutSeconds", healthTimeoutSeconds).add("requestId", UUID.randomUUID());
+    Change addTo(Change change) {
+        return new Change(UUID.randomUUID().toString(), change.counts(), change.settings(), change.routes(), change.memory(),
+                pauseAfter, minReadySeconds, healthTimeoutSeconds, change.unset(), change.reset());
     }
 }

@@ -1,19 +1,22 @@
 package io.lazuli.cli.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.Instance;
+import io.lazuli.api.fabric.DeploymentApi.ListInstances;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.command.Query;
+import io.lazuli.cli.terminal.Age;
 import io.lazuli.cli.terminal.Table;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,15 +38,15 @@ public final class PsCommand extends CloudCommand {
     @Override
     public Integer call() {
         AdminClient admin = admin();
-        List<String> stopped = deployments(admin).filter(deployment -> deployment.path("stopped").asBoolean())
+        List<String> stopped = deployments(admin).filter(deployment -> Boolean.TRUE.equals(deployment.stopped()))
                 .map(StartCommand::textOfStopped).toList();
-        JsonNode answer = admin.get("/instances" + new Query().add("deployment", name).add("staged", staged ? true : null));
+        Reply<DeploymentApi.Instances> answer = admin.ask(DeploymentApi.INSTANCES, new ListInstances(name, staged ? true : null));
         if (json) {
             printJson(answer);
             return 0;
         }
-        if (!answer.path("instances").isEmpty()) {
-            console().print(table(answer, System.currentTimeMillis()).toString());
+        if (!answer.value().instances().isEmpty()) {
+            console().print(table(answer.value().instances()));
         } else if (stopped.isEmpty()) {
             console().print(staged ? "Nothing is staged." : name == null
                     ? "There are no instances. 'lazuli deploy word-count' deploys a sample."
@@ -54,59 +57,40 @@ public final class PsCommand extends CloudCommand {
     }
 
     /** Fails for an unknown name. The instances are shown even if the list of all deployments is refused. */
-    private Stream<JsonNode> deployments(AdminClient admin) {
+    private Stream<Deployment> deployments(AdminClient admin) {
         if (name != null) {
-            return Stream.of(admin.get(deploymentPath(name)));
+            return Stream.of(admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
         }
         try {
-            return json ? Stream.empty()
-                    : StreamSupport.stream(admin.get("/deployments").path("deployments").spliterator(), false);
+            return json ? Stream.empty() : admin.call(DeploymentApi.LIST).deployments().stream();
         } catch (AdminException e) {
             return Stream.empty();
         }
     }
 
-    static Table table(JsonNode answer, long nowMillis) {
+    static String table(List<Instance> instances) {
         // Versions are shown only while a deployment runs two.
-        Map<String, Set<Integer>> versions = new HashMap<>();
-        answer.findParents("version").forEach(instance -> versions
-                .computeIfAbsent(instance.path("deployment").asText(), deployment -> new HashSet<>())
-                .add(instance.path("version").asInt()));
+        Map<String, Set<Integer>> versions = instances.stream().filter(instance -> instance.version() != null)
+                .collect(Collectors.groupingBy(Instance::deployment, Collectors.mapping(Instance::version, Collectors.toSet())));
+        long nowMillis = System.currentTimeMillis();
         Table table = new Table("INSTANCE", "STATE", "NODE", "PID", "RESTARTS", "SINCE", "LAST ERROR");
-        for (JsonNode instance : answer.path("instances")) {
-            long pid = instance.path("pid").asLong();
-            long sinceMillis = instance.path("sinceMillis").asLong();
-            String node = instance.path("node").asText("-");
-            boolean mixed = instance.has("version") && versions.get(instance.path("deployment").asText()).size() > 1;
+        for (Instance instance : instances) {
+            boolean mixed = instance.version() != null && versions.get(instance.deployment()).size() > 1;
             table.row(
-                    instance.path("deployment").asText() + "/" + instanceName(instance),
-                    instance.path("state").asText() + (mixed ? "(v" + instance.path("version").asInt() + ")" : ""),
-                    node, pid == 0 ? "-" : pid, instance.path("restartCount").asText(),
-                    sinceMillis == 0 ? "-" : age(nowMillis - sinceMillis), lastError(instance, !node.equals("-")));
+                    instance.deployment() + "/" + instance.shortName(),
+                    instance.state() + (mixed ? "(v" + instance.version() + ")" : ""),
+                    Objects.requireNonNullElse(instance.node(), "-"),
+                    instance.pid() == null || instance.pid() == 0 ? "-" : instance.pid(), instance.restartCount(),
+                    instance.sinceMillis() == 0 ? "-" : Age.of(nowMillis - instance.sinceMillis()), lastError(instance));
         }
-        return table;
-    }
-
-    /** {@code role/index}, as commands take it. */
-    public static String instanceName(JsonNode instance) {
-        return instance.path("role").asText() + "/" + instance.path("index").asText();
-    }
-
-    public static String age(long millis) {
-        Duration age = Duration.ofMillis(Math.max(0, millis));
-        if (age.toHours() >= 48) {
-            return age.toDays() + "d";
-        }
-        if (age.toMinutes() >= 120) {
-            return age.toHours() + "h";
-        }
-        return age.toSeconds() >= 120 ? age.toMinutes() + "m" : age.toSeconds() + "s";
+        return table.toString();
     }
 
     /** Shortened if a log tells more; an instance without a node has none. */
-    private static String lastError(JsonNode instance, boolean hasLog) {
-        String error = instance.path("lastError").asText("");
+    private static String lastError(Instance instance) {
+        String error = instance.lastError();
         String line = error.equals("null") ? "" : error.lines().findFirst().orElse("");
-        return !hasLog || line.length() <= SHOWN_ERROR_LENGTH ? line : line.substring(0, SHOWN_ERROR_LENGTH - 1) + "…";
+        return instance.node() == null || line.length() <= SHOWN_ERROR_LENGTH
+                ? line : line.substring(0, SHOWN_ERROR_LENGTH - 1) + "…";
     }
 }

@@ -1,5 +1,7 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
@@ -39,7 +41,7 @@ public final class RemoveCommand extends CloudCommand {
         }
         AdminClient admin = admin();
         String disposal = keepState ? "keep" : deleteState ? "delete-all" : "delete";
-        String fate = admin.delete(deploymentPath(name) + "?state=" + disposal).path("state").asText();
+        String fate = admin.call(DeploymentApi.REMOVE, new DeploymentApi.Remove(name, disposal)).state();
         long deadline = System.nanoTime() + STOP_TIMEOUT_MILLIS * 1_000_000;
         while (!noWait && isThere(admin)) {
             if (System.nanoTime() - deadline > 0) {
@@ -53,14 +55,15 @@ public final class RemoveCommand extends CloudCommand {
             case "deleted" -> " What its actors and entities stored is deleted.";
             case "kept" -> " What its actors and entities stored is kept for the next deployment of this name.";
             case "adopted-kept" -> " Its events from an earlier release of Lazuli are kept; any others are deleted.";
-            default -> "";
+            case null, default -> "";
         });
         return 0;
     }
 
     private boolean isThere(AdminClient admin) {
         try {
-            return !admin.get(deploymentPath(name)).isMissingNode();
+            admin.call(DeploymentApi.SHOW, new OfDeployment(name));
+            return true;
         } catch (AdminException e) {
             if (e.status() == NOT_FOUND) {
                 return false;

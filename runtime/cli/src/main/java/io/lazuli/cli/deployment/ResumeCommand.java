@@ -1,5 +1,7 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.UpdateApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -12,6 +14,6 @@ public final class ResumeCommand extends UpdateCommand {
 
     @Override
     public Integer call() {
-        return update(name, "/resume");
+        return update(name, UpdateApi.RESUME, new OfDeployment(name));
     }
 }

@@ -1,6 +1,7 @@
 package io.lazuli.cli.deployment;
 
-import io.lazuli.cli.command.Query;
+import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.api.fabric.UpdateApi.Change;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,6 +22,6 @@ public final class RollbackCommand extends UpdateCommand {
 
     @Override
     public Integer call() {
-        return update(name, "/rollback" + policy.addTo(new Query().add("version", version)));
+        return update(name, UpdateApi.ROLL_BACK, new UpdateApi.RollBack(name, version, policy.addTo(Change.NONE)));
     }
 }

@@ -1,5 +1,7 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import java.util.List;
@@ -31,13 +33,12 @@ public final class ScaleCommand extends CloudCommand {
     public Integer call() {
         Map<String, Integer> wanted = Counts.parse(counts);
         AdminClient admin = admin();
-        admin.post(deploymentPath(name) + "/scale", wanted);
+        admin.call(DeploymentApi.SCALE, new DeploymentApi.Scale(name, new DeploymentApi.Counts(wanted)));
         boolean ready = noWait || InstanceWatch.awaitReady(admin, console(), name, timeoutSeconds * 1000L);
         if (json) {
-            printJson(admin.get(deploymentPath(name)));
+            printJson(admin.ask(DeploymentApi.SHOW, new OfDeployment(name)));
         } else {
-            console().print(PsCommand.table(
-                    admin.get("/instances?deployment=" + AdminClient.encode(name)), System.currentTimeMillis()).toString());
+            console().print(PsCommand.table(InstanceWatch.instances(admin, name)));
         }
         if (!ready) {
             throw InstanceWatch.notReady(name, timeoutSeconds);

@@ -1,7 +1,9 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.command.Query;
 import io.lazuli.cli.terminal.CliException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -32,12 +34,12 @@ public final class SetCommand extends UpdateCommand {
         if (assignments.isEmpty() && unset.isEmpty()) {
             throw new CliException("nothing is to be set: write ROLE.KEY=VALUE or --unset ROLE.KEY");
         }
-        Query query = new Query();
-        assignments.forEach(assignment -> OverrideOptions.addAssignment(query, assignment));
-        unset.forEach(key -> OverrideOptions.addUnset(query, key));
+        Overrides overrides = new Overrides();
+        assignments.forEach(assignment -> OverrideOptions.addAssignment(overrides, assignment));
+        unset.forEach(key -> OverrideOptions.addUnset(overrides, key));
         AdminClient admin = admin();
-        SettingWarnings.print(admin, console(), () -> admin.get(deploymentPath(name)).path("packageDigest").asText(),
+        SettingWarnings.print(admin, console(), () -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)).packageDigest(),
                 OverrideOptions.settingKeys(assignments));
-        return update(name, "/set" + policy.addTo(query));
+        return update(name, UpdateApi.SET, new UpdateApi.ChangeOf(name, policy.addTo(overrides.change(false))));
     }
 }

@@ -1,12 +1,11 @@
 package io.lazuli.cli.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.kernel.config.Spelling;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,16 +32,14 @@ final class SettingWarnings {
         if (keys.isEmpty()) {
             return;
         }
-        JsonNode roles;
+        Map<String, List<String>> roles;
         try {
-            roles = admin.get("/packages/" + packageDigest.get() + "/settings").path("roles");
+            roles = admin.call(PackageApi.SETTINGS, new PackageApi.OfPackage(packageDigest.get())).roles();
         } catch (AdminException | CliException unknown) {
             return;
         }
-        for (Key key : keys.stream().distinct().filter(key -> roles.has(key.role())).toList()) {
-            List<String> declared = new ArrayList<>();
-            roles.path(key.role()).forEach(name -> declared.add(name.asText()));
-            of(key, declared).ifPresent(warning -> console.note("lazuli: warning: " + warning));
+        for (Key key : keys.stream().distinct().filter(key -> roles.containsKey(key.role())).toList()) {
+            of(key, roles.get(key.role())).ifPresent(warning -> console.note("lazuli: warning: " + warning));
         }
     }
 

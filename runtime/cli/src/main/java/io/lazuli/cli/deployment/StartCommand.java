@@ -1,10 +1,11 @@
 package io.lazuli.cli.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,25 +27,27 @@ public final class StartCommand extends CloudCommand {
     @Override
     public Integer call() {
         AdminClient admin = admin();
-        names.forEach(name -> admin.get(deploymentPath(name)));
+        names.forEach(name -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
         for (String name : names) {
-            admin.post(deploymentPath(name) + "/start", Map.of());
+            admin.call(DeploymentApi.START, new OfDeployment(name));
             console().print("Started " + name + ".");
         }
         for (String name : noWait ? List.<String>of() : names) {
             if (!InstanceWatch.awaitReady(admin, console(), name, timeoutSeconds * 1000L)) {
                 throw InstanceWatch.notReady(name, timeoutSeconds);
             }
-            UpdateWatch.printUrls(console(), admin.get(deploymentPath(name)).path("roles"));
+            UpdateWatch.printUrls(console(), admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
         }
         return 0;
     }
 
     /** What to tell of a stopped deployment, as the management API shows it. */
-    static String textOfStopped(JsonNode deployment) {
-        String name = deployment.path("name").asText();
+    static String textOfStopped(Deployment deployment) {
+        String name = deployment.name();
         StringBuilder missing = new StringBuilder();
-        deployment.path("missingSettings").forEach(key -> missing.append(' ').append(key.asText()).append("=VALUE"));
+        if (deployment.missingSettings() != null) {
+            deployment.missingSettings().forEach(key -> missing.append(' ').append(key).append("=VALUE"));
+        }
         String first = missing.isEmpty() ? ". " : " and lacks secret settings. After 'lazuli set " + name + missing + "', ";
         return name + " is stopped" + first + "'lazuli start " + name + "' starts it.";
     }

@@ -1,11 +1,12 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,13 +28,13 @@ public final class StopCommand extends CloudCommand {
     @Override
     public Integer call() {
         AdminClient admin = admin();
-        names.forEach(name -> admin.get(deploymentPath(name)));
-        names.forEach(name -> admin.post(deploymentPath(name) + "/stop", Map.of()));
+        names.forEach(name -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
+        names.forEach(name -> admin.call(DeploymentApi.STOP, new OfDeployment(name)));
         for (String name : names) {
             if (!noWait && !InstanceWatch.awaitReady(admin, console(), name, STOP_TIMEOUT_MILLIS)) {
                 throw new CliException("the instances of " + name + " are still stopping; 'lazuli ps " + name + "' shows them");
             }
-            console().print(StartCommand.textOfStopped(admin.get(deploymentPath(name))));
+            console().print(StartCommand.textOfStopped(admin.call(DeploymentApi.SHOW, new OfDeployment(name))));
         }
         return 0;
     }

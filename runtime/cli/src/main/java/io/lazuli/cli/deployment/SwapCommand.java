@@ -1,7 +1,9 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.command.Destroys;
-import io.lazuli.cli.command.Query;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,10 +26,10 @@ public final class SwapCommand extends UpdateCommand {
     @Override
     public Integer call() {
         if (discard) {
-            admin().delete(deploymentPath(name) + "/staged");
+            admin().call(UpdateApi.DISCARD_STAGED, new OfDeployment(name));
             console().note(name + " has no staged version any more.");
             return 0;
         }
-        return update(name, "/swap" + policy.addTo(new Query()));
+        return update(name, UpdateApi.SWAP, new UpdateApi.ChangeOf(name, policy.addTo(Change.NONE)));
     }
 }

@@ -1,10 +1,19 @@
 package io.lazuli.cli.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.Reply;
+import static io.lazuli.cli.admin.Patience.patiently;
+
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.fabric.Accepted;
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.Instance;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.Console;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -21,26 +30,26 @@ abstract class UpdateCommand extends CloudCommand {
             + DEFAULT_TIMEOUT_SECONDS + " for a first deploy). An update goes on afterwards.")
     private Integer timeoutSeconds;
 
-    /** For {@link DevCommand}, whose user mends a first version that fails instead of waiting for it. */
+    /** For {@code lazuli dev}, whose user mends a first version that fails instead of waiting for it. */
     @Option(names = "--fail-fast", hidden = true)
     private boolean failFast;
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** @param action below the deployment's path, with its query */
-    final int update(String name, String action) {
+    /** Sends a change that can be repeated. */
+    final <Q extends Record> int update(String name, Endpoint<Q, Accepted> endpoint, Q change) {
         AdminClient admin = admin();
         // Fails at once if there is no cloud.
-        admin.get(deploymentPath(name) + "/history");
-        return follow(admin, name, UpdateWatch.patiently(() -> admin.post(deploymentPath(name) + action, Map.of())));
+        admin.call(UpdateApi.HISTORY, new OfDeployment(name));
+        return follow(admin, name, patiently(() -> admin.call(endpoint, change)));
     }
 
     /** @param accepted the cloud's answer to the change */
-    final int follow(AdminClient admin, String name, JsonNode accepted) {
+    final int follow(AdminClient admin, String name, Accepted accepted) {
         Console told = json ? console().besideResults() : console();
-        int version = accepted.path("version").asInt();
-        String effect = accepted.path("effect").asText();
+        int version = accepted.version();
+        String effect = accepted.effect();
         if (effect.equals("unchanged")) {
             told.print("Nothing changes: " + name + " runs this already, as version " + version + ".");
             if (!isReadyInTime(admin, name)) {
@@ -52,7 +61,7 @@ abstract class UpdateCommand extends CloudCommand {
             new UpdateWatch(admin, told, name, version).follow(effect.equals("cancelling"), Optional.ofNullable(timeoutSeconds));
         }
         if (json) {
-            printJson(UpdateWatch.patiently(() -> admin.get(deploymentPath(name))));
+            printJson(patiently(() -> admin.ask(DeploymentApi.SHOW, new OfDeployment(name))));
         }
         return 0;
     }
@@ -61,19 +70,19 @@ abstract class UpdateCommand extends CloudCommand {
     final int awaitCreated(AdminClient admin, String name) {
         boolean ready = isReadyInTime(admin, name);
         console().clearProgress();
-        JsonNode deployed = admin.get(deploymentPath(name));
+        Reply<Deployment> deployed = admin.ask(DeploymentApi.SHOW, new OfDeployment(name));
         if (json) {
             printJson(deployed);
         } else {
-            JsonNode instances = admin.get("/instances?deployment=" + AdminClient.encode(name));
+            List<Instance> instances = InstanceWatch.instances(admin, name);
             console().print("Deployed " + name + ".");
-            if (!instances.path("instances").isEmpty()) {
-                console().print(PsCommand.table(instances, System.currentTimeMillis()).toString());
+            if (!instances.isEmpty()) {
+                console().print(PsCommand.table(instances));
             }
-            if (deployed.path("roles").findValuesAsText("kind").contains("job")) {
+            if (deployed.value().roles().stream().anyMatch(role -> role.kind().equals("job"))) {
                 console().print("'lazuli jobs " + name + "' lists its jobs, 'lazuli run " + name + "/ROLE' starts one.");
             }
-            UpdateWatch.printUrls(console(), deployed.path("roles"));
+            UpdateWatch.printUrls(console(), deployed.value());
         }
         if (!ready) {
             throw InstanceWatch.notReady(name, readySeconds());

@@ -1,30 +1,28 @@
 package io.lazuli.cli.deployment;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.lazuli.cli.admin.Patience.patiently;
+
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.ListInstances;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.api.fabric.UpdateApi.History;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.command.Query;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /** Shows each step of an update, until it ends or pauses. */
-public final class UpdateWatch {
+final class UpdateWatch {
 
-    /** Longer than a cloud needs to get over the loss of a node. */
-    private static final long MAX_OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(45);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-    private static final int SERVICE_UNAVAILABLE = 503;
     private static final int SHOWN_DIGEST_CHARS = 12;
 
     private final AdminClient admin;
@@ -43,29 +41,17 @@ public final class UpdateWatch {
         this.version = version;
     }
 
-    /** Repeats a request while no node answers it. */
-    public static JsonNode patiently(Supplier<JsonNode> request) {
-        long firstNanos = System.nanoTime();
-        while (true) {
-            try {
-                return request.get();
-            } catch (AdminException | CliException e) {
-                boolean refused = e instanceof AdminException answer && answer.status() != SERVICE_UNAVAILABLE;
-                if (refused || System.nanoTime() - firstNanos > MAX_OUTAGE_NANOS) {
-                    throw e;
-                }
-                LockSupport.parkNanos(POLL_NANOS);
-            }
-        }
-    }
-
-    static String shortDigest(JsonNode whole) {
-        String digest = whole.asText();
+    static String shortDigest(String digest) {
         return digest.substring(0, Math.min(SHOWN_DIGEST_CHARS, digest.length()));
     }
 
-    static void printUrls(Console console, JsonNode roles) {
-        roles.forEach(role -> role.path("urls").forEach(url -> console.print(role.path("name").asText() + ": " + url.asText())));
+    static void printUrls(Console console, Deployment deployment) {
+        deployment.roles().stream().filter(role -> role.urls() != null)
+                .forEach(role -> printUrls(console, role.name(), role.urls()));
+    }
+
+    private static void printUrls(Console console, String role, List<String> urls) {
+        urls.forEach(url -> console.print(role + ": " + url));
     }
 
     /**
@@ -74,18 +60,18 @@ public final class UpdateWatch {
      */
     void follow(boolean cancelling, Optional<Integer> timeoutSeconds) {
         while (true) {
-            JsonNode history = get(CloudCommand.deploymentPath(name) + "/history");
-            JsonNode entry = elements(history.path("versions")).filter(one -> one.path("version").asInt() == version).findFirst()
+            History history = patiently(() -> admin.call(UpdateApi.HISTORY, new OfDeployment(name)));
+            UpdateApi.Version entry = history.versions().stream().filter(one -> one.version() == version).findFirst()
                     .orElseThrow(() -> new CliException(name + " has no version " + version + " any more"));
-            JsonNode update = history.path("update");
-            if (update.path("version").asInt() != version) {
+            UpdateApi.Progress update = history.update();
+            if (update == null || update.version() != version) {
                 conclude(history, entry, cancelling);
                 return;
             }
             show(update, entry);
-            if (update.path("stage").asText().equals("paused")) {
-                if (!entry.path("error").asText().isEmpty()) {
-                    throw new CliException("the update to version " + version + " has stopped: " + entry.path("error").asText());
+            if (update.stage().equals("paused")) {
+                if (!entry.error().isEmpty()) {
+                    throw new CliException("the update to version " + version + " has stopped: " + entry.error());
                 }
                 console.print("Paused. 'lazuli resume " + name + "' goes on, 'lazuli rollback " + name + "' goes back.");
                 return;
@@ -94,71 +80,72 @@ public final class UpdateWatch {
                 throw new CliException("the update of " + name + " has not ended after " + timeoutSeconds.get()
                         + " s and goes on; 'lazuli history " + name + "' shows it");
             }
-            showWaiting(entry.path("cause").asText().equals("stage"));
+            showWaiting(entry.cause().equals("stage"));
             LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
-    private void show(JsonNode update, JsonNode entry) {
-        JsonNode steps = update.path("steps");
-        int step = update.path("step").asInt();
-        String cause = entry.path("cause").asText();
-        switch (update.path("stage").asText()) {
+    private void show(UpdateApi.Progress update, UpdateApi.Version entry) {
+        List<UpdateApi.Step> steps = update.steps();
+        int step = update.step();
+        String cause = entry.cause();
+        switch (update.stage()) {
             case "migrating" -> tell("running the jobs of before-update; 'lazuli jobs " + name + "' shows them");
             case "reverting" -> {
                 tell("undoing version " + version
-                        + (entry.path("outcome").asText().equals("failed") ? ", which has failed" : ""));
-                tell("putting back " + describe(steps.path(step)));
+                        + (entry.outcome().equals("failed") ? ", which has failed" : ""));
+                tell("putting back " + describe(steps, step));
             }
             default -> {
                 tell(switch (cause) {
                     case "swap" -> "the web roles now serve";
                     case "stage" -> "staging";
                     default -> "updating to";
-                } + " version " + version + " (package " + shortDigest(entry.path("packageDigest")) + ")");
+                } + " version " + version + " (package " + shortDigest(entry.packageDigest()) + ")");
                 for (nextStep = nextStep < 0 ? step : nextStep; nextStep <= step && nextStep < steps.size(); nextStep++) {
-                    tell("step " + (nextStep + 1) + " of " + steps.size() + ", " + describe(steps.path(nextStep)));
+                    tell("step " + (nextStep + 1) + " of " + steps.size() + ", " + describe(steps, nextStep));
                 }
             }
         }
     }
 
-    private static String describe(JsonNode step) {
-        return "update domain " + step.path("updateDomain").asInt() + ": "
-                + elements(step.path("instances")).map(JsonNode::asText).collect(Collectors.joining(", "));
+    /** An update that is undone may stand before its first step, or behind its last. */
+    private static String describe(List<UpdateApi.Step> steps, int index) {
+        UpdateApi.Step step = index >= 0 && index < steps.size() ? steps.get(index) : new UpdateApi.Step(0, List.of());
+        return "update domain " + step.updateDomain() + ": " + String.join(", ", step.instances());
     }
 
     /** Only what is out of the ordinary. */
     private void showWaiting(boolean staged) {
-        elements(get("/instances" + new Query().add("deployment", name).add("staged", staged)).path("instances"))
-                .filter(instance -> !Set.of("Ready", "Stopping").contains(instance.path("state").asText()))
-                .filter(instance -> !instance.path("lastError").asText().isEmpty())
-                .findFirst().ifPresentOrElse(instance -> console.progress(PsCommand.instanceName(instance) + " is "
-                        + instance.path("state").asText() + ": " + instance.path("lastError").asText()), console::clearProgress);
+        patiently(() -> admin.call(DeploymentApi.INSTANCES, new ListInstances(name, staged))).instances().stream()
+                .filter(instance -> !Set.of("Ready", "Stopping").contains(instance.state()))
+                .filter(instance -> !instance.lastError().isEmpty())
+                .findFirst().ifPresentOrElse(instance -> console.progress(instance.shortName() + " is "
+                        + instance.state() + ": " + instance.lastError()), console::clearProgress);
     }
 
-    private void conclude(JsonNode history, JsonNode entry, boolean cancelling) {
-        int current = history.path("current").asInt();
+    private void conclude(History history, UpdateApi.Version entry, boolean cancelling) {
+        int current = history.current();
         String running = name + (current == 0 ? " runs nothing" : " runs version " + current);
-        String outcome = entry.path("outcome").asText();
+        String outcome = entry.outcome();
         if (!cancelling && !outcome.equals("succeeded")) {
             throw new CliException(switch (outcome) {
-                case "failed" -> "version " + version + " has failed, and " + running + ": " + entry.path("error").asText();
+                case "failed" -> "version " + version + " has failed, and " + running + ": " + entry.error();
                 case "cancelled" -> "the update to version " + version + " was cancelled, and " + running;
                 default -> name + " is being removed";
             });
         }
-        JsonNode deployment = get(CloudCommand.deploymentPath(name));
-        if (deployment.path("stopped").asBoolean()) {
+        Deployment deployment = patiently(() -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
+        if (Boolean.TRUE.equals(deployment.stopped())) {
             tell(name + " has version " + current);
             console.print(StartCommand.textOfStopped(deployment));
         } else {
             tell(running);
-            printUrls(console, deployment.path("roles"));
+            printUrls(console, deployment);
         }
-        if (history.path("staged").asInt() != 0) {
-            console.print("Version " + history.path("staged").asInt() + " is staged. 'lazuli swap " + name + "' makes it live.");
-            printUrls(console, history.path("stagedRoles"));
+        if (history.staged() != null && history.staged() != 0) {
+            console.print("Version " + history.staged() + " is staged. 'lazuli swap " + name + "' makes it live.");
+            history.stagedRoles().forEach(role -> printUrls(console, role.name(), role.urls()));
         }
     }
 
@@ -170,13 +157,5 @@ public final class UpdateWatch {
 
     private double seconds() {
         return (System.nanoTime() - beganNanos) / 1e9;
-    }
-
-    private JsonNode get(String path) {
-        return patiently(() -> admin.get(path));
-    }
-
-    private static Stream<JsonNode> elements(JsonNode array) {
-        return StreamSupport.stream(array.spliterator(), false);
     }
 }

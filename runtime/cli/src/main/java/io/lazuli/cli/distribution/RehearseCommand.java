@@ -1,49 +1,48 @@
 package io.lazuli.cli.distribution;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lazuli.cli.admin.AdminClient;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.CloudDirectory;
-import io.lazuli.cli.status.StatusCommand;
-import io.lazuli.cli.terminal.Table;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /**
- * Loads what most commands load, so that the launcher can write the archive from which the JVM starts faster: one exchange
- * with a server of its own, a table, some JSON.
+ * Loads what most commands load, so that the launcher can write the archive from which the JVM starts faster. It runs the usual
+ * commands against a server of its own.
  */
 @Command(name = "rehearse", hidden = true)
 public final class RehearseCommand extends CloudCommand {
 
-    private static final String ANSWER = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 16\r\n\r\n{\"instances\":[]}";
+    /** Fits every request. Each list has one element, so that its record is read. */
+    private static final byte[] ANSWER = """
+            {"nodes": [{}], "groups": [{"replicas": [{}]}], "deployments": [{"roles": [{}]}], "instances": [{}],
+            "queues": [{}], "messages": [{}]}""".getBytes(StandardCharsets.UTF_8);
+    private static final List<String> COMMANDS = List.of("--help", "status", "status --json", "ps", "queue list", "queue get q");
 
     @Override
     public Integer call() throws IOException {
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread.ofPlatform().daemon().start(() -> answerOnce(server));
-            new AdminClient(List.of("http://127.0.0.1:" + server.getLocalPort()), Optional.empty(), "rehearsal").get("/instances");
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", RehearseCommand::answer);
+        server.start();
+        try {
+            String endpoint = " --endpoint=http://127.0.0.1:" + server.getAddress().getPort();
+            new CloudDirectory(options().data()).nodes();
+            return COMMANDS.stream().mapToInt(line -> options().execute((line + endpoint).split(" "))).max().orElseThrow();
+        } finally {
+            server.stop(0);
         }
-        console().print(new Table("A", "B").row(1, 2).toString());
-        printJson(StatusCommand.merge(Optional.empty(), new CloudDirectory(options().data()).nodes()));
-        console().print(new ObjectMapper().writeValueAsString(Map.of("a", 1)));
-        return 0;
     }
 
-    private static void answerOnce(ServerSocket server) {
-        try (Socket socket = server.accept(); OutputStream output = socket.getOutputStream()) {
-            socket.getInputStream().read();
-            output.write(ANSWER.getBytes(StandardCharsets.US_ASCII));
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
+    private static void answer(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, ANSWER.length);
+            exchange.getResponseBody().write(ANSWER);
         }
     }
 }

@@ -1,6 +1,8 @@
 package io.lazuli.cli.doctor;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.Reply;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
@@ -34,6 +36,8 @@ final class Bundle {
     private static final long MAX_TEXT_BYTES = 16L << 20;
     private static final List<String> TEXTS = List.of("threads", "metrics", "configuration", "environment");
 
+    private record Logs(List<Log> logs) {}
+
     /** Throws an {@link IOException} if the source fails. */
     private interface Pages {
         Page read(String id, long offset) throws IOException;
@@ -62,7 +66,7 @@ final class Bundle {
             Diagnosis diagnosis = Judge.judge(facts);
             put("doctor.txt", examination.scrub(diagnosis.text()) + "\n");
             put("doctor.json", json(diagnosis.json(examination::scrub)));
-            Optional<JsonNode> status = examination.contacts().status();
+            Optional<Reply<StatusApi.Status>> status = examination.contacts().status();
             if (status.isPresent()) {
                 put("status.json", examination.scrub(json(status.get())));
             } else {
@@ -107,8 +111,7 @@ final class Bundle {
         List<Log> logs;
         try {
             logs = node.answered()
-                    ? List.of(Examination.JSON.convertValue(
-                            examination.contacts().ask(node.id(), "logs", "", 0).path("logs"), Log[].class))
+                    ? examination.contacts().ask(node.id(), "logs", "", 0, Logs.class).logs()
                     : site.orElseThrow().logs().list();
         } catch (IOException | AdminException | CliException e) {
             missing.add(folder + "log/: " + reason(e));
@@ -141,7 +144,7 @@ final class Bundle {
     }
 
     private Pages pages(Facts.Node node, String topic) {
-        return (id, offset) -> Examination.JSON.treeToValue(examination.contacts().ask(node.id(), topic, id, offset), Page.class);
+        return (id, offset) -> examination.contacts().ask(node.id(), topic, id, offset, Page.class);
     }
 
     private static Pages localPages(NodeSite site) {
@@ -190,7 +193,7 @@ final class Bundle {
     }
 
     private static String json(Object value) throws IOException {
-        return Examination.JSON.writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
+        return new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
     }
 
     private static String lines(List<String> lines) {

@@ -1,22 +1,29 @@
 package io.lazuli.cli.doctor;
 
+import io.lazuli.cli.admin.Reply;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.monitor.DiagnosisApi;
+import io.lazuli.api.monitor.DiagnosisApi.Members;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.monitor.StatusApi.Node;
+import io.lazuli.api.monitor.StatusApi.Status;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The management APIs that were named or found on this machine, each asked by itself: a node that is cut off from the others
@@ -30,11 +37,15 @@ final class Contacts {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
 
-    /** {@code members} is missing if the node is of a version without a diagnosis. */
-    private record Contact(AdminClient client, JsonNode status, JsonNode members, String failure, boolean refused) {
+    /** There is no status after a failure. There are no members if the node is of a version without a diagnosis. */
+    private record Contact(AdminClient client, Reply<Status> status, Optional<Members> members, String failure, boolean refused) {
+
+        static Contact failed(AdminClient client, String failure, boolean refused) {
+            return new Contact(client, null, Optional.empty(), failure, refused);
+        }
 
         long upNodes() {
-            return status.path("nodes").findValuesAsText("state").stream().filter("up"::equals).count();
+            return status.value().nodes().stream().filter(node -> node.state().equals("up")).count();
         }
     }
 
@@ -70,25 +81,24 @@ final class Contacts {
 
     private static Contact contact(String endpoint, Optional<String> token) {
         AdminClient client = new AdminClient(List.of(endpoint), token, endpoint).impatient(TIMEOUT);
-        JsonNode none = MissingNode.getInstance();
         try {
-            JsonNode status = client.get("/status");
-            return status.path("nodes").isArray() ? new Contact(client, status, members(client), "", false)
-                    : new Contact(client, none, none, endpoint + " is no management API of Lazuli", false);
+            Reply<Status> status = client.ask(StatusApi.STATUS);
+            return status.json().has("nodes") ? new Contact(client, status, members(client), "", false)
+                    : Contact.failed(client, endpoint + " is no management API of Lazuli", false);
         } catch (AdminException e) {
-            return new Contact(
-                    client, none, none, endpoint + ": " + e.getMessage(), e.status() == UNAUTHORIZED || e.status() == FORBIDDEN);
+            boolean refused = e.status() == UNAUTHORIZED || e.status() == FORBIDDEN;
+            return Contact.failed(client, endpoint + ": " + e.getMessage(), refused);
         } catch (CliException e) {
-            return new Contact(client, none, none, reason(e), false);
+            return Contact.failed(client, reason(e), false);
         }
     }
 
-    private static JsonNode members(AdminClient client) {
+    private static Optional<Members> members(AdminClient client) {
         try {
-            return client.get("/diagnosis");
+            return Optional.of(client.call(DiagnosisApi.MEMBERS));
         } catch (AdminException e) {
             if (e.code().equals("NotFound")) {
-                return MissingNode.getInstance();
+                return Optional.empty();
             }
             throw e;
         }
@@ -105,7 +115,7 @@ final class Contacts {
     }
 
     /** Of the node that sees most of the cloud. */
-    Optional<JsonNode> status() {
+    Optional<Reply<Status>> status() {
         return answering.stream().findFirst().map(Contact::status);
     }
 
@@ -118,44 +128,44 @@ final class Contacts {
      * Those of the best status. A node that only another status lists is added as down. One that waits to join tells of
      * itself.
      */
-    List<JsonNode> nodes() {
-        List<JsonNode> nodes = new ArrayList<>();
+    List<Facts.Member> nodes() {
+        Map<String, Facts.Member> byId = new LinkedHashMap<>();
         for (Contact contact : answering) {
-            for (JsonNode node : contact.status().path("nodes")) {
-                if (nodes.stream().noneMatch(known -> known.path("id").equals(node.path("id")))) {
-                    nodes.add(contact == answering.getFirst() ? node : node.<ObjectNode>deepCopy().put("state", "down"));
-                }
-            }
+            contact.status().value().nodes().forEach(node ->
+                    byId.putIfAbsent(node.id(), member(node, contact == answering.getFirst() ? node.state() : "down")));
         }
-        for (Contact contact : answering) {
-            for (JsonNode node : contact.status().path("nodes")) {
-                if (node.path("state").asText().equals("waiting")) {
-                    nodes.replaceAll(known ->
-                            known.path("id").equals(node.path("id")) && known.path("state").asText()
-                                    .equals("down") ? node : known);
-                }
-            }
-        }
-        return nodes;
+        answering.stream().flatMap(contact -> contact.status().value().nodes().stream())
+                .filter(node -> node.state().equals("waiting") && byId.get(node.id()).state().equals("down"))
+                .forEach(node -> byId.put(node.id(), member(node, node.state())));
+        return List.copyOf(byId.values());
+    }
+
+    private static Facts.Member member(Node node, String state) {
+        return new Facts.Member(node.id(), state, Set.copyOf(node.roles()), node.endpoints(), node.warnings());
     }
 
     /** The highest that the node understands; 0 if that is not known. */
     int formatLevel(String node) {
-        return answering.stream().mapToInt(contact -> contact.members().path("formatLevels").path(node).asInt()).max().orElse(0);
+        return answering.stream().flatMap(contact -> contact.members().stream())
+                .mapToInt(members -> members.formatLevels().getOrDefault(node, 0)).max().orElse(0);
     }
 
     /** Whether APIs answer, but all are of a version without a diagnosis. */
     boolean areAllOlder() {
-        return !answering.isEmpty() && answering.stream().allMatch(contact -> contact.members().isMissingNode());
+        return !answering.isEmpty() && answering.stream().allMatch(contact -> contact.members().isEmpty());
     }
 
-    /** Asks the node at its own API, or else through one that has it as a member. Throws as {@link AdminClient#get} does. */
-    JsonNode ask(String node, String topic, String id, long offset) {
-        Contact way = answering.stream().filter(contact -> contact.members().path("node").asText().equals(node)).findFirst()
-                .or(() -> answering.stream().filter(contact -> contact.members().path("formatLevels").has(node)).findFirst())
+    /** Asks the node at its own API, or else through one that has it as a member. Throws as {@link AdminClient#call} does. */
+    <T> T ask(String node, String topic, String id, long offset, Class<T> answer) {
+        Contact way = first(members -> members.node().equals(node))
+                .or(() -> first(members -> members.formatLevels().containsKey(node)))
                 .orElseThrow(() -> new CliException(answering.isEmpty() ? "no management API answers for it"
                         : areAllOlder() ? "the management API is of an older version" : "it is no member of the cluster"));
-        return way.client().get(
-                "/diagnosis/" + AdminClient.encode(node) + "/" + topic + "?id=" + AdminClient.encode(id) + "&offset=" + offset);
+        JsonNode json = way.client().call(DiagnosisApi.ASK, new DiagnosisApi.Question(node, topic, id, offset));
+        return Reply.read(json, answer).value();
+    }
+
+    private Optional<Contact> first(Predicate<Members> wanted) {
+        return answering.stream().filter(contact -> contact.members().filter(wanted).isPresent()).findFirst();
     }
 }

@@ -4,6 +4,7 @@ import static io.lazuli.cli.doctor.Finding.Severity.FAILURE;
 import static io.lazuli.cli.doctor.Finding.Severity.NOTE;
 import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
 
+import io.lazuli.api.monitor.StatusApi;
 import java.util.List;
 
 /** Whether rows and chunks have all their copies. */
@@ -41,7 +42,7 @@ final class CopyRules {
                 });
     }
 
-    private static void group(Facts.Group group, List<String> problems, String noLeaderRemedy, Diagnosis diagnosis) {
+    private static void group(StatusApi.Group group, List<String> problems, String noLeaderRemedy, Diagnosis diagnosis) {
         String name = "group " + group.group();
         if (group.leader() == null) {
             diagnosis.add(FAILURE, Check.COPIES, "", name + " has no leader", "its data can be neither read nor written",

@@ -1,10 +1,10 @@
 package io.lazuli.cli.doctor;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static java.util.Objects.requireNonNullElse;
+
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
@@ -22,12 +22,13 @@ import java.util.concurrent.TimeUnit;
 /** Gathers the facts: from every node that answers, and from the directories of the others. What fails becomes a fact. */
 final class Examination {
 
-    static final ObjectMapper JSON = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     private static final int CLOCK_READINGS = 3;
 
     private record Told(
             String build, JvmFacts jvm, List<DiskProbe.Disk> disks, Map<String, List<Facts.Room>> room, List<Facts.Peer> peers,
             Map<String, String> settings) {}
+
+    private record Time(long epochMillis) {}
 
     private record Patient(Facts.Member member, Optional<NodeSite> site) {}
 
@@ -65,25 +66,24 @@ final class Examination {
     Facts facts() {
         List<Patient> patients = new ArrayList<>();
         List<NodeSite> unlisted = new ArrayList<>(sites);
-        for (JsonNode node : contacts.nodes()) {
-            Facts.Member member = JSON.convertValue(node, Facts.Member.class);
+        for (Facts.Member member : contacts.nodes()) {
             Optional<NodeSite> site = unlisted.stream().filter(local -> local.id().equals(member.id())).findFirst();
             site.ifPresent(unlisted::remove);
             patients.add(new Patient(member, site));
         }
         unlisted.forEach(site -> patients.add(new Patient(site.member(), Optional.of(site))));
         patients.sort(Comparator.comparing(patient -> patient.member().id()));
-        Optional<Facts.Cloud> cloud = contacts.status().map(this::cloud);
+        Optional<Facts.Cloud> cloud = contacts.status().map(status -> cloud(status.value()));
         List<Facts.Node> nodes = Contacts.inParallel(patients, this::examine);
         List<Facts.Certificate> read = Contacts.inParallel(certificates, CertificateProbe::read);
         return new Facts(System.currentTimeMillis(), cloud, contacts.silence(), nodes, read);
     }
 
-    private Facts.Cloud cloud(JsonNode status) {
+    private Facts.Cloud cloud(StatusApi.Status status) {
         String notServing = "";
         Optional<List<Facts.Chunks>> chunks;
         try {
-            if (!status.path("ready").asBoolean()) {
+            if (!status.ready()) {
                 AdminClient.Readiness readiness = contacts.best().readiness();
                 notServing = readiness.serves() ? "" : readiness.reasons();
             }
@@ -91,18 +91,19 @@ final class Examination {
             notServing = Contacts.reason(e);
         }
         try {
-            chunks = Optional.of(list(contacts.best().get("/chunks").path("nodes"), new TypeReference<>() {}));
+            chunks = Optional.of(contacts.best().call(PartitionApi.CHUNKS).nodes().stream().map(Examination::chunks).toList());
         } catch (AdminException | CliException untold) {
             chunks = Optional.empty();
         }
         return new Facts.Cloud(
-                status.path("mode").asText().equals("production"), contacts.areAllOlder(), notServing,
-                list(status.path("groups"), new TypeReference<>() {}),
-                list(status.path("problems"), new TypeReference<>() {}), chunks);
+                status.mode().equals("production"), contacts.areAllOlder(), notServing, status.groups(), status.problems(),
+                chunks);
     }
 
-    private static <T> List<T> list(JsonNode array, TypeReference<List<T>> type) {
-        return array.isArray() ? JSON.convertValue(array, type) : List.of();
+    private static Facts.Chunks chunks(PartitionApi.NodeChunks told) {
+        return new Facts.Chunks(
+                told.node(), told.answered(), requireNonNullElse(told.notWritable(), ""), requireNonNullElse(told.chunks(), 0L),
+                requireNonNullElse(told.missingChunks(), 0L), requireNonNullElse(told.damagedChunks(), 0L));
     }
 
     private Facts.Node examine(Patient patient) {
@@ -112,7 +113,7 @@ final class Examination {
         String silence;
         try {
             Facts.ClockOffset clock = clock(id);
-            Told told = JSON.convertValue(contacts.ask(id, "facts", salt, 0), Told.class);
+            Told told = contacts.ask(id, "facts", salt, 0, Told.class);
             Facts.Measures measures = new Facts.Measures(
                     told.build(), Optional.of(told.jvm()), told.disks(), told.room(), told.peers(), told.settings());
             // It runs, even if its process is hidden from this one, as in a container.
@@ -137,7 +138,7 @@ final class Examination {
         for (int i = 0; i < CLOCK_READINGS; i++) {
             long startNanos = System.nanoTime();
             long askedMillis = System.currentTimeMillis();
-            long toldMillis = contacts.ask(node, "clock", "", 0).path("epochMillis").asLong();
+            long toldMillis = contacts.ask(node, "clock", "", 0, Time.class).epochMillis();
             long halfMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) / 2 + 1;
             if (halfMillis < best.errorMillis()) {
                 best = new Facts.ClockOffset(toldMillis - askedMillis - halfMillis, halfMillis);

@@ -1,5 +1,6 @@
 package io.lazuli.cli.doctor;
 
+import io.lazuli.api.monitor.StatusApi.Group;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.files.DiskProbe;
 import java.util.List;
@@ -25,12 +26,7 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
             boolean production, boolean older, String notServing, List<Group> groups, List<String> problems,
             Optional<List<Chunks>> chunks) {}
 
-    /** {@code leader} is null while there is none. */
-    record Group(int group, String leader, List<Replica> replicas) {}
-
-    record Replica(String node, String address, boolean alive, long lagEntries) {}
-
-    /** {@code notWritable} is null if the node did not answer. */
+    /** Of a node that did not answer, nothing else is known. */
     record Chunks(String node, boolean answered, String notWritable, long chunks, long missingChunks, long damagedChunks) {}
 
     /**

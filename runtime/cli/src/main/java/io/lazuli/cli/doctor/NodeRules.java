@@ -4,6 +4,7 @@ import static io.lazuli.cli.doctor.Finding.Severity.FAILURE;
 import static io.lazuli.cli.doctor.Finding.Severity.NOTE;
 import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
 
+import io.lazuli.api.monitor.StatusApi;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -98,7 +99,7 @@ final class NodeRules {
 
     /** As a storage node is after {@code lazuli node remove}. */
     private static boolean holdsNothing(Facts.Node node, Facts facts) {
-        List<Facts.Group> groups = facts.cloud().orElseThrow().groups();
+        List<StatusApi.Group> groups = facts.cloud().orElseThrow().groups();
         String raft = node.member().endpoints().get("raft");
         return raft != null && !groups.isEmpty() && groups.stream().allMatch(group ->
                 group.leader() != null && group.replicas().stream().noneMatch(replica -> replica.address().equals(raft)));

@@ -1,13 +1,13 @@
 package io.lazuli.cli.entity;
 
+import io.lazuli.api.entity.EntityApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.command.Query;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,10 +37,10 @@ public final class AskCommand extends CloudCommand {
         if (timeoutSeconds < 1 || timeoutSeconds > MAX_TIMEOUT_SECONDS) {
             throw new CliException("--timeout is 1 to " + MAX_TIMEOUT_SECONDS + " seconds, not " + timeoutSeconds);
         }
-        Query query = new Query().add("key", parts[2]).add("timeoutMillis", TimeUnit.SECONDS.toMillis(timeoutSeconds));
+        EntityApi.Ask request = new EntityApi.Ask(
+                parts[0], parts[1], parts[2], timeoutSeconds * 1_000, command.getBytes(StandardCharsets.UTF_8));
         try {
-            String answer = admin().impatient(PATIENCE).postJson(EntitiesCommand.path(parts) + query, command)
-                    .path("answer").asText();
+            String answer = admin().impatient(PATIENCE).call(EntityApi.ASK, request).answer();
             if (!answer.isEmpty()) {
                 console().print(answer);
             }

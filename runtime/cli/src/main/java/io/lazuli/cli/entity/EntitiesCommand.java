@@ -1,9 +1,8 @@
 package io.lazuli.cli.entity;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.entity.EntityApi;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.command.Query;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Table;
@@ -26,49 +25,43 @@ public final class EntitiesCommand extends CloudCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    static String path(String[] deploymentAndRole) {
-        return deploymentPath(deploymentAndRole[0]) + "/entities/" + AdminClient.encode(deploymentAndRole[1]);
-    }
-
     @Override
     public Integer call() {
         String[] parts = role.split("/", -1);
         if (parts.length != 2 || List.of(parts).contains("")) {
             throw new CliException("name the role as NAME/ROLE, such as shop/cart, and a key with --key; not '" + role + "'");
         }
-        JsonNode listing = admin().get(path(parts) + new Query().add("key", key));
+        Reply<EntityApi.Keys> listing = admin().ask(EntityApi.LIST, new EntityApi.ListKeys(key, parts[0], parts[1]));
         if (json) {
             printJson(listing);
         } else {
-            print(listing);
+            print(listing.value());
         }
         return 0;
     }
 
-    private void print(JsonNode listing) {
+    private void print(EntityApi.Keys listing) {
         Table table = new Table("KEY", "STATE", "NODE", "INSTANCE", "MAILBOX", "IDLE", "LAST ERROR");
-        for (JsonNode one : listing.path("keys")) {
-            boolean live = one.path("live").asBoolean();
-            table.row(one.path("key").asText(), live ? "Live" : "Asleep", one.path("node").asText(), one.path("instance"),
-                    one.path("mailbox"), live ? TimeUnit.MILLISECONDS.toSeconds(one.path("idleMillis").asLong()) + "s" : "",
-                    one.path("lastError").asText());
+        for (EntityApi.Key one : listing.keys()) {
+            table.row(one.key(), one.live() ? "Live" : "Asleep", one.node(), one.instance(), one.mailbox(),
+                    one.live() ? TimeUnit.MILLISECONDS.toSeconds(one.idleMillis()) + "s" : "", one.lastError());
         }
-        int unserved = listing.path("unservedShards").asInt();
-        if (!listing.path("keys").isEmpty()) {
+        int unserved = listing.unservedShards();
+        if (!listing.keys().isEmpty()) {
             console().print(table.toString());
         } else if (key != null && unserved == 0) {
             console().print("The key was asleep.");
         }
         if (key == null) {
-            console().print("Live keys: " + listing.path("live"));
+            console().print("Live keys: " + listing.live());
         }
         if (unserved > 0) {
             console().print("Shards that no instance serves now: " + unserved + ". 'lazuli ps' shows the instances.");
         }
-        if (listing.has("state")) {
-            console().print(listing.path("state").asText());
-        } else if (listing.has("stateError")) {
-            console().print("Its state cannot be shown: " + Console.plain(listing.path("stateError").asText()));
+        if (listing.state() != null) {
+            console().print(listing.state());
+        } else if (listing.stateError() != null) {
+            console().print("Its state cannot be shown: " + Console.plain(listing.stateError()));
         }
     }
 }

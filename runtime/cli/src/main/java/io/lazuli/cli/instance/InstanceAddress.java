@@ -1,7 +1,5 @@
 package io.lazuli.cli.instance;
 
-import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,9 +15,5 @@ record InstanceAddress(String deployment, String role, int index) {
             throw new CliException("'" + text + "' should be NAME/ROLE/INDEX, for example word-count/counter/0");
         }
         return new InstanceAddress(matcher.group(1), matcher.group(2), Integer.parseInt(matcher.group(3)));
-    }
-
-    String path() {
-        return CloudCommand.deploymentPath(deployment) + "/instances/" + AdminClient.encode(role) + "/" + index;
     }
 }

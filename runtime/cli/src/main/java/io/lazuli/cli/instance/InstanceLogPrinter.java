@@ -1,11 +1,10 @@
 package io.lazuli.cli.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.Instance;
+import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.deployment.PsCommand;
 import io.lazuli.cli.terminal.Console;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,23 +27,21 @@ public final class InstanceLogPrinter {
 
     /** Each as {@code ROLE/INDEX}. */
     List<String> instances() {
-        List<String> names = new ArrayList<>();
-        admin.get("/instances?deployment=" + AdminClient.encode(deployment)).path("instances")
-                .forEach(instance -> names.add(PsCommand.instanceName(instance)));
-        return names;
+        return admin.call(DeploymentApi.INSTANCES, ListInstances.of(deployment)).instances().stream()
+                .map(Instance::shortName).toList();
     }
 
     void skipWritten(String instance) {
         // A negative offset counts from the end.
-        offsets.put(instance, page(instance, -1).path("nextOffset").asLong());
+        offsets.put(instance, page(instance, -1).nextOffset());
     }
 
     void printNew(String instance, String prefix) {
         while (true) {
             long offset = offsets.getOrDefault(instance, 0L);
-            JsonNode page = page(instance, offset);
-            String text = page.path("text").asText("");
-            long next = page.path("nextOffset").asLong(offset);
+            DeploymentApi.Log page = page(instance, offset);
+            String text = page.text();
+            long next = page.nextOffset();
             offsets.put(instance, next);
             if (!text.isEmpty()) {
                 console.printRaw(
@@ -56,8 +53,7 @@ public final class InstanceLogPrinter {
         }
     }
 
-    private JsonNode page(String instance, long offset) {
-        return admin.get(CloudCommand.deploymentPath(deployment) + "/logs?instance=" + AdminClient.encode(instance)
-                + "&offset=" + offset + "&maxBytes=" + PAGE_BYTES);
+    private DeploymentApi.Log page(String instance, long offset) {
+        return admin.call(DeploymentApi.LOG, new DeploymentApi.ReadLog(deployment, instance, offset, PAGE_BYTES));
     }
 }

@@ -1,5 +1,7 @@
 package io.lazuli.cli.instance;
 
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
@@ -32,7 +34,7 @@ public final class LogsCommand extends CloudCommand {
         AdminClient admin = admin();
         boolean one = name.contains("/");
         InstanceAddress address = one ? InstanceAddress.parse(name) : new InstanceAddress(name, "", 0);
-        admin.get(deploymentPath(address.deployment()));
+        admin.call(DeploymentApi.SHOW, new OfDeployment(address.deployment()));
         Optional<String> instance = one ? Optional.of(address.role() + "/" + address.index()) : Optional.empty();
         RequestLogPrinter requestLog = new RequestLogPrinter(admin, console(), address.deployment(), instance);
         InstanceLogPrinter logs = new InstanceLogPrinter(admin, console(), address.deployment());

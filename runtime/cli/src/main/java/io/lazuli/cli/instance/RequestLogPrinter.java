@@ -1,8 +1,7 @@
 package io.lazuli.cli.instance;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.gateway.GatewayApi;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.Console;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -33,20 +32,20 @@ final class RequestLogPrinter {
 
     /** The newest ones at the first call. */
     void printNew() {
-        JsonNode page = admin.get(CloudCommand.deploymentPath(deployment) + "/requests?maxPerGateway=" + MAX_PER_GATEWAY
-                + "&marker=" + AdminClient.encode(marker));
-        marker = page.path("nextMarker").asText();
-        for (JsonNode request : page.path("requests")) {
-            String servedBy = request.path("instance").asText();
+        GatewayApi.Requests page =
+                admin.call(GatewayApi.REQUESTS, new GatewayApi.ListRequests(deployment, MAX_PER_GATEWAY, marker));
+        marker = page.nextMarker();
+        for (GatewayApi.Request request : page.requests()) {
+            String servedBy = request.instance();
             if (instance.orElse(servedBy).equals(servedBy)) {
                 console.print(String.format(Locale.ROOT, "%s  %-6s %-24s %3d %9.1f ms  %-8s %s",
-                        TIME.format(Instant.ofEpochMilli(request.path("atMillis").asLong())), request.path("method").asText(),
-                        request.path("path").asText(), request.path("status").asInt(),
-                        request.path("durationMicros").asDouble() / 1_000, servedBy.isEmpty() ? "-" : servedBy,
-                        request.path("requestId").asText()));
+                        TIME.format(Instant.ofEpochMilli(request.atMillis())), request.method(),
+                        request.path(), request.status(),
+                        request.durationMicros() / 1_000.0, servedBy.isEmpty() ? "-" : servedBy,
+                        request.requestId()));
             }
         }
-        int silent = page.path("silentGateways").asInt();
+        int silent = page.silentGateways();
         if (silent > 0) {
             console.note("lazuli: " + silent + " of the gateways did not answer; their requests are missing");
         }

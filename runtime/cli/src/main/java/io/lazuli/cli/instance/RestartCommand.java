@@ -1,5 +1,6 @@
 package io.lazuli.cli.instance;
 
+import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.cli.command.CloudCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -12,7 +13,8 @@ public final class RestartCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        admin().post(InstanceAddress.parse(instance).path() + "/restart", java.util.Map.of());
+        InstanceAddress address = InstanceAddress.parse(instance);
+        admin().call(DeploymentApi.RESTART, new DeploymentApi.OfInstance(address.deployment(), address.role(), address.index()));
         console().print("Restarting " + instance + ".");
         return 0;
     }

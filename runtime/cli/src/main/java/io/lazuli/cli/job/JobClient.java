@@ -1,16 +1,21 @@
 package io.lazuli.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.JobApi;
+import io.lazuli.api.fabric.JobApi.Job;
+import io.lazuli.api.fabric.JobApi.Run;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.deployment.UpdateWatch;
+import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -21,7 +26,7 @@ public final class JobClient {
     private static final int NOT_FOUND = 404;
 
     /** Jobs and runs as the API gives them. */
-    record Listing(List<JsonNode> jobs, List<JsonNode> runs) {}
+    record Listing(List<Reply<Job>> jobs, List<Reply<Run>> runs) {}
 
     private final AdminClient admin;
     private final Console console;
@@ -32,20 +37,14 @@ public final class JobClient {
         this.console = console;
     }
 
-    static boolean hasEnded(JsonNode run) {
-        return run.hasNonNull("endedAtMillis");
-    }
-
     /** One sentence about the state of a run. */
-    static String describe(JsonNode run) {
-        return RunAddress.of(run) + " " + run.path("state").asText()
-                + (run.hasNonNull("error") ? ": " + run.path("error").asText() : "");
+    static String describe(Run run) {
+        return RunAddress.of(run) + " " + run.state() + (run.error() == null ? "" : ": " + run.error());
     }
 
     Listing listAll() {
-        List<String> names = new ArrayList<>();
-        patiently(() -> admin.get("/deployments")).path("deployments").forEach(each -> names.add(each.path("name").asText()));
-        return listExisting(names);
+        return listExisting(
+                patiently(() -> admin.call(DeploymentApi.LIST)).deployments().stream().map(Deployment::name).toList());
     }
 
     /** A deployment that is removed meanwhile has no jobs, and neither has a cloud of an earlier version. */
@@ -70,31 +69,34 @@ public final class JobClient {
     Listing list(RunAddress address) {
         Listing all = list(address.deployment());
         return new Listing(
-                all.jobs().stream().filter(address::covers).toList(), all.runs().stream().filter(address::covers).toList());
+                all.jobs().stream().filter(job -> address.covers(RunAddress.of(job.value()))).toList(),
+                all.runs().stream().filter(run -> address.covers(RunAddress.of(run.value()))).toList());
     }
 
     private Listing addTo(Listing listing, String deployment) {
-        JsonNode answer = patiently(() -> admin.get(CloudCommand.deploymentPath(deployment) + "/jobs"));
-        answer.path("jobs").forEach(listing.jobs()::add);
-        answer.path("runs").forEach(listing.runs()::add);
+        Reply<JobApi.Jobs> answer = patiently(() -> admin.ask(JobApi.LIST, new OfDeployment(deployment)));
+        listing.jobs().addAll(answer.elements(JobApi.Jobs::jobs, "jobs"));
+        listing.runs().addAll(answer.elements(JobApi.Jobs::runs, "runs"));
         return listing;
     }
 
     /** Starts one run, however often the request has to be sent. */
-    JsonNode start(RunAddress job, String requestId, List<String> arguments) {
-        return patiently(() -> admin.post(job.path(), Map.of("requestId", requestId, "arguments", arguments)));
+    Run start(RunAddress job, String requestId, List<String> arguments) {
+        return patiently(() -> admin.call(
+                JobApi.START, new JobApi.StartRun(job.deployment(), job.role(), new JobApi.RunOptions(requestId, arguments))));
     }
 
-    JsonNode stop(RunAddress run) {
-        return patiently(() -> admin.post(run.path() + "/stop", Map.of()));
+    Run stop(RunAddress run) {
+        return patiently(() -> admin.call(JobApi.STOP, new JobApi.OfRun(run.deployment(), run.role(), run.number())));
     }
 
     /** For a drained node, which gets no new runs. */
     public void awaitRunsOn(String node, long deadlineNanos) {
-        for (JsonNode run : listAll().runs()) {
+        for (Run run : Reply.values(listAll().runs())) {
             RunAddress address = RunAddress.of(run);
-            Predicate<JsonNode> there = any -> address.covers(any) && !hasEnded(any) && any.path("node").asText().equals(node);
-            while (there.test(run) && listExisting(List.of(address.deployment())).runs().stream().anyMatch(there)) {
+            Predicate<Run> there = any -> address.covers(RunAddress.of(any)) && !any.hasEnded() && node.equals(any.node());
+            while (there.test(run) 
+                    && Reply.values(listExisting(List.of(address.deployment())).runs()).stream().anyMatch(there)) {
                 if (System.nanoTime() - deadlineNanos > 0) {
                     throw new CliException(node + " still has the run " + address + ", which cannot move; wait for it, or end it "
                             + "with 'lazuli jobs stop " + address + "'");
@@ -106,24 +108,24 @@ public final class JobClient {
     }
 
     /** Passes the run's log on from its start, until it is all read and the run is as wanted. Returns the run. */
-    JsonNode follow(RunAddress address, Consumer<String> log, Runnable beforeEachPage, Predicate<JsonNode> until) {
+    Run follow(RunAddress address, Consumer<String> log, Runnable beforeEachPage, Predicate<Run> until) {
         long offset = 0;
         while (true) {
             beforeEachPage.run();
-            JsonNode run = read(address, offset);
-            JsonNode page = run.path("log");
-            if (page.path("skipped").asBoolean()) {
+            Run run = read(address, offset);
+            JobApi.RunLog page = Objects.requireNonNullElse(run.log(), new JobApi.RunLog("", offset, false));
+            if (page.skipped()) {
                 console.note("lazuli: a part of the log is not available any more");
             }
-            offset = page.path("nextOffset").asLong();
-            if (!page.path("text").asText().isEmpty()) {
-                log.accept(page.path("text").asText());
+            offset = page.nextOffset();
+            if (!page.text().isEmpty()) {
+                log.accept(page.text());
             } else if (until.test(run)) {
                 console.clearProgress();
                 return run;
             } else {
-                if (run.path("state").asText().equals("Pending")) {
-                    console.progress(address + " waits for " + (run.path("attempt").asInt() > 1 ? "its back-off" : "a node"));
+                if (run.state().equals("Pending")) {
+                    console.progress(address + " waits for " + (run.attempt() > 1 ? "its back-off" : "a node"));
                 } else {
                     console.clearProgress();
                 }
@@ -132,12 +134,13 @@ public final class JobClient {
         }
     }
 
-    private JsonNode read(RunAddress address, long offset) {
-        return patiently(() -> admin.get(address.path() + "?offset=" + offset));
+    private Run read(RunAddress address, long offset) {
+        return patiently(() -> admin.call(
+                JobApi.READ, new JobApi.ReadRun(address.deployment(), address.role(), address.number(), offset)));
     }
 
-    private JsonNode patiently(Supplier<JsonNode> request) {
-        JsonNode answer = answered ? UpdateWatch.patiently(request) : request.get();
+    private <R> R patiently(Supplier<R> request) {
+        R answer = answered ? Patience.patiently(request) : request.get();
         answered = true;
         return answer;
     }

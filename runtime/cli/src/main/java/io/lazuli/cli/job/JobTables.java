@@ -1,7 +1,9 @@
 package io.lazuli.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.cli.deployment.PsCommand;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.fabric.JobApi.Job;
+import io.lazuli.api.fabric.JobApi.Run;
+import io.lazuli.cli.terminal.Age;
 import io.lazuli.cli.terminal.Table;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -9,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 
 /** Jobs and their runs, for people. */
@@ -22,45 +25,44 @@ final class JobTables {
     static String of(JobClient.Listing listing, ZoneId local) {
         Map<RunAddress, ZoneId> zones = new HashMap<>();
         Table jobs = new Table("JOB", "SCHEDULE", "TIME ZONE", "NEXT RUN");
-        for (JsonNode job : listing.jobs()) {
-            if (job.hasNonNull("schedule")) {
-                ZoneId zone = ZoneId.of(job.path("timeZone").asText());
+        for (Job job : Reply.values(listing.jobs())) {
+            if (job.schedule() != null) {
+                ZoneId zone = ZoneId.of(job.timeZone());
                 zones.put(RunAddress.of(job), zone);
-                jobs.row(RunAddress.of(job), job.path("schedule").asText(), zone, time(job.path("nextMillis"), zone)
-                        + (job.path("overdue").asBoolean() ? " (overdue: waits for another run)" : ""));
+                jobs.row(RunAddress.of(job), job.schedule(), zone, time(job.nextMillis(), zone)
+                        + (job.overdue() ? " (overdue: waits for another run)" : ""));
             } else {
-                jobs.row(RunAddress.of(job), "-", "-", job.path("beforeUpdate").asBoolean() ? "before an update" : "by hand");
+                jobs.row(RunAddress.of(job), "-", "-", job.beforeUpdate() ? "before an update" : "by hand");
             }
         }
         Table runs = new Table("RUN", "STATE", "EXIT", "TRIGGER", "NODE", "STARTED", "TOOK", "NOTE");
-        for (JsonNode run : listing.runs()) {
+        for (Run run : Reply.values(listing.runs())) {
             ZoneId zone = zones.getOrDefault(RunAddress.of(run).withNumber(0), local);
-            JsonNode started = run.path("startedAtMillis");
-            boolean timed = started.isNumber() && JobClient.hasEnded(run);
+            Long started = run.startedAtMillis();
             runs.row(
-                    RunAddress.of(run), run.path("state").asText(), run.path("exitCode").asText("-"),
-                    run.path("trigger").asText(), run.path("node").asText("-"), time(started, zone),
-                    timed ? PsCommand.age(run.path("endedAtMillis").asLong() - started.asLong()) : "-", note(run, zone));
+                    RunAddress.of(run), run.state(), Objects.toString(run.exitCode(), "-"), run.trigger(),
+                    Objects.toString(run.node(), "-"), time(started, zone),
+                    started != null && run.hasEnded() ? Age.of(run.endedAtMillis() - started) : "-", note(run, zone));
         }
         return (listing.jobs().isEmpty() ? "" : jobs + "\n\n") + (listing.runs().isEmpty() ? "There are no runs yet." : runs);
     }
 
-    private static String note(JsonNode run, ZoneId zone) {
+    private static String note(Run run, ZoneId zone) {
         StringJoiner note = new StringJoiner("; ");
-        int missed = run.path("missed").asInt();
-        if (run.path("attempt").asInt() > 1) {
-            note.add("attempt " + run.path("attempt").asInt());
+        int missed = run.missed();
+        if (run.attempt() > 1) {
+            note.add("attempt " + run.attempt());
         } else if (missed > 0) {
             note.add("catches up on " + (missed == 1 ? "the missed time " : missed + " missed times since ")
-                    + time(run.path("dueMillis"), zone));
+                    + time(run.dueMillis(), zone));
         }
-        if (run.hasNonNull("error")) {
-            note.add(run.path("error").asText());
+        if (run.error() != null) {
+            note.add(run.error());
         }
         return note.toString();
     }
 
-    private static String time(JsonNode millis, ZoneId zone) {
-        return millis.isNumber() ? TIME.format(Instant.ofEpochMilli(millis.asLong()).atZone(zone)) : "-";
+    private static String time(Long millis, ZoneId zone) {
+        return millis != null ? TIME.format(Instant.ofEpochMilli(millis).atZone(zone)) : "-";
     }
 }

@@ -1,6 +1,7 @@
 package io.lazuli.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.fabric.JobApi.Run;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
@@ -73,7 +74,7 @@ public final class JobsCommand extends CloudCommand {
         public Integer call() {
             JobClient client = new JobClient(admin(), console());
             RunAddress address = RunAddress.of(runs(client, RunAddress.parse(name)).getLast());
-            JsonNode run = client.follow(address, console()::printRaw, () -> {}, any -> !follow || JobClient.hasEnded(any));
+            Run run = client.follow(address, console()::printRaw, () -> {}, any -> !follow || any.hasEnded());
             console().note(JobClient.describe(run));
             return 0;
         }
@@ -93,22 +94,22 @@ public final class JobsCommand extends CloudCommand {
         public Integer call() {
             JobClient client = new JobClient(admin(), console());
             RunAddress address = RunAddress.parse(name);
-            List<JsonNode> stopping = runs(client, address).stream()
-                    .filter(run -> address.number() != 0 || !JobClient.hasEnded(run))
+            List<Run> stopping = runs(client, address).stream()
+                    .filter(run -> address.number() != 0 || !run.hasEnded())
                     .map(run -> client.stop(RunAddress.of(run))).toList();
             if (stopping.isEmpty()) {
                 console().print("All runs of " + name + " have ended.");
             }
-            for (JsonNode run : stopping) {
+            for (Run run : stopping) {
                 console().print(JobClient.describe(
-                        noWait ? run : client.follow(RunAddress.of(run), log -> {}, () -> {}, JobClient::hasEnded)));
+                        noWait ? run : client.follow(RunAddress.of(run), log -> {}, () -> {}, Run::hasEnded)));
             }
             return 0;
         }
     }
 
-    private static List<JsonNode> runs(JobClient client, RunAddress address) {
-        List<JsonNode> runs = client.list(address).runs();
+    private static List<Run> runs(JobClient client, RunAddress address) {
+        List<Run> runs = Reply.values(client.list(address).runs());
         if (runs.isEmpty()) {
             throw new CliException("there is no run " + (address.number() == 0 ? "of " : "") + address + "; 'lazuli jobs "
                     + address.deployment() + "' lists those that are kept");

@@ -1,8 +1,7 @@
 package io.lazuli.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.api.fabric.JobApi.Job;
+import io.lazuli.api.fabric.JobApi.Run;
 import io.lazuli.cli.terminal.CliException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,23 +23,21 @@ record RunAddress(String deployment, String role, int number) {
         return new RunAddress(parts.group(1), parts.group(2), parts.group(3) == null ? 0 : Integer.parseInt(parts.group(3)));
     }
 
-    /** Of a job or run in an answer of the API. */
-    static RunAddress of(JsonNode json) {
-        return new RunAddress(json.path("deployment").asText(), json.path("role").asText(), json.path("number").asInt());
+    static RunAddress of(Job job) {
+        return new RunAddress(job.deployment(), job.role(), 0);
+    }
+
+    static RunAddress of(Run run) {
+        return new RunAddress(run.deployment(), run.role(), run.number());
     }
 
     /** Whether that is this job or run, or a run of this job. */
-    boolean covers(JsonNode json) {
-        return of(json).equals(number == 0 ? withNumber(json.path("number").asInt()) : this);
+    boolean covers(RunAddress other) {
+        return equals(number == 0 ? other.withNumber(0) : other);
     }
 
     RunAddress withNumber(int other) {
         return new RunAddress(deployment, role, other);
-    }
-
-    String path() {
-        return CloudCommand.deploymentPath(deployment) + "/jobs/" + AdminClient.encode(role) + "/runs"
-                + (number == 0 ? "" : "/" + number);
     }
 
     @Override

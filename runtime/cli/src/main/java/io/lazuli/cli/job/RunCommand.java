@@ -1,12 +1,13 @@
 package io.lazuli.cli.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fabric.JobApi.Run;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -72,16 +73,16 @@ public final class RunCommand extends CloudCommand {
     }
 
     private int attend(JobClient client, RunAddress address) {
-        JsonNode run = client.follow(address, this::print, () -> {
+        Run run = client.follow(address, this::print, () -> {
             if (stopWanted.getAndSet(false)) {
                 console().note("lazuli: stopping " + RunAddress.of(client.stop(address)));
             }
-        }, JobClient::hasEnded);
-        int exitCode = run.path("exitCode").asInt(1);
+        }, Run::hasEnded);
+        int exitCode = Objects.requireNonNullElse(run.exitCode(), 1);
         if (exitCode != 0) {
             console().note("lazuli: " + JobClient.describe(run));
         }
-        return run.hasNonNull("retriedAs") ? attend(client, address.withNumber(run.path("retriedAs").asInt())) : exitCode;
+        return run.retriedAs() != null ? attend(client, address.withNumber(run.retriedAs())) : exitCode;
     }
 
     /** What the job has printed goes to standard output, what it has logged to standard error. */

@@ -1,8 +1,10 @@
 package io.lazuli.cli.kubernetes;
 
+import io.lazuli.cli.admin.Reply;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.kubernetes.Pods.Pod;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -99,7 +101,7 @@ public final class Rollout {
                 // A pod with a local volume cannot return before its machine does.
                 return Step.waitFor(machine.isPresent() ? List.of() : Obstacles.toEnd(pods, status(pods)));
             }
-            JsonNode status = status(pods);
+            StatusApi.Status status = status(pods);
             Optional<Pod> free = due.stream().filter(pod -> Obstacles.toStop(pod.name(), pods, status).isEmpty()).findFirst();
             return new Step(free, free.isPresent() ? List.of() : Obstacles.toStop(due.getFirst().name(), pods, status));
         } catch (CliException e) {
@@ -118,11 +120,11 @@ public final class Rollout {
     }
 
     /** The pod's own command line has the token, and may be of an older version. */
-    private JsonNode status(Pods pods) {
+    private StatusApi.Status status(Pods pods) {
         Pod asked = pods.all().reversed().stream().filter(Pod::ready).findFirst()
                 .orElseThrow(() -> new CliException("no pod is ready"));
-        return json("exec", asked.name(), "--container", "node", "--",
-                "lazuli", "status", "--json", "--endpoint", "http://localhost:10080");
+        return Reply.read(json("exec", asked.name(), "--container", "node", "--",
+                "lazuli", "status", "--json", "--endpoint", "http://localhost:10080"), StatusApi.Status.class).value();
     }
 
     private JsonNode json(String... arguments) {

@@ -1,6 +1,6 @@
 package io.lazuli.cli.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
@@ -145,10 +145,11 @@ public final class CloudStarter {
     /** False for a node that runs and says that it is waiting for others: it cannot take anybody in. */
     private boolean mayBeMember(LocalNode node) {
         try {
-            JsonNode status = CloudDirectory.admin(List.of(node), cloud.root().toString()).impatient(STATUS_TIMEOUT).get("/status");
-            for (JsonNode member : status.path("nodes")) {
-                if (member.path("id").asText().equals(node.id())) {
-                    return !Set.of("down", "waiting").contains(member.path("state").asText());
+            StatusApi.Status status =
+                    CloudDirectory.admin(List.of(node), cloud.root().toString()).impatient(STATUS_TIMEOUT).call(StatusApi.STATUS);
+            for (StatusApi.Node member : status.nodes()) {
+                if (member.id().equals(node.id())) {
+                    return !Set.of("down", "waiting").contains(member.state());
                 }
             }
             return true;

@@ -1,6 +1,6 @@
 package io.lazuli.cli.local;
 
-import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
 import java.time.Duration;
@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -74,9 +73,10 @@ public final class CloudStopper {
         if (nodes.isEmpty() || timeoutMillis <= 0) {
             return;
         }
-        String query = nodes.stream().map(node -> "node=" + AdminClient.encode(node.id())).collect(Collectors.joining("&"));
+        NodeApi.Stopping stopping = new NodeApi.Stopping(nodes.stream().map(LocalNode::id).toList());
         try {
-            CloudDirectory.admin(nodes, cloud.root().toString()).impatient(Duration.ofMillis(timeoutMillis)).post("/stopping?" + query, Map.of());
+            CloudDirectory.admin(nodes, cloud.root().toString()).impatient(Duration.ofMillis(timeoutMillis))
+                    .call(NodeApi.STOPPING, stopping);
         } catch (AdminException | CliException e) {
             progress.accept("the cloud was not told that it stops; each node stops its own instances");
         }

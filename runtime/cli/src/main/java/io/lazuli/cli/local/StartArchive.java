@@ -1,5 +1,9 @@
 package io.lazuli.cli.local;
 
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.ListInstances;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.QueueApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
@@ -135,11 +139,12 @@ public final class StartArchive {
 
     private static void use(AdminClient admin) {
         try {
-            admin.get("/status");
-            admin.put("/queues/rehearsal");
-            admin.post("/queues/rehearsal/messages", Map.of("text", "rehearsal"));
-            admin.post("/queues/rehearsal/receive?count=1&visibilityTimeoutSeconds=30&delete=true", Map.of());
-            admin.get("/instances");
+            String queue = "rehearsal";
+            admin.call(StatusApi.STATUS);
+            admin.call(QueueApi.CREATE, new QueueApi.OfQueue(null, queue));
+            admin.call(QueueApi.PUT, new QueueApi.Put(null, queue, new QueueApi.NewMessage("rehearsal")));
+            admin.call(QueueApi.RECEIVE, new QueueApi.Receive(null, queue, 1, 30L, true));
+            admin.call(DeploymentApi.INSTANCES, ListInstances.of(null));
         } catch (AdminException e) {
             throw new CliException("a node that was started for it failed: " + e.getMessage());
         }

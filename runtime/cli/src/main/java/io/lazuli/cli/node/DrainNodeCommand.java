@@ -1,15 +1,14 @@
 package io.lazuli.cli.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.cluster.NodeApi;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.deployment.PsCommand;
 import io.lazuli.cli.job.JobClient;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,7 +33,7 @@ public final class DrainNodeCommand extends CloudCommand {
     @Override
     public Integer call() {
         AdminClient admin = admin();
-        admin.post("/nodes/" + AdminClient.encode(name) + "/drain", Map.of());
+        admin.call(NodeApi.DRAIN, new NodeApi.OfNode(name));
         if (noWait) {
             console().print("Other nodes take over the instances of " + name + "; 'lazuli ps' shows how far they are.");
             return 0;
@@ -55,12 +54,8 @@ public final class DrainNodeCommand extends CloudCommand {
     }
 
     private List<String> instances(AdminClient admin) {
-        List<String> names = new ArrayList<>();
-        for (JsonNode instance : admin.get("/instances").path("instances")) {
-            if (instance.path("node").asText("").equals(name)) {
-                names.add(instance.path("deployment").asText() + "/" + PsCommand.instanceName(instance));
-            }
-        }
-        return names;
+        return admin.call(DeploymentApi.INSTANCES, ListInstances.of(null)).instances().stream()
+                .filter(instance -> name.equals(instance.node()))
+                .map(instance -> instance.deployment() + "/" + instance.shortName()).toList();
     }
 }

@@ -1,12 +1,13 @@
 package io.lazuli.cli.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.cluster.NodeApi;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,13 +38,13 @@ public final class RemoveNodeCommand extends CloudCommand {
     @Override
     public Integer call() {
         AdminClient admin = admin();
-        admin.post("/nodes/" + AdminClient.encode(name) + "/remove?fewerCopies=" + fewerCopies, Map.of());
+        admin.call(NodeApi.REMOVE, new NodeApi.RemoveNode(name, fewerCopies));
         if (noWait) {
             console().print("The other nodes take over what " + name + " holds; 'lazuli status' shows how far they are.");
             return 0;
         }
         long deadline = System.nanoTime() + timeoutSeconds * 1_000_000_000L;
-        while (holdsCopies(admin.get("/status")) || holdsChunks(admin.get("/chunks"))) {
+        while (holdsCopies(admin.call(StatusApi.STATUS)) || holdsChunks(admin.call(PartitionApi.CHUNKS))) {
             if (System.nanoTime() - deadline > 0) {
                 throw new CliException(name + " still holds data after " + timeoutSeconds + " s; the cloud goes on moving them");
             }
@@ -57,33 +58,15 @@ public final class RemoveNodeCommand extends CloudCommand {
     }
 
     /** Also while a group has no leader that could say. */
-    private boolean holdsCopies(JsonNode status) {
-        String address = name;
-        for (JsonNode node : status.path("nodes")) {
-            if (node.path("id").asText().equals(name)) {
-                address = node.path("endpoints").path("raft").asText(name);
-            }
-        }
-        for (JsonNode group : status.path("groups")) {
-            if (group.path("leader").asText("").isEmpty() || group.path("leader").isNull()) {
-                return true;
-            }
-            for (JsonNode replica : group.path("replicas")) {
-                if (replica.path("address").asText().equals(address)) {
-                    return true;
-                }
-            }
-        }
-        return status.path("groups").isEmpty();
+    private boolean holdsCopies(StatusApi.Status status) {
+        String address = status.nodes().stream().filter(node -> node.id().equals(name)).findFirst()
+                .map(node -> node.endpoints().get("raft")).orElse(name);
+        return status.groups().isEmpty() || status.groups().stream().anyMatch(group -> group.leader() == null
+                || group.leader().isEmpty() || group.replicas().stream().anyMatch(replica -> replica.address().equals(address)));
     }
 
     /** Bytes of blobs; a node that is gone says nothing of them, and nobody waits for those. */
-    private boolean holdsChunks(JsonNode chunks) {
-        for (JsonNode node : chunks.path("nodes")) {
-            if (node.path("node").asText().equals(name) && node.path("answered").asBoolean()) {
-                return node.path("chunks").asLong() > 0;
-            }
-        }
-        return false;
+    private boolean holdsChunks(PartitionApi.Chunks chunks) {
+        return chunks.nodes().stream().anyMatch(node -> node.node().equals(name) && node.chunks() != null && node.chunks() > 0);
     }
 }

@@ -1,9 +1,8 @@
 package io.lazuli.cli.node;
 
-import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -19,7 +18,7 @@ public final class ReplaceNodeCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        admin().post("/nodes/" + AdminClient.encode(name) + "/replace", Map.of());
+        admin().call(NodeApi.REPLACE, new NodeApi.OfNode(name));
         console().print("The copies of " + name + " are made anew as soon as a node can take them; "
                 + "'lazuli status' shows how far that is.");
         return 0;

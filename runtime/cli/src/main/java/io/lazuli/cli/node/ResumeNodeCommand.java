@@ -1,8 +1,7 @@
 package io.lazuli.cli.node;
 
-import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.cli.command.CloudCommand;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -15,7 +14,7 @@ public final class ResumeNodeCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        admin().post("/nodes/" + AdminClient.encode(name) + "/resume", Map.of());
+        admin().call(NodeApi.RESUME, new NodeApi.OfNode(name));
         console().print(name + " takes instances and traffic again.");
         return 0;
     }

@@ -1,12 +1,12 @@
 package io.lazuli.cli.queue;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.storage.QueueApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +29,7 @@ final class PoisonCommands {
         /** @param name of either queue */
         static Found of(AdminClient admin, QueueAccount account, String name) {
             Map<String, Long> counts = new HashMap<>();
-            QueueCommand.ListQueues.all(admin, account)
-                    .forEach(queue -> counts.put(queue.path("name").asText(), queue.path("approximateMessageCount").asLong()));
+            Reply.values(account.queues(admin)).forEach(queue -> counts.put(queue.name(), queue.approximateMessageCount()));
             String queue = name.endsWith(SUFFIX) && !counts.containsKey(name + SUFFIX)
                     ? name.substring(0, name.length() - SUFFIX.length()) : name;
             if (!counts.containsKey(queue) && !counts.containsKey(queue + SUFFIX)) {
@@ -40,6 +39,9 @@ final class PoisonCommands {
             return new Found(queue, counts.getOrDefault(queue + SUFFIX, 0L));
         }
     }
+
+    /** What {@code queue poison --json} prints. */
+    record Shown(long approximateMessageCount, List<Reply<QueueApi.Message>> messages) {}
 
     @Command(name = "poison", description = "Shows the oldest messages that a queue role has given up, with their last errors.")
     static final class Show extends CloudCommand {
@@ -57,20 +59,17 @@ final class PoisonCommands {
         public Integer call() {
             AdminClient admin = admin();
             Found found = Found.of(admin, account, queue);
-            List<JsonNode> messages = new ArrayList<>();
-            if (found.poisoned() > 0) {
-                admin.get(account.path(found.queue() + SUFFIX) + "/peek?count=" + QueueCommand.MAX_MESSAGES)
-                        .path("messages").forEach(messages::add);
-            }
+            List<Reply<QueueApi.Message>> messages = found.poisoned() == 0 ? List.of()
+                    : account.peek(admin, found.queue() + SUFFIX, QueueApi.MAX_MESSAGES)
+                            .elements(QueueApi.Messages::messages, "messages");
             if (json) {
-                printJson(Map.of("approximateMessageCount", found.poisoned(), "messages", messages));
+                printJson(new Shown(found.poisoned(), messages));
             } else if (found.poisoned() == 0) {
                 console().note("The queue has no poison messages.");
             } else {
                 Table table = new Table("GIVEN UP", "TEXT", "LAST ERROR");
-                messages.forEach(message -> table.row(
-                        Instant.ofEpochSecond(message.path("insertedAtMillis").asLong() / 1_000),
-                        shortened(message.path("text").asText()), message.path("error").asText()));
+                Reply.values(messages).forEach(message -> table.row(
+                        Instant.ofEpochSecond(message.insertedAtMillis() / 1_000), shortened(message.text()), message.error()));
                 console().print(table.toString());
                 console().note(messages.size() + " of " + found.poisoned() + " shown. 'lazuli queue requeue " + found.queue()
                         + account.option() + "' puts them back.");
@@ -110,8 +109,9 @@ final class PoisonCommands {
             long wanted = Math.min(count, found.poisoned());
             long moved = 0;
             while (moved < wanted) {
-                long batch = admin.post(account.path(found.queue()) + "/requeue?count="
-                        + Math.min(wanted - moved, QueueCommand.MAX_MESSAGES), Map.of()).path("requeued").asLong();
+                QueueApi.Oldest oldest =
+                        new QueueApi.Oldest(account.name(), found.queue(), (int) Math.min(wanted - moved, QueueApi.MAX_MESSAGES));
+                int batch = admin.call(account.at(QueueApi.REQUEUE), oldest).requeued();
                 if (batch == 0) {
                     break;
                 }

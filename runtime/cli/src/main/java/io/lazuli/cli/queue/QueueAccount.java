@@ -1,6 +1,10 @@
 package io.lazuli.cli.queue;
 
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.storage.QueueApi;
 import io.lazuli.cli.admin.AdminClient;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The account whose queues a command means. It is a part of the path, so a node that knows no such path changes nothing. */
@@ -9,12 +13,24 @@ final class QueueAccount {
     @Option(names = "--account", paramLabel = "ACCOUNT", description = "The storage account (default: the cloud's own).")
     private String account;
 
-    String queuesPath() {
-        return (account == null ? "" : "/accounts/" + AdminClient.encode(account)) + "/queues";
+    /** Null for the cloud's own. */
+    String name() {
+        return account;
     }
 
-    String path(String queue) {
-        return queuesPath() + "/" + AdminClient.encode(queue);
+    /** The endpoint for this account. */
+    <Q extends Record, R> Endpoint<Q, R> at(Endpoint<Q, R> own) {
+        return account == null ? own : QueueApi.inAccount(own);
+    }
+
+    List<Reply<QueueApi.Queue>> queues(AdminClient admin) {
+        return admin.pages(at(QueueApi.LIST), marker -> new QueueApi.ListQueues(account, null, marker),
+                QueueApi.Queues::nextMarker)
+                .stream().flatMap(page -> page.elements(QueueApi.Queues::queues, "queues").stream()).toList();
+    }
+
+    Reply<QueueApi.Messages> peek(AdminClient admin, String queue, int count) {
+        return admin.ask(at(QueueApi.PEEK), new QueueApi.Oldest(account, queue, count));
     }
 
     /** What a suggested command needs to mean the same account. */

@@ -1,9 +1,10 @@
 package io.lazuli.cli.queue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.Reply;
+import static io.lazuli.api.storage.QueueApi.MAX_MESSAGES;
+import static io.lazuli.api.storage.QueueApi.MAX_MESSAGE_BYTES;
+
+import io.lazuli.api.storage.QueueApi;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
@@ -13,6 +14,7 @@ import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,9 +32,6 @@ import picocli.CommandLine.Spec;
             QueueCommand.Get.class, QueueCommand.Peek.class, PoisonCommands.Show.class, PoisonCommands.Requeue.class
         })
 public final class QueueCommand implements Runnable {
-
-    private static final int MAX_MESSAGE_BYTES = 64 * 1024;
-    static final int MAX_MESSAGES = 32;
 
     @Spec
     private CommandSpec spec;
@@ -53,26 +52,15 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            ArrayNode queues = all(admin(), account);
+            List<Reply<QueueApi.Queue>> queues = account.queues(admin());
             if (json) {
                 printJson(Map.of("queues", queues));
                 return 0;
             }
             Table table = new Table("QUEUE", "MESSAGES");
-            queues.forEach(queue -> table.row(queue.path("name").asText(), queue.path("approximateMessageCount").asText()));
+            Reply.values(queues).forEach(queue -> table.row(queue.name(), queue.approximateMessageCount()));
             console().print(table.toString());
             return 0;
-        }
-
-        static ArrayNode all(AdminClient admin, QueueAccount account) {
-            ArrayNode queues = JsonNodeFactory.instance.arrayNode();
-            String marker = "";
-            do {
-                JsonNode page = admin.get(account.queuesPath() + (marker.isEmpty() ? "" : "?marker=" + AdminClient.encode(marker)));
-                page.path("queues").forEach(queues::add);
-                marker = page.path("nextMarker").asText("");
-            } while (!marker.isEmpty());
-            return queues;
         }
     }
 
@@ -87,7 +75,7 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            admin().put(account.path(queue));
+            admin().call(account.at(QueueApi.CREATE), new QueueApi.OfQueue(account.name(), queue));
             return 0;
         }
     }
@@ -104,7 +92,7 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            admin().delete(account.path(queue));
+            admin().call(account.at(QueueApi.DELETE), new QueueApi.OfQueue(account.name(), queue));
             return 0;
         }
     }
@@ -126,7 +114,8 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            JsonNode answer = admin().post(account.path(queue) + "/messages", Map.of("text", text.equals("-") ? standardInput() : text));
+            Reply<QueueApi.MessageId> answer = admin().ask(account.at(QueueApi.PUT),
+                    new QueueApi.Put(account.name(), queue, new QueueApi.NewMessage(text.equals("-") ? standardInput() : text)));
             if (json) {
                 printJson(answer);
             }
@@ -151,7 +140,8 @@ public final class QueueCommand implements Runnable {
     }
 
     @Command(name = "get", description = {
-        "Receives messages and hides them from others for a while.", "Messages that are not deleted in that time can be received again."})
+        "Receives messages and hides them from others for a while.",
+                "Messages that are not deleted in that time can be received again."})
     static final class Get extends CloudCommand {
 
         @Mixin
@@ -177,10 +167,9 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            JsonNode answer = admin().post(
-                    account.path(queue) + "/receive?count=" + count + "&visibilityTimeoutSeconds=" + visibilityTimeoutSeconds + "&delete=" + delete,
-                    Map.of());
-            printMessages(this, answer, json);
+            QueueApi.Receive request =
+                    new QueueApi.Receive(account.name(), queue, count, (long) visibilityTimeoutSeconds, delete);
+            printMessages(this, admin().ask(account.at(QueueApi.RECEIVE), request), json);
             return 0;
         }
     }
@@ -203,18 +192,18 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            printMessages(this, admin().get(account.path(queue) + "/peek?count=" + count), json);
+            printMessages(this, account.peek(admin(), queue, count), json);
             return 0;
         }
     }
 
-    private static void printMessages(CloudCommand command, JsonNode answer, boolean json) {
+    private static void printMessages(CloudCommand command, Reply<QueueApi.Messages> answer, boolean json) {
         if (json) {
             command.printJson(answer);
-        } else if (answer.path("messages").isEmpty()) {
+        } else if (answer.value().messages().isEmpty()) {
             command.console().note("The queue has no visible messages.");
         } else {
-            answer.path("messages").forEach(message -> command.console().print(message.path("text").asText()));
+            answer.value().messages().forEach(message -> command.console().print(message.text()));
         }
     }
 }

@@ -1,6 +1,9 @@
 package io.lazuli.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.lazuli.cli.report.Report.exact;
+
+import io.lazuli.api.meter.BillingApi;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -8,63 +11,64 @@ import java.util.stream.Stream;
 
 /** Lays out the management API's bill. It computes no amounts. */
 public final class BillLayout {
-    private static final List<String> BILL_FIELDS = List.of("month", "estimate", "currency");
-    private static final List<String> LINE_FIELDS =
-            List.of("owner", "item", "from", "quantity", "unit", "price", "per", "amount");
+    private static final List<String> FIELDS =
+            List.of("month", "estimate", "currency", "owner", "item", "from", "quantity", "unit", "price", "per", "amount");
     private static final List<String> COLUMNS = List.of("Owner", "Item", "Quantity", "Price", "Amount", "Forecast");
 
     private BillLayout() {}
 
-    public static Report of(JsonNode bill) {
+    public static Report of(BillingApi.Bill bill) {
         List<Report.Line> lines = new ArrayList<>();
-        for (JsonNode group : bill.path("groups")) {
-            group.path("lines").forEach(line -> lines.add(item(line)));
-            lines.add(sum(Report.Kind.SUBTOTAL, Report.groupName(bill, group.path("name").asText()), "subtotal", group));
+        for (BillingApi.BillGroup group : bill.groups()) {
+            group.lines().forEach(line -> lines.add(item(line)));
+            lines.add(sum(Report.Kind.SUBTOTAL, Report.groupName(bill.by(), group.name()), "subtotal", group.total(),
+                    group.forecast()));
         }
-        lines.add(sum(Report.Kind.TOTAL, "Total", bill.path("currency").asText(), bill));
-        int width = bill.has("forecast") ? COLUMNS.size() : COLUMNS.size() - 1;
+        lines.add(sum(Report.Kind.TOTAL, "Total", bill.currency(), bill.total(), bill.forecast()));
+        int width = bill.forecast() != null ? COLUMNS.size() : COLUMNS.size() - 1;
         lines.replaceAll(line -> new Report.Line(line.kind(), line.cells().subList(0, width)));
-        String title = "Bill " + bill.path("month").asText() + Report.scope(bill)
-                + (bill.path("estimate").asBoolean() ? " (estimate)" : "");
+        String title = "Bill " + bill.month() + Report.scope(bill.scope())
+                + (bill.estimate() ? " (estimate)" : "");
         return new Report(title, notes(bill), COLUMNS.subList(0, width), Set.of("Quantity", "Amount", "Forecast"), lines,
                 records(bill));
     }
 
-    private static List<String> notes(JsonNode bill) {
-        if (bill.has("forecast")) {
+    private static List<String> notes(BillingApi.Bill bill) {
+        if (bill.forecast() != null) {
             return List.of(
-                    "The month is open. Usage until " + bill.path("asOf").asText().replace('T', ' ').replace("Z", " UTC."),
-                    "Forecast for the whole month: " + bill.path("forecast").asText() + " " + bill.path("currency").asText()
+                    "The month is open. Usage until " + bill.asOf().replace('T', ' ').replace("Z", " UTC."),
+                    "Forecast for the whole month: " + exact(bill.forecast()) + " " + bill.currency()
                             + ", if usage goes on as in the last 24 hours.");
         }
-        return List.of(bill.path("estimate").asBoolean() ? "The bill becomes final one day after the end of its month (UTC)."
+        return List.of(bill.estimate() ? "The bill becomes final one day after the end of its month (UTC)."
                 : "Final bill for the calendar month (UTC).");
     }
 
-    private static Report.Line item(JsonNode line) {
-        String from = line.path("from").asText();
-        String unit = line.path("unit").asText();
-        String per = line.path("per").asLong() == 1 ? unit : line.path("per").asText() + " " + unit + "s";
+    private static Report.Line item(BillingApi.BillLine line) {
+        String from = line.from();
+        String unit = line.unit();
+        String per = line.per() == 1 ? unit : line.per() + " " + unit + "s";
         return new Report.Line(Report.Kind.ITEM, List.of(
-                line.path("owner").asText(), line.path("item").asText() + (from.endsWith("-01") ? "" : " from " + from),
-                line.path("quantity").asText(), line.path("price").asText() + " per " + per, line.path("amount").asText(), ""));
+                line.owner(), line.item() + (from.endsWith("-01") ? "" : " from " + from),
+                exact(line.quantity()), exact(line.price()) + " per " + per, exact(line.amount()), ""));
     }
 
-    private static Report.Line sum(Report.Kind kind, String name, String label, JsonNode sums) {
-        return new Report.Line(kind, List.of(name, label, "", "", sums.path("total").asText(), sums.path("forecast").asText()));
+    private static Report.Line sum(Report.Kind kind, String name, String label, BigDecimal total, BigDecimal forecast) {
+        return new Report.Line(kind, List.of(name, label, "", "", exact(total), exact(forecast)));
     }
 
-    private static List<List<String>> records(JsonNode bill) {
-        List<List<String>> records = new ArrayList<>();
-        records.add(join(bill, BILL_FIELDS, LINE_FIELDS, "tag:" + bill.path("by").asText()));
-        for (JsonNode group : bill.path("groups")) {
-            group.path("lines").forEach(line -> records.add(
-                    join(bill, Report.texts(bill, BILL_FIELDS), Report.texts(line, LINE_FIELDS), group.path("name").asText())));
+    private static List<List<String>> records(BillingApi.Bill bill) {
+        List<List<String>> records = new ArrayList<>(List.of(withTag(bill, FIELDS, "tag:" + bill.by())));
+        for (BillingApi.BillGroup group : bill.groups()) {
+            group.lines().forEach(line -> records.add(withTag(bill, List.of(
+                    bill.month(), String.valueOf(bill.estimate()), bill.currency(), line.owner(), line.item(), line.from(),
+                    exact(line.quantity()), line.unit(), exact(line.price()), String.valueOf(line.per()), exact(line.amount())),
+                    group.name())));
         }
         return records;
     }
 
-    private static List<String> join(JsonNode bill, List<String> ofBill, List<String> ofLine, String tag) {
-        return Stream.of(ofBill, ofLine, bill.has("by") ? List.of(tag) : List.<String>of()).flatMap(List::stream).toList();
+    private static List<String> withTag(BillingApi.Bill bill, List<String> cells, String tag) {
+        return bill.by() == null ? cells : Stream.concat(cells.stream(), Stream.of(tag)).toList();
     }
 }

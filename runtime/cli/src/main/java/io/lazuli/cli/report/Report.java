@@ -1,13 +1,11 @@
 package io.lazuli.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Table;
-import java.util.ArrayList;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -29,21 +27,21 @@ public record Report(
 
     record Line(Kind kind, List<String> cells) {}
 
-    /** A group of the management API's answer, for people. */
-    static String groupName(JsonNode answer, String name) {
-        String tag = answer.path("by").asText();
-        if (tag.isEmpty()) {
+    /** A group of the management API's answer, for people. The tag is null if owners name the groups. */
+    static String groupName(String tag, String name) {
+        if (tag == null || tag.isEmpty()) {
             return name;
         }
         return name.isEmpty() ? "(no " + tag + ")" : tag + "=" + name;
     }
 
-    static String scope(JsonNode answer) {
-        return answer.path("scope").asText().isEmpty() ? "" : " for " + answer.path("scope").asText();
+    static String scope(String scope) {
+        return scope.isEmpty() ? "" : " for " + scope;
     }
 
-    static List<String> texts(JsonNode object, List<String> fields) {
-        return fields.stream().map(field -> object.path(field).asText()).collect(Collectors.toCollection(ArrayList::new));
+    /** With all its digits; empty for null. */
+    public static String exact(BigDecimal number) {
+        return number == null ? "" : number.toPlainString();
     }
 
     public String table() {

@@ -1,6 +1,6 @@
 package io.lazuli.cli.report;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.meter.BillingApi;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -18,22 +18,24 @@ public final class UsageLayout {
     private UsageLayout() {}
 
     /** With {@code timed}, each line shows its hour or day. */
-    public static Report of(JsonNode usage, boolean timed) {
-        List<String> columns = List.of("Start", usage.has("by") ? "Tag" : "Owner", "Meter", "Of", "Kind", "Quantity", "Unit");
+    public static Report of(BillingApi.Usage usage, boolean timed) {
+        List<String> columns = List.of("Start", usage.by() != null ? "Tag" : "Owner", "Meter", "Of", "Kind", "Quantity", "Unit");
         int first = timed ? 0 : 1;
         List<Report.Line> lines = new ArrayList<>();
         List<List<String>> records = new ArrayList<>(List.of(FIELDS));
-        for (JsonNode line : usage.path("lines")) {
-            records.add(Report.texts(line, FIELDS));
-            String meter = line.path("meter").asText();
+        for (BillingApi.UsageLine line : usage.lines()) {
+            records.add(List.of(line.start(), line.group(), line.meter(), line.resource(), line.variant(),
+                    Report.exact(line.quantity()), line.unit()));
+            String meter = line.meter();
             List<String> cells = new ArrayList<>(List.of(
-                    line.path("start").asText(), Report.groupName(usage, line.path("group").asText()), meter,
-                    line.path("resource").asText(), line.path("variant").asText() + (meter.equals("instances") ? " MiB" : "")));
-            cells.addAll(handy(new BigDecimal(line.path("quantity").asText()), line.path("unit").asText()));
+                    line.start(), Report.groupName(usage.by(), line.group()), meter,
+                    line.resource(), line.variant() + (meter.equals("instances") ? " MiB" : "")));
+            cells.addAll(handy(line.quantity(), line.unit()));
             lines.add(new Report.Line(Report.Kind.ITEM, cells.subList(first, cells.size())));
         }
-        String days = "From " + usage.path("from").asText() + " to " + usage.path("to").asText() + " (UTC)";
-        return new Report("Usage" + Report.scope(usage), List.of(days + (lines.isEmpty() ? " nothing was counted." : ".")),
+        String days = "From " + usage.from() + " to " + usage.to() + " (UTC)";
+        return new Report("Usage" + Report.scope(usage.scope()),
+                List.of(days + (lines.isEmpty() ? " nothing was counted." : ".")),
                 columns.subList(first, columns.size()), Set.of("Quantity"), lines, records);
     }
 

@@ -1,12 +1,15 @@
 package io.lazuli.cli.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.api.storage.PartitionApi;
+import io.lazuli.api.storage.PartitionApi.KeyRange;
+import io.lazuli.api.storage.PartitionApi.Ranges;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.Table;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /** The ranges of the cloud's tables, for people. */
 final class PartitionTable {
@@ -15,25 +18,20 @@ final class PartitionTable {
 
     private PartitionTable() {}
 
-    static ArrayNode ranges(AdminClient admin) {
-        ArrayNode ranges = JsonNodeFactory.instance.arrayNode();
-        String marker = "";
-        do {
-            JsonNode page = admin.get("/partitions" + (marker.isEmpty() ? "" : "?marker=" + AdminClient.encode(marker)));
-            page.path("ranges").forEach(ranges::add);
-            marker = page.path("nextMarker").asText("");
-        } while (!marker.isEmpty());
-        return ranges;
+    static List<Reply<KeyRange>> ranges(AdminClient admin) {
+        return admin.pages(PartitionApi.RANGES, marker -> new PartitionApi.ListRanges(null, null, marker), Ranges::nextMarker)
+                .stream().flatMap(page -> page.elements(Ranges::ranges, "ranges").stream()).toList();
     }
 
-    static String of(ArrayNode ranges) {
-        Table table = new Table("ACCOUNT", "TABLE", "FROM", "TO", "STATE", "GROUP", "NODE", "ENTITIES", "SIZE", "WRITES/S", "READS/S");
-        for (JsonNode range : ranges) {
+    static String of(List<KeyRange> ranges) {
+        Table table = new Table("ACCOUNT", "TABLE", "FROM", "TO", "STATE", "GROUP", "NODE", "ENTITIES", "SIZE", "WRITES/S",
+                "READS/S");
+        for (KeyRange range : ranges) {
             table.row(
-                    range.path("account").asText(), range.path("table").asText(), key(range.path("low").asText()),
-                    key(range.path("high").asText()), range.path("state").asText(), range.path("group").asText(),
-                    range.path("node").asText("-"), range.path("entities").asText(), ByteCount.of(range.path("bytes").asDouble()),
-                    perSecond(range.path("writesPerSecond").asDouble()), perSecond(range.path("readsPerSecond").asDouble()));
+                    range.account(), range.table(), key(range.low()),
+                    key(range.high()), range.state(), range.group(),
+                    Objects.toString(range.node(), "-"), range.entities(), ByteCount.of(range.bytes()),
+                    perSecond(range.writesPerSecond()), perSecond(range.readsPerSecond()));
         }
         return table.toString();
     }

@@ -1,6 +1,7 @@
 package io.lazuli.cli.top;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.top.Scrape.Sample;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,21 +43,21 @@ record Frame(
         Interval interval = new Interval(before.scrapes(), now.scrapes());
         List<Node> nodes = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
-        for (JsonNode node : now.status().path("nodes")) {
-            String id = node.path("id").asText();
-            nodes.add(node(id, node.path("state").asText(), before.scrapes().get(id), now.scrapes().get(id)));
-            node.path("warnings").forEach(warning -> warnings.add(warning.asText()));
+        for (StatusApi.Node node : now.status().nodes()) {
+            String id = node.id();
+            nodes.add(node(id, node.state(), before.scrapes().get(id), now.scrapes().get(id)));
+            node.warnings().forEach(warnings::add);
             if (nodes.getLast().state().equals("up") && !now.scrapes().containsKey(id)) {
                 warnings.add(id + " gives no metrics at a management API that can be reached from here; its figures are missing");
             }
         }
-        now.status().path("problems").forEach(problem -> warnings.add(problem.asText()));
+        now.status().problems().forEach(warnings::add);
         List<Service> services = new ArrayList<>();
         interval.requests(STORAGE, sample -> sample.label("service"))
                 .forEach((name, all) -> services.add(new Service(name, all)));
         services.sort(Comparator.<Service>comparingDouble(service -> -service.requests().perSecond())
                 .thenComparing(Service::name));
-        return new Frame(now.status().path("cloud").asText(), now.status().path("ready").asBoolean(), nodes, services,
+        return new Frame(now.status().cloud(), now.status().ready(), nodes, services,
                 accounts(interval), queues(before, now), roles(now.deployments(), interval), warnings);
     }
 
@@ -104,14 +105,14 @@ record Frame(
                 .sorted(Comparator.<Queue>comparingLong(queue -> -queue.messages()).thenComparing(Queue::name)).toList();
     }
 
-    private static List<Role> roles(JsonNode deployments, Interval interval) {
+    private static List<Role> roles(List<Deployment> deployments, Interval interval) {
         Map<String, Requests> requests =
                 interval.requests(WEB, sample -> sample.label("deployment") + "/" + sample.label("role"));
         List<Role> roles = new ArrayList<>();
-        for (JsonNode deployment : deployments) {
-            for (JsonNode role : deployment.path("roles")) {
-                String name = deployment.path("name").asText() + "/" + role.path("name").asText();
-                roles.add(new Role(name, role.path("kind").asText(), role.path("ready").asInt(), role.path("instances").asInt(),
+        for (Deployment deployment : deployments) {
+            for (Deployment.Role role : deployment.roles()) {
+                String name = deployment.name() + "/" + role.name();
+                roles.add(new Role(name, role.kind(), role.ready(), role.instances(),
                         requests.getOrDefault(name, new Requests(0, 0, 0))));
             }
         }

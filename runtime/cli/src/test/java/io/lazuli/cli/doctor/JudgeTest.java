@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.config.StoreWaits;
 import io.lazuli.kernel.files.DiskProbe.Disk;
@@ -30,7 +31,7 @@ class JudgeTest {
     private final Patient c = new Patient("c");
     private String notServing = "";
     private boolean older;
-    private Facts.Group group = group("a", replica("a", 0), replica("b", 0), replica("c", 0));
+    private StatusApi.Group group = group("a", replica("a", 0), replica("b", 0), replica("c", 0));
     private List<String> problems = List.of();
     private Facts.Chunks chunks = new Facts.Chunks("c", true, "", 10, 0, 0);
     private List<Facts.Certificate> certificates = List.of(certificate(-10, 80));
@@ -309,12 +310,12 @@ class JudgeTest {
         return new Disk("/data", freeBytes, 200 * GIB, GIB, 200, 500, p99Micros, failure);
     }
 
-    private static Facts.Group group(String leader, Facts.Replica... replicas) {
-        return new Facts.Group(0, leader, List.of(replicas));
+    private static StatusApi.Group group(String leader, StatusApi.Replica... replicas) {
+        return new StatusApi.Group(0, leader, 1, 0, List.of(replicas));
     }
 
-    private static Facts.Replica replica(String node, long lagEntries) {
-        return new Facts.Replica(node, node + ":2", true, lagEntries);
+    private static StatusApi.Replica replica(String node, long lagEntries) {
+        return new StatusApi.Replica(node, node + ":2", true, lagEntries);
     }
 
     private static Facts.Certificate certificate(int fromDay, int toDay) {

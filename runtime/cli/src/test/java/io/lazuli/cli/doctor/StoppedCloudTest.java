@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.cli.Main;
 import io.lazuli.cli.StubAdmin;
 import io.lazuli.cli.terminal.Console;
@@ -184,7 +185,7 @@ class StoppedCloudTest {
 
     private void assertFound(String node, String check, String words) throws IOException {
         List<String> problems = new ArrayList<>();
-        for (JsonNode finding : Examination.JSON.readTree(out.toString(UTF_8)).path("findings")) {
+        for (JsonNode finding : new ObjectMapper().readTree(out.toString(UTF_8)).path("findings")) {
             if (finding.path("node").asText().equals(node) && finding.path("check").asText().equals(check)) {
                 problems.add(finding.path("problem").asText());
             }

@@ -3,8 +3,8 @@ package io.lazuli.cli.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.meter.BillingApi;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,8 +16,8 @@ class ReportTest {
             "per":10,"amount":"0.10"}]}]}""";
 
     @Test
-    void anOpenMonthIsMarkedInEveryFormAndATagStaysText() throws IOException {
-        Report report = BillLayout.of(new ObjectMapper().readTree(BILL));
+    void anOpenMonthIsMarkedInEveryFormAndATagStaysText() {
+        Report report = BillLayout.of(ApiJson.read(BILL, BillingApi.Bill.class));
         assertEquals("""
                 Bill 2026-11 (estimate)
                 The month is open. Usage until 2026-11-20 10:00:00 UTC.
@@ -41,9 +41,10 @@ class ReportTest {
     }
 
     @Test
-    void usageIsHandyForPeopleAndExactForPrograms() throws IOException {
-        Report report = UsageLayout.of(new ObjectMapper().readTree("""
-                {"lines":[{"group":"account/a","meter":"storage","quantity":"5798205849601","unit":"byte-seconds"}]}"""), false);
+    void usageIsHandyForPeopleAndExactForPrograms() {
+        Report report = UsageLayout.of(ApiJson.read("""
+                {"lines":[{"group":"account/a","meter":"storage","quantity":"5798205849601","unit":"byte-seconds"}]}""",
+                BillingApi.Usage.class), false);
         assertTrue(report.table().endsWith(" 1.5  GiB-hours"), report.table());
         assertTrue(report.csv().endsWith(",5798205849601,byte-seconds\r\n"));
     }

@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.monitor.StatusApi;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -29,7 +30,7 @@ class FrameTest {
             """;
 
     @Test
-    void ratesAreGainsPerSecondWithTheBusiestFirst() throws IOException {
+    void ratesAreGainsPerSecondWithTheBusiestFirst() {
         Frame frame = Frame.between(reading(100, 0), reading(140, 2));
         assertEquals(20.0, frame.nodes().getFirst().storagePerSecond());
         assertEquals(10, frame.services().getFirst().requests().meanMillis(), 1e-6);
@@ -40,12 +41,12 @@ class FrameTest {
     }
 
     @Test
-    void aNodeThatStartedAgainHasNoNegativeRate() throws IOException {
+    void aNodeThatStartedAgainHasNoNegativeRate() {
         assertEquals(3.0, Frame.between(reading(100, 0), reading(6, 2)).nodes().getFirst().storagePerSecond());
     }
 
     @Test
-    void aSilentNodeIsNotShownAsIdle() throws IOException {
+    void aSilentNodeIsNotShownAsIdle() {
         Frame frame = Frame.between(reading(1, 0), reading(1, 1));
         assertNull(frame.nodes().getLast().storagePerSecond());
         assertTrue(frame.warnings().getFirst().startsWith("node-2 gives no metrics"), frame.warnings().toString());
@@ -64,9 +65,8 @@ class FrameTest {
         }
     }
 
-    private static Reading reading(int count, long second) throws IOException {
-        ObjectMapper json = new ObjectMapper();
-        return new Reading(json.readTree(STATUS), json.readTree(DEPLOYMENTS),
+    private static Reading reading(int count, long second) {
+        return new Reading(ApiJson.read(STATUS, StatusApi.Status.class), List.of(ApiJson.read(DEPLOYMENTS, Deployment[].class)),
                 Map.of("node-1", Scrape.parse(METRICS.formatted(count), second * 1_000_000_000)));
     }
 }

@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.Set;
 
 /** The address of a management API, as people write it. */
-public final class Endpoint {
+public final class AdminUrl {
 
     private static final int DEFAULT_PORT = 10_080;
     private static final int MAX_PORT = 65_535;
 
-    private Endpoint() {}
+    private AdminUrl() {}
 
     /** The base URL. Without a scheme it is HTTP, and then the port is {@value #DEFAULT_PORT} unless another is named. */
     public static String parse(String text) {
