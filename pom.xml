@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.lazuli</groupId>
   <artifactId>lazuli</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Lazuli</name>
   <description>A cloud operating system that you run yourself: roles, and blobs, queues and tables that speak the Azure Storage protocol.</description>
@@ -46,6 +46,8 @@
   </modules>
 
   <properties>
+    <!-- The version of all modules. A release is built with -Drevision=NUMBER. -->
+    <revision>0.1.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
@@ -193,6 +195,19 @@
         <executions><execution>
           <goals><goal>select-jdk-toolchain</goal></goals>
           <configuration><version>[21,)</version></configuration>
+        </execution></executions>
+      </plugin>
+      <!-- Maven 3 would install poms with the variable in their version, which no other build can read. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.7.3</version>
+        <executions><execution>
+          <phase>verify</phase>
+          <goals><goal>flatten</goal></goals>
+          <configuration>
+            <flattenMode>resolveCiFriendliesOnly</flattenMode>
+            <updatePomFile>true</updatePomFile>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+          </configuration>
         </execution></executions>
       </plugin>
     </plugins>

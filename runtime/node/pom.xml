@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.lazuli</groupId>
     <artifactId>lazuli</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lazuli-node</artifactId>
@@ -102,6 +102,11 @@
                 <arg file="${root}/runtime/dist/make-repository"/><arg value="${project.version}"/><arg file="${lazuli.distribution}"/>
                 <env key="MAVEN_JDK" value="${java.home}"/>
               </exec>
+              <exec executable="sh" output="${lazuli.distribution}/build.properties" logError="true" failonerror="true">
+                <arg file="${root}/runtime/dist/describe-build"/><arg value="${project.version}"/>
+              </exec>
+              <!-- The launcher would find the jars of an earlier build with another version. -->
+              <delete><fileset dir="${lazuli.distribution}/lib" includes="lazuli-*.jar" excludes="*-${project.version}.jar"/></delete>
               <touch file="${lazuli.distribution}/built"/>
             </target>
           </configuration>

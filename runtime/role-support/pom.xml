@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.lazuli</groupId>
     <artifactId>lazuli</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lazuli-role-support</artifactId>

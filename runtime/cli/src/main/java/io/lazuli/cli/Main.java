@@ -13,6 +13,7 @@ import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.demo.DemoCommand;
 import io.lazuli.cli.deployment.DeploymentCommands;
 import io.lazuli.cli.deployment.RemoveCommand;
+import io.lazuli.cli.distribution.BuildVersion;
 import io.lazuli.cli.distribution.DistributionCommands;
 import io.lazuli.cli.doctor.DoctorCommands;
 import io.lazuli.cli.entity.EntityCommands;
@@ -56,7 +57,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         description = "Runs and manages a cloud on your own machines.",
         mixinStandardHelpOptions = true,
-        version = "lazuli 0.1")
+        versionProvider = BuildVersion.class)
 public final class Main implements Runnable, GlobalOptions {
 
     /** In the order of {@code --help}. A new part of the command line adds one line. */

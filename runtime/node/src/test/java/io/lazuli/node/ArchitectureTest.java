@@ -1,5 +1,8 @@
 package io.lazuli.node;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatRange;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -52,8 +55,18 @@ class ArchitectureTest {
 
     @Test
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
-        check(importsOnlyOurs("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
-                "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", CLIENT));
+        check(noClasses().that().resideInAPackage("io.lazuli.cli..").should().dependOnClassesThat(resideInAPackage(OURS)
+                .and(not(belongToAnyOf(FormatLevel.class, FormatRange.class)))
+                .and(not(resideInAnyPackage("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
+                        "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", CLIENT)))));
+    }
+
+    @Test
+    void commandsCallTheAdminApiByItsRecords() {
+        String client = "io.lazuli.cli.admin.AdminClient";
+        check(noClasses().that().resideInAPackage("io.lazuli.cli..")
+                .should().callMethod(client, "get", String.class.getName())
+                .orShould().callMethod(client, "post", String.class.getName(), Object.class.getName()));
     }
 
     @Test
