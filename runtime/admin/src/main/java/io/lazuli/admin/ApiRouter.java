@@ -1,5 +1,6 @@
 package io.lazuli.admin;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.admin.access.AdminAccess;
 import io.lazuli.admin.access.SessionRoutes;
 import io.lazuli.admin.live.LiveStreams;
@@ -12,8 +13,10 @@ import io.lazuli.api.Answer;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Endpoint.Transport;
+import io.lazuli.api.Feed;
 import io.lazuli.api.Permission;
 import io.lazuli.api.RouteTable;
+import io.lazuli.api.openapi.OpenApi;
 import io.lazuli.api.server.ServerApi;
 import io.lazuli.console.ConsoleFiles;
 import io.vertx.core.Handler;
@@ -28,6 +31,7 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -50,6 +54,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     private final Router router;
     private final BodyHandler bodies;
     private final List<Endpoint<?, ?>> endpoints = new ArrayList<>();
+    private CompletionStage<Answer<JsonNode>> description;
     private int requests;
 
     ApiRouter(Vertx vertx, AdminSettings settings, ConsoleSetup console, RouteTable services, Parts parts) {
@@ -62,6 +67,8 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         addConsole(new SessionRoutes(access, console.clock()));
         endpoint(ServerApi.LIVE).handler(step(parts.live()::open));
         PackageUploads uploads = new PackageUploads(vertx, settings);
+        List<Feed<?>> feeds = services.sources().stream().<Feed<?>>map(RouteTable.Source::feed).toList();
+        addService(new RouteTable.Route<>(ServerApi.OPENAPI, (request, call) -> describe(vertx, feeds)), uploads, console);
         services.routes().forEach(service -> addService(service, uploads, console));
         addRefusals();
     }
@@ -178,6 +185,15 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     private Route route(String path, Permission permission) {
         Route route = path == null ? router.route() : router.route(path.replace('{', ':').replace("}", ""));
         return route.putMetadata(PERMISSION, permission).handler(guard(request -> access.check(request, permission)));
+    }
+
+    /** Made at its first use and on a worker thread, so that neither a node's start nor other requests wait for it. */
+    private CompletionStage<Answer<JsonNode>> describe(Vertx vertx, List<Feed<?>> feeds) {
+        if (description == null) {
+            description = vertx.executeBlocking(() -> new Answer<>(200, OpenApi.describe(endpoints(), feeds)), false)
+                    .toCompletionStage();
+        }
+        return description;
     }
 
     private void admit(RoutingContext context) {

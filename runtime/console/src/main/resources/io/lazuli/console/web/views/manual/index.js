@@ -3,10 +3,13 @@ import { request } from '../../api.js';
 import { href } from '../../links.js';
 import { button, card, copyButton, emptyState, filterField, h, loadStyles, loaded, pageHeader, plural } from '../../ui/index.js';
 import { find, splitAtMatches } from './find.js';
+import { reference } from './reference.js';
 
 await loadStyles(new URL('manual.css', import.meta.url));
 
 const MAX_RESULTS = 50;
+/** The page that ends with the reference of the API. */
+const API_PAGE = 'management-api';
 const files = new Map();
 
 export const routes = { '/manual': contentsView, '/manual/:name': pageView };
@@ -74,6 +77,7 @@ async function pageView(view) {
   }
   const { title, html } = await file(`pages/${name}`);
   const article = prose(html);
+  if (name === API_PAGE) article.append(...await reference());
   const headings = [...article.querySelectorAll('[data-section]')];
   const neighbour = (page, rel, label) => page && h('a', { class: 'card', href: href(['manual', page.name]), rel },
     h('span', { class: 'muted small' }, label), h('strong', page.title));

@@ -1,0 +1,138 @@
+package io.lazuli.api.openapi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.Empty;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.Endpoint.Transport;
+import io.lazuli.api.ErrorReply;
+import io.lazuli.api.Feed;
+import io.lazuli.api.InBody;
+import io.lazuli.api.InPath;
+import io.lazuli.api.InQuery;
+import io.lazuli.api.Permission;
+import io.lazuli.api.RequestReader;
+import java.lang.reflect.RecordComponent;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes endpoints in OpenAPI 3.1. Pure. */
+public final class OpenApi {
+
+    private static final String JSON = "application/json";
+    private static final String BYTES = "application/octet-stream";
+    private static final String SERVER_AREA = "server";
+    private static final Map<Integer, String> MEANINGS = Map.of(
+            200, "Done", 201, "Created", 202, "Accepted: it is durable and will happen", 503, "Not ready");
+
+    private final Schemas schemas = new Schemas();
+    private final List<Feed<?>> feeds;
+
+    private OpenApi(List<Feed<?>> feeds) {
+        this.feeds = feeds;
+    }
+
+    /**
+     * The document. An operation has {@code x-permission} and {@code x-reveals}, and a stream of events has {@code x-events}.
+     *
+     * @throws IllegalArgumentException if a record has a type that the API cannot carry
+     */
+    public static JsonNode describe(List<Endpoint<?, ?>> endpoints, List<Feed<?>> feeds) {
+        OpenApi api = new OpenApi(feeds);
+        ObjectNode document = ApiJson.object().put("openapi", "3.1.0");
+        document.putObject("info").put("title", "Lazuli management API").put("version", "1")
+                .put("description", "Every edge node answers for the whole cloud. Later versions may add fields to replies.");
+        document.putArray("security").addObject().putArray("token");
+        ObjectNode paths = document.putObject("paths");
+        endpoints.stream().sorted(Comparator.<Endpoint<?, ?>, String>comparing(Endpoint::path).thenComparing(Endpoint::method))
+                .forEach(endpoint -> paths.withObjectProperty(endpoint.path())
+                        .set(endpoint.method().toLowerCase(Locale.ROOT), api.operation(endpoint)));
+        ObjectNode components = document.putObject("components");
+        components.putObject("securitySchemes").putObject("token").put("type", "http").put("scheme", "bearer")
+                .put("description", "The value of lazuli.admin.token. A cloud without one answers only its own machine.");
+        components.putObject("responses").putObject("error").put("description", "An error")
+                .putObject("content").putObject(JSON).set("schema", api.schemas.of(ErrorReply.class));
+        components.set("schemas", api.schemas.named());
+        return document;
+    }
+
+    private ObjectNode operation(Endpoint<?, ?> endpoint) {
+        ObjectNode operation = ApiJson.object().put("operationId", id(endpoint)).put("summary", endpoint.summary())
+                .put("x-permission", ApiJson.word(endpoint.permission())).put("x-reveals", ApiJson.word(endpoint.reveals()));
+        operation.putArray("tags").add(area(endpoint));
+        if (endpoint.permission() == Permission.NONE) {
+            operation.putArray("security");
+        }
+        addRequest(operation, endpoint.path(), endpoint.request());
+        if (endpoint.transport() == Transport.UPLOAD || endpoint.transport() == Transport.STREAM) {
+            operation.putObject("requestBody").putObject("content")
+                    .putObject(endpoint.transport() == Transport.UPLOAD ? "application/java-archive" : BYTES);
+        }
+        ObjectNode responses = operation.putObject("responses");
+        endpoint.statuses().stream().sorted().forEach(status -> responses.set(status.toString(), response(endpoint, status)));
+        if (endpoint.transport() == Transport.OPAQUE) {
+            responses.putObject("default").put("description", "Another answer, or an error in the form of what is served here");
+        } else {
+            responses.putObject("default").put("$ref", "#/components/responses/error");
+        }
+        return operation;
+    }
+
+    private void addRequest(ObjectNode operation, String path, Class<?> request) {
+        for (RecordComponent part : request.getRecordComponents()) {
+            if (part.getAnnotation(InPath.class) instanceof InPath place && path.contains("{" + part.getName() + "}")) {
+                addParameter(operation, part.getName(), "path", place.value()).put("required", true)
+                        .set("schema", schemas.ofParameter(part));
+            } else if (part.isAnnotationPresent(InQuery.class) && part.getType().isRecord()) {
+                addRequest(operation, path, part.getType());
+            } else if (part.getAnnotation(InQuery.class) instanceof InQuery query) {
+                addParameter(operation, RequestReader.queryName(part), "query", query.value())
+                        .set("schema", schemas.ofParameter(part));
+            } else if (part.getAnnotation(InBody.class) instanceof InBody body) {
+                described(operation.putObject("requestBody"), body.value()).put("required", !body.optional())
+                        .putObject("content").putObject(JSON)
+                        .set("schema", part.getType() == byte[].class ? ApiJson.object() : schemas.of(part.getType()));
+            }
+        }
+    }
+
+    private static ObjectNode addParameter(ObjectNode operation, String name, String place, String description) {
+        return described(operation.withArrayProperty("parameters").addObject().put("name", name).put("in", place), description);
+    }
+
+    private static ObjectNode described(ObjectNode object, String description) {
+        return description.isEmpty() ? object : object.put("description", description);
+    }
+
+    private ObjectNode response(Endpoint<?, ?> endpoint, int status) {
+        ObjectNode response = ApiJson.object().put("description", MEANINGS.getOrDefault(status, "Answered"));
+        if (endpoint.transport() == Transport.EVENTS) {
+            ObjectNode events = response.putObject("content").putObject("text/event-stream").putObject("x-events");
+            feeds.forEach(feed -> events.set(feed.name(), schemas.of(feed.event())));
+        } else if (endpoint.reply() == byte[].class) {
+            response.putObject("content").putObject(endpoint.transport() == Transport.OPAQUE ? "*/*" : BYTES);
+        } else if (!endpoint.method().equals("HEAD")) {
+            response.putObject("content").putObject(JSON).set("schema", schemas.of(endpoint.reply()));
+        }
+        return response;
+    }
+
+    /** Such as {@code getDeploymentsByNameJobs}. */
+    private static String id(Endpoint<?, ?> endpoint) {
+        String path = endpoint.path().startsWith(Endpoint.BASE) ? endpoint.atRoot().path() : "/root" + endpoint.path();
+        return Stream.of(path.replace("{", "by/").split("[^A-Za-z0-9]+")).filter(word -> !word.isEmpty())
+                .map(word -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
+                .collect(Collectors.joining("", endpoint.method().toLowerCase(Locale.ROOT), ""));
+    }
+
+    /** The service whose package has its records. */
+    private static String area(Endpoint<?, ?> endpoint) {
+        return Stream.of(endpoint.reply(), endpoint.request()).filter(type -> type.isRecord() && type != Empty.class)
+                .findFirst().map(Schemas::area).orElse(SERVER_AREA);
+    }
+}
