@@ -1,4 +1,4 @@
-package io.lazuli.node.api;
+package io.lazuli.testing.api;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.cluster.CloudView;
@@ -8,7 +8,7 @@ import io.lazuli.cluster.CloudView.Readiness;
 import io.lazuli.cluster.NodeOperations;
 import io.lazuli.monitor.diagnosis.DiagnosisOperations;
 import io.lazuli.monitor.events.EventLog;
-import io.lazuli.node.api.Script.Reply;
+import io.lazuli.testing.api.Script.Reply;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.lazuli.node.api;
+package io.lazuli.testing.api;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;

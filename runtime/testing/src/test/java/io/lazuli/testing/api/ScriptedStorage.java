@@ -1,4 +1,4 @@
-package io.lazuli.node.api;
+package io.lazuli.testing.api;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.backup.BackupException;
@@ -7,7 +7,6 @@ import io.lazuli.api.backup.RestoreTarget;
 import io.lazuli.backup.remote.TransferServer;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
-import io.lazuli.node.api.Script.Reply;
 import io.lazuli.storage.service.manage.AccountOperations;
 import io.lazuli.storage.service.manage.AccountOperations.AccountChange;
 import io.lazuli.storage.service.manage.AccountOperations.AccountInfo;
@@ -17,6 +16,7 @@ import io.lazuli.storage.service.manage.PartitionView;
 import io.lazuli.storage.service.manage.PartitionView.RangeStatus;
 import io.lazuli.storage.service.manage.QueueOperations;
 import io.lazuli.storage.service.manage.QueueOperations.QueueMessage;
+import io.lazuli.testing.api.Script.Reply;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.lazuli.node.api;
+package io.lazuli.testing.api;
 
 import io.lazuli.entity.EntityOperations;
 import io.lazuli.fabric.api.FabricErrorCode;
@@ -31,9 +31,9 @@ import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.kernel.files.FileDigest;
-import io.lazuli.node.api.Script.Reply;
 import io.lazuli.role.EntityException;
 import io.lazuli.support.link.Reply.Result;
+import io.lazuli.testing.api.Script.Reply;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Iterator;

@@ -1,4 +1,4 @@
-package io.lazuli.node.api;
+package io.lazuli.testing.api;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.meter.HourlyUsage;

@@ -1,4 +1,4 @@
-package io.lazuli.node.api;
+package io.lazuli.testing.api;
 
 import com.sun.net.httpserver.HttpServer;
 import io.lazuli.admin.AdminApi;

@@ -1,4 +1,4 @@
-package io.lazuli.node.api;
+package io.lazuli.testing.api;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
