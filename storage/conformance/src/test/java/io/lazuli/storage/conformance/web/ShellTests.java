@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.AriaRole;
 import com.sun.net.httpserver.HttpServer;
@@ -123,6 +124,16 @@ abstract class ShellTests extends ConsoleTests {
         assertThat(page.locator(".manual-results mark").first()).hasText(Pattern.compile("[Pp]oison|[Qq]ueue"));
         page.locator(".manual-results a[href*='section=']").first().click();
         assertThat(page.locator(".prose :is(h2, h3):focus")).isInViewport();
+    }
+
+    @Test
+    void theManualShowsTheReferenceOfTheNodesApi() {
+        open("/manual/management-api?section=api-fabric");
+        assertThat(page.locator(".prose h3:focus")).hasText("Fabric");
+        Locator scale = page.locator(".api-operations details", new Page.LocatorOptions().setHasText("/{name}/scale"));
+        scale.locator("summary").click();
+        assertThat(scale.locator(".badge")).hasText("needs operate");
+        assertThat(scale.locator("pre").last()).containsText("urls?: [string]");
     }
 
     @Test
