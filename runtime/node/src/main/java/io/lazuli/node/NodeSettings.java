@@ -55,7 +55,7 @@ record NodeSettings(
     static NodeSettings of(Config config) {
         SettingsReader reader = new SettingsReader(config);
         String cloudName = reader.string("lazuli.cloud.name");
-        if (!NodeDirectory.CLOUD_NAME.matcher(cloudName).matches()) {
+        if (!cloudName.matches(NodeDirectory.CLOUD_NAME)) {
             throw new SettingsException("lazuli.cloud.name", "must have 1 to 63 characters: a-z, 0-9 and hyphens, none at its start or end");
         }
         boolean development = reader.oneOf("lazuli.mode", "development", "production").equals("development");

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +40,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeDirectory implements AutoCloseable {
 
-    public static final Pattern CLOUD_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+    /** A regular expression. As a constant it can be read before the log has a place, since it initializes no class. */
+    public static final String CLOUD_NAME = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeDirectory.class);
     private static final int ID_DIGITS = 8;
@@ -122,7 +122,7 @@ public final class NodeDirectory implements AutoCloseable {
         Path file = root.resolve(DataDirectory.CLOUD_NAME_FILE);
         MirroredFile kept = SmallFiles.read(file);
         String required = kept.text().orElse(name);
-        if (!CLOUD_NAME.matcher(required).matches()) {
+        if (!required.matches(CLOUD_NAME)) {
             throw new NodeStartException(file + " is damaged: write the name that 'lazuli recover' gave the cloud into it");
         }
         if (!required.equals(name)) {
