@@ -122,7 +122,7 @@ class LeaderLossIT {
                 + ";TableEndpoint=" + node.at("/endpoints/table").asText() + "/" + LazuliCloud.ACCOUNT + ";";
     }
 
-    private static BitSet stored(QueueClient queue, TableClient table) {
+    static BitSet stored(QueueClient queue, TableClient table) {
         BitSet found = new BitSet();
         List<QueueMessageItem> messages;
         do {
