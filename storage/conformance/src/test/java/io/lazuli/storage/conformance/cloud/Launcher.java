@@ -55,7 +55,8 @@ public final class Launcher {
      * themselves.
      */
     public static String nodeOptions(int nodes) {
-        return "-XX:TieredStopAtLevel=1 -Dlazuli.host.role-host.jvm-options.0=-XX:TieredStopAtLevel=1"
+        return "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=2"
+                + " -Dlazuli.host.role-host.jvm-options.0=-XX:TieredStopAtLevel=1"
                 + (nodes > FEW_NODES || LongForm.isOn() ? "" : " -Dlazuli.cluster.acceptable-pause=3s");
     }
 

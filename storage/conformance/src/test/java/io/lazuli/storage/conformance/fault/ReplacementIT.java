@@ -119,7 +119,8 @@ class ReplacementIT {
                 balanced("blob", "put", (url, number) ->
                         new Call(HttpMethod.PUT, url + PATH + "/" + number + SIGNATURE, blockBlob, BLOB, answer -> {})),
                 balanced("gateway", "handler", (url, number) -> Call.post(url, Map.of("Host", "echo.test"), "text")),
-                balanced("gateway", "program", (url, number) -> Call.post(url, Map.of("Host", "program-echo.localhost"), "text")));
+                balanced("gateway", "program", (url, number) ->
+                        Call.post(url, Map.of("Host", "program-echo.localhost"), "text")));
     }
 
     /** @param calls gets the URL of the service at the chosen node, and the number of the request */
