@@ -5,10 +5,10 @@ import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.SigningKey;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -27,7 +27,6 @@ import picocli.CommandLine.Option;
 @Command(name = "table-benchmark", mixinStandardHelpOptions = true, sortOptions = false)
 public final class TableBenchmark implements Runnable {
 
-    private static final int SAMPLES = 1 << 20;
     private static final int BATCH = 100;
     private static final int QUERY_ROWS = 1000;
     private static final int QUERY_PARTITIONS = 8;
@@ -86,31 +85,30 @@ public final class TableBenchmark implements Runnable {
         }
     }
 
-    /** Makes the requests of one client. */
-    private interface Requests {
-        byte[] next(HttpConnection connection, String path);
-    }
-
     private void measure(String workload) throws IOException, InterruptedException {
         String table = "Bench" + UUID.randomUUID().toString().replace("-", "");
         setUp("POST", "/Tables", "{\"TableName\":\"" + table + "\"}", 201);
         try {
-            Requests requests = requests(workload, table);
+            ClosedLoop.Requests requests = requests(workload, table);
             int entities = switch (workload) {
                 case "batch" -> BATCH;
                 case "query" -> QUERY_ROWS;
                 default -> 1;
             };
-            run(requests, concurrencies.getLast(), warmUpSeconds);
+            ClosedLoop.run(requests, endpoints, concurrencies.getLast(), Duration.ofSeconds(warmUpSeconds));
             for (int concurrency : concurrencies) {
-                System.out.printf("%-9s %s%n", workload, run(requests, concurrency, seconds).line(concurrency, entities));
+                ClosedLoop.Result result = ClosedLoop.run(requests, endpoints, concurrency, Duration.ofSeconds(seconds));
+                System.out.printf(
+                        "%-9s concurrency=%-3d ops/s=%,.0f entities/s=%,.0f p50=%.2f ms p99=%.2f ms errors=%d client_cores=%.2f%n",
+                        workload, concurrency, result.perSecond(), result.perSecond() * entities, result.p50Millis(),
+                        result.p99Millis(), result.failures(), result.clientCores());
             }
         } finally {
             setUp("DELETE", "/Tables('" + table + "')", "", 204);
         }
     }
 
-    private Requests requests(String workload, String table) throws IOException, InterruptedException {
+    private ClosedLoop.Requests requests(String workload, String table) throws IOException, InterruptedException {
         String prefix = "row-" + Long.toHexString(System.nanoTime()) + "-";
         return switch (workload) {
             case "insert" -> (connection, path) -> connection.request("POST", path + "/" + table + "?" + sas,
@@ -148,7 +146,7 @@ public final class TableBenchmark implements Runnable {
     }
 
     /** Some 1 KiB in 12 properties. */
-    private static String entity(String partitionKey, String rowKey) {
+    static String entity(String partitionKey, String rowKey) {
         return "{\"PartitionKey\":\"" + partitionKey + "\",\"RowKey\":\"" + rowKey + "\",\"Customer\":\"" + TEXT.substring(0, 120) + "\",\"Address\":\"" + TEXT.substring(0, 140)
                 + "\",\"Product\":\"" + TEXT.substring(0, 110) + "\",\"Notes\":\"" + TEXT + "\",\"Tags\":\"" + TEXT.substring(0, 100)
                 + "\",\"Quantity\":42,\"Total\":1234.5,\"Paid\":true,\"Ticks@odata.type\":\"Edm.Int64\",\"Ticks\":\"638000000000000000\","
@@ -194,49 +192,6 @@ public final class TableBenchmark implements Runnable {
                 count, BATCH, LOADERS, count / ((System.nanoTime() - start) / 1e9), failures.get());
     }
 
-    private Recorder run(Requests requests, int concurrency, int forSeconds) throws InterruptedException {
-        Recorder recorder = new Recorder();
-        long start = System.nanoTime();
-        long deadline = start + forSeconds * 1_000_000_000L;
-        List<Thread> clients = new ArrayList<>();
-        long cpuStart = cpuNanos();
-        for (int i = 0; i < concurrency; i++) {
-            URI endpoint = endpoints.get(i % endpoints.size());
-            clients.add(Thread.ofPlatform().start(() -> drive(requests, endpoint, deadline, recorder)));
-        }
-        for (Thread client : clients) {
-            client.join();
-        }
-        recorder.elapsedSeconds = (System.nanoTime() - start) / 1e9;
-        recorder.clientCores = (cpuNanos() - cpuStart) / 1e9 / recorder.elapsedSeconds;
-        return recorder;
-    }
-
-    private static void drive(Requests requests, URI endpoint, long deadlineNanos, Recorder recorder) {
-        try (HttpConnection connection = new HttpConnection(endpoint)) {
-            while (System.nanoTime() < deadlineNanos) {
-                byte[] request = requests.next(connection, endpoint.getPath());
-                long start = System.nanoTime();
-                try {
-                    int status = connection.exchange(request);
-                    if (status / 100 == 2) {
-                        recorder.done(System.nanoTime() - start);
-                    } else {
-                        recorder.failed("status " + status);
-                    }
-                } catch (IOException e) {
-                    recorder.failed(e.toString());
-                }
-            }
-        } catch (IOException e) {
-            recorder.failed(e.toString());
-        }
-    }
-
-    private static long cpuNanos() {
-        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
-    }
-
     private void setUp(String method, String path, String body, int expected) throws IOException {
         URI endpoint = endpoints.getFirst();
         try (HttpConnection connection = new HttpConnection(endpoint)) {
@@ -244,35 +199,6 @@ public final class TableBenchmark implements Runnable {
             if (status != expected) {
                 throw new IOException(method + " " + path + " answered " + status);
             }
-        }
-    }
-
-    private static final class Recorder {
-
-        private final AtomicLong count = new AtomicLong();
-        private final AtomicLong failures = new AtomicLong();
-        private final long[] nanos = new long[SAMPLES];
-        private double elapsedSeconds;
-        private double clientCores;
-
-        void done(long durationNanos) {
-            nanos[(int) (count.getAndIncrement() % SAMPLES)] = durationNanos;
-        }
-
-        void failed(String failure) {
-            if (failures.getAndIncrement() == 0) {
-                System.err.println("first failure: " + failure);
-            }
-        }
-
-        String line(int concurrency, int entitiesPerOperation) {
-            int samples = (int) Math.min(count.get(), SAMPLES);
-            long[] sorted = Arrays.copyOf(nanos, samples);
-            Arrays.sort(sorted);
-            double rate = count.get() / elapsedSeconds;
-            return String.format("concurrency=%-3d ops/s=%,.0f entities/s=%,.0f p50=%.2f ms p99=%.2f ms errors=%d client_cores=%.2f",
-                    concurrency, rate, rate * entitiesPerOperation, samples == 0 ? 0 : sorted[samples / 2] / 1e6,
-                    samples == 0 ? 0 : sorted[samples * 99 / 100] / 1e6, failures.get(), clientCores);
         }
     }
 }

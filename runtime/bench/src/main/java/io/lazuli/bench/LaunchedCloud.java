@@ -1,0 +1,95 @@
+package io.lazuli.bench;
+
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.security.ConfiguredAccounts;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/** A cloud on this machine that a distribution's own launcher starts, with the JVM options that it ships and on this JDK. */
+final class LaunchedCloud {
+
+    private static final int FIRST_PORT = 10_000;
+    private static final int PORTS_PER_NODE = 100;
+    private static final long COMMAND_TIMEOUT_MINUTES = 5;
+
+    private final Path distribution;
+    private final Path data;
+    private final int nodes;
+    private final int portOffset;
+    private boolean ended;
+
+    /** @param data does not exist yet, but its parent does */
+    LaunchedCloud(Path distribution, Path data, int nodes, int portOffset) {
+        this.distribution = distribution;
+        this.data = data;
+        this.nodes = nodes;
+        this.portOffset = portOffset;
+    }
+
+    /** The first offset whose ports this cloud leaves free. */
+    int nextPortOffset() {
+        return portOffset + nodes * PORTS_PER_NODE;
+    }
+
+    /** Starts a new, empty cloud, and returns how long {@code lazuli up} took. */
+    synchronized Duration up() throws IOException, InterruptedException {
+        if (ended) {
+            throw new InterruptedException("the benchmark ends");
+        }
+        long startNanos = System.nanoTime();
+        lazuli("up", "--nodes=" + nodes, "--port-offset=" + portOffset);
+        return Duration.ofNanos(System.nanoTime() - startNanos);
+    }
+
+    /** Stops the cloud and deletes its data, if it has any. */
+    synchronized void remove() throws IOException, InterruptedException {
+        if (Files.exists(data.resolve("node-1"))) {
+            lazuli("down");
+            DurableFiles.deleteTree(data);
+        }
+    }
+
+    /** Waits for a start that is under way, removes the cloud, and refuses further starts. Any thread. */
+    synchronized void end() throws IOException, InterruptedException {
+        ended = true;
+        remove();
+    }
+
+    /** One for each node, with the account as its path. */
+    List<URI> endpoints(Workload.Service service) {
+        return IntStream.range(0, nodes).map(node -> FIRST_PORT + portOffset + node * PORTS_PER_NODE + service.ordinal())
+                .mapToObj(port -> URI.create("http://127.0.0.1:" + port + "/" + ConfiguredAccounts.DEVELOPMENT_ACCOUNT)).toList();
+    }
+
+    /** The CPU time that all nodes have used since they started. */
+    long cpuNanos() throws IOException {
+        long sum = 0;
+        for (int node = 1; node <= nodes; node++) {
+            String pid = Files.readString(data.resolve("node-" + node + "/node.pid")).strip().split("\\s")[0];
+            sum += ClosedLoop.cpuNanos(ProcessHandle.of(Long.parseLong(pid)).orElseThrow());
+        }
+        return sum;
+    }
+
+    private void lazuli(String... arguments) throws IOException, InterruptedException {
+        List<String> line = new ArrayList<>(List.of(distribution.resolve("bin/lazuli").toString()));
+        line.addAll(List.of(arguments));
+        line.add("--data=" + data);
+        Path log = data.resolveSibling(data.getFileName() + ".log");
+        ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(log.toFile());
+        builder.environment().keySet().removeAll(List.of("LAZULI_NODE_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+        builder.environment().put("LAZULI_JAVA_HOME", System.getProperty("java.home"));
+        Process process = builder.start();
+        if (!process.waitFor(COMMAND_TIMEOUT_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
+            process.destroy();
+            throw new IOException(String.join(" ", line) + " failed:\n" + Files.readString(log));
+        }
+    }
+}
