@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
 import javax.tools.Diagnostic;
@@ -27,6 +28,9 @@ import javax.tools.ToolProvider;
 
 /** Builds role packages for tests from Java source, compiled in memory against the test's own class path. */
 public final class RoleJarBuilder {
+
+    /** Classes by their sources. Many tests share a source, and each compilation takes a part of a second. */
+    private static final Map<Map<String, String>, Map<String, byte[]>> COMPILED = new ConcurrentHashMap<>();
 
     private final Map<String, byte[]> entries = new LinkedHashMap<>();
     private final Map<String, String> sources = new LinkedHashMap<>();
@@ -57,7 +61,10 @@ public final class RoleJarBuilder {
     public byte[] bytes() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Map<String, byte[]> all = new LinkedHashMap<>(entries);
-        all.putAll(compile(sources));
+        if (!COMPILED.containsKey(sources)) {
+            COMPILED.put(Map.copyOf(sources), compile(sources));
+        }
+        all.putAll(COMPILED.get(sources));
         try (JarOutputStream out = new JarOutputStream(bytes)) {
             for (Map.Entry<String, byte[]> entry : all.entrySet()) {
                 out.putNextEntry(new ZipEntry(entry.getKey()));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -164,6 +165,7 @@ class RolePackageTest {
         Path bomb = jar();
         byte[] zeros = new byte[1 << 20];
         try (OutputStream file = Files.newOutputStream(bomb); ZipOutputStream out = new ZipOutputStream(file)) {
+            out.setLevel(Deflater.BEST_SPEED);
             out.putNextEntry(new ZipEntry("zeros"));
             for (long written = 0; written <= PackageLimits.MAX_UNPACKED_BYTES; written += zeros.length) {
                 out.write(zeros);
