@@ -138,7 +138,7 @@ public record NodeConf(
     static void write(Path directory, String id, Map<String, Integer> ports, int nodes) {
         StringBuilder text = new StringBuilder("""
                 # Written by 'lazuli up' when it added this node; edit it freely, it is never overwritten.
-                # Every key and its default: the reference.conf of each module, or runtime/docs/configuration.md.
+                # Every key and its default: runtime/docs/settings.md.
                 lazuli {
                   mode = development
                   node {

@@ -6,10 +6,11 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Stands in for a node process: holds its ports, says that it is ready, writes its arguments to {@code arguments}. If there
- * is a file {@code refuse} beside its directory, it complains and ends.
+ * is a file {@code refuse} beside its directory, it complains and ends. It needs only the JDK, so it starts fast.
  */
 public final class FakeNode {
 
@@ -23,9 +24,9 @@ public final class FakeNode {
             System.err.println("lazuli.mode must be one of development, production");
             System.exit(1);
         }
-        NodeConf conf = NodeConf.read(directory);
-        ServerSocket cluster = new ServerSocket(conf.ports().get("cluster"));
-        HttpServer admin = HttpServer.create(new InetSocketAddress(conf.host(), conf.ports().get("admin")), 5);
+        String conf = Files.readString(directory.resolve("node.conf"));
+        ServerSocket cluster = new ServerSocket(port(conf, "cluster"));
+        HttpServer admin = HttpServer.create(new InetSocketAddress("127.0.0.1", port(conf, "admin")), 5);
         admin.createContext("/api/v1/ready", exchange -> {
             byte[] body = "{\"ready\":true}".getBytes();
             exchange.sendResponseHeaders(200, body.length);
@@ -34,5 +35,10 @@ public final class FakeNode {
         });
         admin.start();
         cluster.accept();
+    }
+
+    private static int port(String conf, String name) {
+        return Pattern.compile("(?m)^ *" + name + " = (\\d+)$").matcher(conf).results()
+                .map(found -> Integer.valueOf(found.group(1))).findFirst().orElseThrow();
     }
 }

@@ -284,8 +284,8 @@ class LocalCloudTest {
 
     private static List<String> fakeNode() {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return List.of(java, "-XX:TieredStopAtLevel=1", "-Xmx32m", "-cp", System.getProperty("java.class.path"),
-                FakeNode.class.getName());
+        String classes = Path.of("target/test-classes").toAbsolutePath().toString();
+        return List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx32m", "-cp", classes, FakeNode.class.getName());
     }
 
     private CloudStopper stopper() {
