@@ -18,11 +18,14 @@ import org.slf4j.LoggerFactory;
 /** The one place where replies and failures become HTTP. What is the node's own fault is logged and answered without detail. */
 record Answers(RouteTable routes) {
 
+    static final long NO_TIMEOUT = Long.MAX_VALUE;
+
     private static final Logger LOG = LoggerFactory.getLogger(Answers.class);
 
     /** Answers on the request's own event loop, whatever thread the result comes from. */
     <R> void send(RoutingContext context, CompletionStage<Answer<R>> result, long timeoutMillis) {
-        CompletionStage<Answer<R>> bounded = result.toCompletableFuture().copy().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS);
+        CompletionStage<Answer<R>> bounded = timeoutMillis == NO_TIMEOUT ? result
+                : result.toCompletableFuture().copy().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS);
         Future.fromCompletionStage(bounded, context.vertx().getOrCreateContext())
                 .andThen(done -> {
                     if (done.succeeded()) {

@@ -123,7 +123,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
             // Once for the package to arrive, and once to use it.
             case UPLOAD -> 2 * settings.uploadTimeoutMillis();
             // The stream limits its silence, and lasts as long as it moves.
-            case STREAM -> Long.MAX_VALUE;
+            case STREAM -> Answers.NO_TIMEOUT;
             case EVENTS, OPAQUE -> throw new IllegalArgumentException("only the server itself can serve " + endpoint);
         };
         Route route = endpoint(endpoint);

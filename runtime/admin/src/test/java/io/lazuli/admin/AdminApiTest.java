@@ -60,6 +60,19 @@ class AdminApiTest extends AdminTest {
     }
 
     @Test
+    void aReplyThatCannotBeWrittenIsAnsweredAsABug() throws Exception {
+        assertError(500, "InternalError", call("GET", "/unwritable"));
+    }
+
+    @Test
+    void aStreamIsBoundNeitherByTheSizeNorByTheTimeOfOtherRequests() throws Exception {
+        get(api.stop());
+        api = start(settings(Optional.empty(), 1));
+        String body = "0123456789".repeat(MAX_BODY * 3);
+        assertEquals(body, send("PUT", "/stream", BodyPublishers.ofString(body)).body());
+    }
+
+    @Test
     void aBugIsAnsweredWithoutDetails() throws Exception {
         cloud.failure = new IllegalStateException("secret detail");
         HttpResponse<String> response = send("GET", "/accounts", BodyPublishers.noBody());

@@ -43,7 +43,7 @@ abstract class AdminTest {
     private static Vertx vertx;
 
     @TempDir
-    public Path uploads;
+    Path uploads;
 
     final FakeCloud cloud = new FakeCloud();
     AdminApi api;

@@ -7,8 +7,12 @@ import io.lazuli.api.Feed;
 import io.lazuli.api.InPath;
 import io.lazuli.api.Permission;
 import io.lazuli.api.RouteTable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +23,8 @@ final class FakeCloud {
     record Thing(@InPath String name) {}
 
     record Said(String call) {}
+
+    record Unwritable(Object value) {}
 
     final List<String> calls = new CopyOnWriteArrayList<>();
     volatile CompletionStage<?> block;
@@ -38,9 +44,23 @@ final class FakeCloud {
                     uploaded = file;
                     return answer("deploy " + request.name() + " " + file.toFile().length() + " bytes");
                 }));
+        routes.serve(Endpoint.get("/unwritable", Permission.READ, Empty.class, Unwritable.class, "No JSON"),
+                request -> CompletableFuture.completedStage(new Unwritable(Optional.empty())));
+        routes.serve(Endpoint.put("/stream", Permission.OWN, Empty.class, byte[].class, "Echo").by(Endpoint.Transport.STREAM),
+                (request, call) -> echo(call.stream()));
         routes.publish(new Feed<>("status", Said.class, true), () -> answer("status"));
         routes.explain(UnsupportedOperationException.class, refused -> new ApiException(409, "Refused", refused.getMessage()));
         return routes;
+    }
+
+    private static CompletionStage<byte[]> echo(InputStream body) {
+        return CompletableFuture.supplyAsync(() -> {
+            try {
+                return body.readAllBytes();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }, Thread::startVirtualThread);
     }
 
     private CompletionStage<Said> answer(String call) {

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 
-/** The JSON form of records, in documents and in the management API. Decimals are strings, so that no reader rounds them. */
+/** The JSON form of records, in documents and webhooks. Decimals are strings, so that no reader rounds them. */
 public final class MeterJson {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .withConfigOverride(BigDecimal.class, type -> type.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING)))

@@ -86,10 +86,13 @@ public final class RequestStream extends InputStream {
         }
     }
 
-    /** Drops the rest of the body, so that the client gets to read its answer. */
+    /** Drops the rest of the body, so that the client gets to read its answer. A reader then fails, and sees no early end. */
     @Override
     public void close() {
-        onLoop(() -> request.handler(null).resume());
+        onLoop(() -> {
+            events.add(new Broken(new IOException("the rest of the body is dropped")));
+            request.handler(null).resume();
+        });
     }
 
     private void onLoop(Runnable action) {

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * A view of {@link Charges}. The names are the management API.
+ * A view of {@link Charges}.
  *
  * @param by the key of the tag whose values name the groups; null if owners do
  * @param forecast null if the month has ended

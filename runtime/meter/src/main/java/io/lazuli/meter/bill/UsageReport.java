@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The answer to a {@link UsageQuery}. The names are the management API.
+ * The answer to a {@link UsageQuery}.
  *
  * @param by the key of the tag whose values name the groups; null if owners do
  */

@@ -8,7 +8,7 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /**
- * A budget in the open month. The names are the management API and the body of a webhook.
+ * A budget in the open month. The names are the body of a webhook.
  *
  * @param reachedPercent the highest of {@code warnAt} that is reached, or 0
  * @param stopping whether it keeps its deployments stopped now
