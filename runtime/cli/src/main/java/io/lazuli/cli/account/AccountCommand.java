@@ -30,10 +30,8 @@ import picocli.CommandLine.Spec;
         description = "Manages storage accounts: their keys, settings, quotas and lifecycle rules.",
         subcommands = {
             AccountCommand.Create.class, AccountCommand.ListAccounts.class, AccountCommand.Keys.class,
-                    AccountCommand.RollKey.class,
-            AccountCommand.Delete.class, AccountCommand.Set.class, AccountCommand.Lifecycle.class,
-            AccountCommand.ShowConnectionString.class,
-            QuotaCommand.class
+            AccountCommand.RollKey.class, AccountCommand.Delete.class, AccountCommand.Set.class, AccountCommand.Lifecycle.class,
+            AccountCommand.ShowConnectionString.class, QuotaCommand.class
         })
 public final class AccountCommand implements Runnable {
 
@@ -288,9 +286,8 @@ public final class AccountCommand implements Runnable {
                     return candidate.endpoints();
                 }
             }
-            throw new CliException((node == null ? "no node with the role 'edge' is up" : "there is no node '" + node
-                    + "' with the role 'edge'")
-                    + "; 'lazuli status' shows the nodes");
+            throw new CliException((node == null ? "no node with the role 'edge' is up"
+                    : "there is no node '" + node + "' with the role 'edge'") + "; 'lazuli status' shows the nodes");
         }
     }
 }

@@ -95,7 +95,7 @@ public final class JobClient {
         for (Run run : Reply.values(listAll().runs())) {
             RunAddress address = RunAddress.of(run);
             Predicate<Run> there = any -> address.covers(RunAddress.of(any)) && !any.hasEnded() && node.equals(any.node());
-            while (there.test(run) 
+            while (there.test(run)
                     && Reply.values(listExisting(List.of(address.deployment())).runs()).stream().anyMatch(there)) {
                 if (System.nanoTime() - deadlineNanos > 0) {
                     throw new CliException(node + " still has the run " + address + ", which cannot move; wait for it, or end it "

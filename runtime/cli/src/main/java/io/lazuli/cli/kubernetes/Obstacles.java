@@ -49,13 +49,11 @@ final class Obstacles {
     /** A living replica whose node has no name yet may be this pod's. */
     private static boolean takesPart(String pod, StatusApi.Status status) {
         return isUp(pod, status) || status.groups().stream().flatMap(group -> group.replicas().stream())
-                .anyMatch(replica -> replica.alive()
-                        && List.of(pod, "").contains(replica.node()));
+                .anyMatch(replica -> replica.alive() && List.of(pod, "").contains(replica.node()));
     }
 
     private static boolean isUp(String pod, StatusApi.Status status) {
-        return status.nodes().stream()
-                .anyMatch(node -> node.id().equals(pod) && node.state().equals("up"));
+        return status.nodes().stream().anyMatch(node -> node.id().equals(pod) && node.state().equals("up"));
     }
 
     /** @param pod null if no pod is left out */
@@ -69,7 +67,7 @@ final class Obstacles {
                     .forEach(replica -> obstacles.add("the replica of group " + group.group() + " at "
                             + replica.address() + " has not caught up"));
         }
-        status.problems().forEach(obstacles::add);
+        obstacles.addAll(status.problems());
         if (obstacles.isEmpty() && !status.ready()) {
             obstacles.add("the cloud is not ready");
         }

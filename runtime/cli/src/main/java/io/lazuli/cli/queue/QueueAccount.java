@@ -24,9 +24,9 @@ final class QueueAccount {
     }
 
     List<Reply<QueueApi.Queue>> queues(AdminClient admin) {
-        return admin.pages(at(QueueApi.LIST), marker -> new QueueApi.ListQueues(account, null, marker),
-                QueueApi.Queues::nextMarker)
-                .stream().flatMap(page -> page.elements(QueueApi.Queues::queues, "queues").stream()).toList();
+        List<Reply<QueueApi.Queues>> pages = admin.pages(
+                at(QueueApi.LIST), marker -> new QueueApi.ListQueues(account, null, marker), QueueApi.Queues::nextMarker);
+        return pages.stream().flatMap(page -> page.elements(QueueApi.Queues::queues, "queues").stream()).toList();
     }
 
     Reply<QueueApi.Messages> peek(AdminClient admin, String queue, int count) {

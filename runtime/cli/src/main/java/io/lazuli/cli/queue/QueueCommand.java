@@ -141,7 +141,7 @@ public final class QueueCommand implements Runnable {
 
     @Command(name = "get", description = {
         "Receives messages and hides them from others for a while.",
-                "Messages that are not deleted in that time can be received again."})
+        "Messages that are not deleted in that time can be received again."})
     static final class Get extends CloudCommand {
 
         @Mixin

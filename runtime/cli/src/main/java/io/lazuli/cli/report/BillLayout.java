@@ -27,8 +27,7 @@ public final class BillLayout {
         lines.add(sum(Report.Kind.TOTAL, "Total", bill.currency(), bill.total(), bill.forecast()));
         int width = bill.forecast() != null ? COLUMNS.size() : COLUMNS.size() - 1;
         lines.replaceAll(line -> new Report.Line(line.kind(), line.cells().subList(0, width)));
-        String title = "Bill " + bill.month() + Report.scope(bill.scope())
-                + (bill.estimate() ? " (estimate)" : "");
+        String title = "Bill " + bill.month() + Report.scope(bill.scope()) + (bill.estimate() ? " (estimate)" : "");
         return new Report(title, notes(bill), COLUMNS.subList(0, width), Set.of("Quantity", "Amount", "Forecast"), lines,
                 records(bill));
     }

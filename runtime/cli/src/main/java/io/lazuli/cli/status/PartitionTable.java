@@ -28,8 +28,7 @@ final class PartitionTable {
                 "READS/S");
         for (KeyRange range : ranges) {
             table.row(
-                    range.account(), range.table(), key(range.low()),
-                    key(range.high()), range.state(), range.group(),
+                    range.account(), range.table(), key(range.low()), key(range.high()), range.state(), range.group(),
                     Objects.toString(range.node(), "-"), range.entities(), ByteCount.of(range.bytes()),
                     perSecond(range.writesPerSecond()), perSecond(range.readsPerSecond()));
         }

@@ -46,12 +46,12 @@ record Frame(
         for (StatusApi.Node node : now.status().nodes()) {
             String id = node.id();
             nodes.add(node(id, node.state(), before.scrapes().get(id), now.scrapes().get(id)));
-            node.warnings().forEach(warnings::add);
+            warnings.addAll(node.warnings());
             if (nodes.getLast().state().equals("up") && !now.scrapes().containsKey(id)) {
                 warnings.add(id + " gives no metrics at a management API that can be reached from here; its figures are missing");
             }
         }
-        now.status().problems().forEach(warnings::add);
+        warnings.addAll(now.status().problems());
         List<Service> services = new ArrayList<>();
         interval.requests(STORAGE, sample -> sample.label("service"))
                 .forEach((name, all) -> services.add(new Service(name, all)));
