@@ -1,6 +1,6 @@
 package io.lazuli.admin.access;
 
-import io.lazuli.gateway.http.ConsoleCookie;
+import io.lazuli.api.server.ServerApi;
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.SigningKey;
 import java.nio.charset.StandardCharsets;
@@ -79,7 +79,7 @@ public final class Sessions {
 
     private String name() {
         if (name == null) {
-            name = ConsoleCookie.PREFIX + HexFormat.of().formatHex(key().sign("name"), 0, NAME_BYTES);
+            name = ServerApi.COOKIE_PREFIX + HexFormat.of().formatHex(key().sign("name"), 0, NAME_BYTES);
         }
         return name;
     }

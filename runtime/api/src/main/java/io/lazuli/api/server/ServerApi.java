@@ -41,6 +41,9 @@ public final class ServerApi {
     public static final Endpoint<OfStorage, byte[]> WRITE_STORAGE = storage(
             "PUT", Permission.OPERATE, "Does the same for a request that changes something, by any other method too");
 
+    /** How the name of the console's session cookie begins, in every cloud. Gateways keep it away from roles. */
+    public static final String COOKIE_PREFIX = "lazuli-console-";
+
     private ServerApi() {}
 
     private static Endpoint<OfStorage, byte[]> storage(String method, Permission permission, String summary) {

@@ -1,5 +1,6 @@
 package io.lazuli.gateway.http;
 
+import io.lazuli.api.server.ServerApi;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Arrays;
@@ -13,8 +14,7 @@ import java.util.stream.Collectors;
  */
 public final class ConsoleCookie {
 
-    /** How its name begins, in every cloud. */
-    public static final String PREFIX = "lazuli-console-";
+    private static final String PREFIX = ServerApi.COOKIE_PREFIX;
 
     private ConsoleCookie() {}
 
