@@ -31,8 +31,8 @@ public final class BillingApi {
     public static final Endpoint<SetTags, Tags> SET_TAGS = Endpoint.post(
             "/tags", Permission.OWN, SetTags.class, Tags.class, "Changes the tags of an owner");
 
-    private static final String SCOPE = "An owner such as account/shop, or a tag such as team=shop; empty for all";
-    private static final String BY = "The key of the tag whose values name the groups; empty if owners do";
+    static final String SCOPE = "An owner such as account/shop, or a tag such as team=shop; empty for all";
+    static final String BY = "The key of the tag whose values name the groups; empty if owners do";
 
     private BillingApi() {}
 
