@@ -1,11 +1,12 @@
 package io.lazuli.storage.conformance;
 
 import io.lazuli.security.ConnectionString;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.storage.conformance.fault.BrokenConnections;
 import io.lazuli.storage.protocol.conformance.BlobServiceConformance;
 import io.lazuli.storage.protocol.conformance.QueueServiceConformance;
 import io.lazuli.storage.protocol.conformance.TableServiceConformance;
+import io.lazuli.testing.Cloud;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -25,14 +26,14 @@ class ThreeNodeConformanceIT {
     private static final String OTHER_ACCOUNT = "othertenant";
 
     /** No node fails here, so whatever takes long is the machine's fault; shorter than the clients' patience. */
-    private static final String PATIENT = "-Dlazuli.partition.request-timeout=20s -Dlazuli.store.request-timeout=15s";
+    private static final String[] PATIENT = {"lazuli.partition.request-timeout=20s", "lazuli.store.request-timeout=15s"};
 
-    private static LazuliCloud cloud;
+    private static Cloud cloud;
     private static final AtomicInteger ASKED = new AtomicInteger();
 
     @BeforeAll
     static void start() {
-        cloud = LazuliCloud.start(NODES, PATIENT);
+        cloud = Clouds.start(NODES, PATIENT);
         cloud.command("account", "create", OTHER_ACCOUNT);
     }
 
@@ -115,7 +116,7 @@ class ThreeNodeConformanceIT {
     @Test
     void aLargeBlobIsUnharmedByBrokenConnections() throws Exception {
         String node = cloud.nodeIds().getLast();
-        BrokenConnections.check(ConnectionString.parse(cloud.connectionString(node)), URI.create(cloud.blobEndpoint(node) + "/" + LazuliCloud.ACCOUNT),
+        BrokenConnections.check(ConnectionString.parse(cloud.connectionString(node)), URI.create(cloud.blobEndpoint(node) + "/" + Cloud.ACCOUNT),
                 Long.getLong("lazuli.conformance.largeBlobBytes", 48L << 20), System.nanoTime());
     }
 }

@@ -5,48 +5,46 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.cli.local.Processes;
+import io.lazuli.testing.Cloud;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A fourth node takes its share of the data, and one of the first three can then be taken out: with the shipped command line. */
+/** A fourth node takes its share of the data, and one of the first three can then be taken out. */
 class GrowAndShrinkIT {
 
-    private static final long PATIENCE_SECONDS = 300;
     private static final int GROUPS = 3;
     private static final int COPIES = 3;
     private static final int BLOB_BYTES = 3 << 20;
-    private static final String OPTIONS = "-Dlazuli.chunk.replication.compare-interval=2s -Dlazuli.chunk.replication.settle=2s";
+    private static final String[] SETTINGS =
+            {"lazuli.chunk.replication.compare-interval=2s", "lazuli.chunk.replication.settle=2s"};
 
     @Test
     void aFourthNodeTakesItsShareAndTheFirstIsRemoved(@TempDir Path files) throws Exception {
         byte[] content = new byte[BLOB_BYTES];
         new Random(1).nextBytes(content);
         Path blob = Files.write(files.resolve("blob"), content);
-        try (LazuliCloud cloud = LazuliCloud.start(3, OPTIONS)) {
+        try (Cloud cloud = Clouds.start(3, SETTINGS)) {
             cloud.keepLogs();
             cloud.command("queue", "create", "lines");
             cloud.command("queue", "put", "lines", "hello");
             cloud.command("blob", "put", blob.toString(), "container/blob");
 
-            cloud.command("up", "--nodes", "4");
-            await(cloud, "node-4 has two of nine copies", status ->
+            cloud.growTo(4);
+            cloud.awaitStatus("node-4 has two of nine copies", status ->
                     copies(status, "node-4") == 2 && copies(status, "") == GROUPS * COPIES);
 
             String removed = cloud.command("node", "remove", "node-1").text();
             assertTrue(removed.startsWith("node-1 holds nothing any more."), removed);
             JsonNode status = cloud.status();
             assertEquals(0, copies(status, "node-1"), status::toString);
-            await(cloud, "nothing is wrong", now -> now.path("problems").isEmpty() && now.path("ready").asBoolean());
+            cloud.awaitStatus("nothing is wrong", now -> now.path("problems").isEmpty() && now.path("ready").asBoolean());
             assertEquals(GROUPS * COPIES, copies(cloud.status(), ""));
 
             cloud.stop("node-1");
-            await(cloud, "nothing is wrong without it", now -> now.path("problems").isEmpty() && now.path("ready").asBoolean());
+            cloud.awaitStatus("nothing is wrong without it", now -> now.path("problems").isEmpty() && now.path("ready").asBoolean());
             assertEquals("hello\n", cloud.command("queue", "get", "lines", "--delete").text());
             Path read = files.resolve("read");
             cloud.command("blob", "get", "container/blob", read.toString());
@@ -69,13 +67,5 @@ class GrowAndShrinkIT {
             }
         }
         return copies;
-    }
-
-    private static void await(LazuliCloud cloud, String what, Predicate<JsonNode> condition) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (cloud.asked("/status").filter(condition).isEmpty()) {
-            assertTrue(System.nanoTime() - end < 0, () -> "waited too long until " + what + ": " + cloud.asked("/status"));
-            Processes.pause();
-        }
     }
 }

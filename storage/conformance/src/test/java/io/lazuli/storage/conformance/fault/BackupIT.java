@@ -10,24 +10,28 @@ import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.BlobServiceClientBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Report;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Request;
+import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
+import io.lazuli.testing.TestCloud;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A backup under constant load, the loss of everything, and a restore into a new cloud. The properties
- * {@code lazuli.backup-test.*} make a measurement of it; {@code kills} needs three nodes, and data for some seconds.
+ * A backup under constant load, the loss of everything, and a restore into a new cloud. In the long form nodes and
+ * commands are processes, and the properties {@code lazuli.backup-test.*} make a measurement of it; {@code kills} needs three
+ * nodes, and data for some seconds.
  */
 class BackupIT {
 
@@ -37,6 +41,7 @@ class BackupIT {
     private static final int QUIET_SECONDS = setting("quietSeconds", 1);
     private static final boolean KILLS = Boolean.getBoolean("lazuli.backup-test.kills");
     private static final String OPTIONS = System.getProperty("lazuli.backup-test.nodeOptions", "");
+    private static final boolean PROCESSES = LongForm.isOn() || KILLS;
     private static final long BLOB_BYTES = setting("blobBytes", 3_000_000);
     private static final int BLOBS = setting("blobs", 3);
     private static final Map<String, String> SECRET = Map.of("LAZULI_BACKUP_PASSPHRASE", "Grüße aus dem Keller");
@@ -54,14 +59,14 @@ class BackupIT {
     @Test
     void allThatWasAcknowledgedBeforeABackupIsInTheNewCloud() throws Exception {
         Before before;
-        try (LazuliCloud cloud = LazuliCloud.start(NODES, OPTIONS)) {
+        try (Cloud cloud = start(NODES)) {
             cloud.keepLogs();
             before = fillAndBackUp(cloud);
             printMemory(cloud);
             cloud.nodeIds().forEach(cloud::kill);
             cloud.deleteLogs();
         }
-        try (LazuliCloud cloud = LazuliCloud.start(NEW_NODES, OPTIONS)) {
+        try (Cloud cloud = start(NEW_NODES)) {
             cloud.keepLogs();
             run(cloud, "backup", "verify", backups.toString());
             runWithKills(cloud, "restore");
@@ -80,7 +85,11 @@ class BackupIT {
         }
     }
 
-    private Before fillAndBackUp(LazuliCloud cloud) throws Exception {
+    private static Cloud start(int nodes) {
+        return PROCESSES ? LazuliCloud.start(nodes, OPTIONS) : TestCloud.start(nodes);
+    }
+
+    private Before fillAndBackUp(Cloud cloud) throws Exception {
         cloud.command("account", "create", "shop");
         cloud.command("deploy", "cart");
         cloud.command("ask", "cart/cart/42", ADD);
@@ -114,12 +123,12 @@ class BackupIT {
     }
 
     /** The command is killed and called again. Then the node that it talks to is killed, and it must go on by itself. */
-    private JsonNode runWithKills(LazuliCloud cloud, String command) throws IOException, InterruptedException {
+    private JsonNode runWithKills(Cloud cloud, String command) throws IOException, InterruptedException {
         if (!KILLS) {
             return run(cloud, command, backups.toString());
         }
         String[] slowly = {command, backups.toString(), "--rate", Long.toString(BLOBS * BLOB_BYTES / 20)};
-        String container = "container " + LazuliCloud.ACCOUNT + "/" + BulkData.NAME;
+        String container = "container " + Cloud.ACCOUNT + "/" + BulkData.NAME;
         try (WatchedCommand killed = new WatchedCommand(cloud, SECRET, slowly)) {
             for (int line = 0; line < 3; line++) {
                 killed.await(container);
@@ -129,25 +138,28 @@ class BackupIT {
             again.await(container);
             cloud.kill("node-1");
             JsonNode result = again.result();
-            cloud.awaitWhole(TimeUnit.MINUTES.toMillis(3));
+            cloud.awaitWhole();
             return result;
         }
     }
 
-    private static JsonNode run(LazuliCloud cloud, String... arguments) throws IOException, InterruptedException {
+    private static JsonNode run(Cloud cloud, String... arguments) throws IOException, InterruptedException {
+        if (!PROCESSES) {
+            return cloud.command(SECRET, Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new)).json();
+        }
         try (WatchedCommand command = new WatchedCommand(cloud, SECRET, arguments)) {
             return command.result();
         }
     }
 
-    private static void assertDeploymentWaitsForItsStart(LazuliCloud cloud) {
+    private static void assertDeploymentWaitsForItsStart(Cloud cloud) {
         String instances = cloud.command("ps", "cart").text();
         assertFalse(instances.contains("Ready"), instances);
         cloud.command("start", "cart");
         assertEquals(4, cloud.command("ask", "cart/cart/42", ADD).json().at("/items/book").asInt());
     }
 
-    private void assertOneTableComesBackAndNothingIsOverwritten(LazuliCloud cloud) {
+    private void assertOneTableComesBackAndNothingIsOverwritten(Cloud cloud) {
         long entities = tables(cloud).getTableClient(NAME).listEntities().stream().count();
         tables(cloud).deleteTable(NAME);
         Output refused = cloud.run("restore", backups.toString(), "--without-secrets");
@@ -165,7 +177,7 @@ class BackupIT {
                 new Call(HttpMethod.PUT, container + "/" + number + LeaderLossIT.SIGNATURE, headers, "content", answer -> { })));
     }
 
-    private BitSet stored(LazuliCloud cloud) throws IOException, InterruptedException {
+    private BitSet stored(Cloud cloud) throws IOException, InterruptedException {
         BitSet found = new BitSet();
         bulk.receiveAll(cloud, NAME).forEach(message -> found.set(Integer.parseInt(message.substring(message.indexOf(' ') + 1))));
         tables(cloud).getTableClient(NAME).listEntities().forEach(entity -> found.set(Integer.parseInt(entity.getRowKey())));
@@ -181,16 +193,18 @@ class BackupIT {
                 : "p50 " + millis[millis.length / 2] + " ms, p99 " + millis[(int) (millis.length * 0.99)] + " ms";
     }
 
-    private static void printMemory(LazuliCloud cloud) {
-        System.out.println("peak resident memory of the nodes in MiB: "
-                + cloud.nodeIds().stream().map(node -> WatchedCommand.peakKibibytes(cloud.pid(node)) / 1024).toList());
+    private static void printMemory(Cloud cloud) {
+        if (cloud instanceof LazuliCloud processes) {
+            System.out.println("peak resident memory of the nodes in MiB: "
+                    + cloud.nodeIds().stream().map(node -> WatchedCommand.peakKibibytes(processes.pid(node)) / 1024).toList());
+        }
     }
 
-    private static TableServiceClient tables(LazuliCloud cloud) {
+    private static TableServiceClient tables(Cloud cloud) {
         return new TableServiceClientBuilder().connectionString(cloud.connectionString("node-1")).buildClient();
     }
 
-    private static BlobContainerClient container(LazuliCloud cloud) {
+    private static BlobContainerClient container(Cloud cloud) {
         return new BlobServiceClientBuilder().connectionString(cloud.connectionString("node-1")).buildClient()
                 .getBlobContainerClient(NAME);
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.BlobServiceClientBuilder;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.testing.Cloud;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -57,7 +57,7 @@ final class BulkData {
         this.blobBytes = blobBytes;
     }
 
-    void write(LazuliCloud cloud) throws Exception {
+    void write(Cloud cloud) throws Exception {
         String queue = cloud.queueEndpoint("node-1") + path();
         send("PUT", queue + LeaderLossIT.SIGNATURE, BodyPublishers.noBody());
         inParallel(32, messages, number -> {
@@ -78,7 +78,7 @@ final class BulkData {
     }
 
     /** Receives all messages. */
-    void assertIsIn(LazuliCloud cloud) throws Exception {
+    void assertIsIn(Cloud cloud) throws Exception {
         assertEquals(tableDigest, digest(table(cloud)), "entities with their timestamps");
         assertEquals(etags, etags(cloud));
         String container = cloud.blobEndpoint("node-1") + path();
@@ -95,8 +95,8 @@ final class BulkData {
     }
 
     /** The id and the text of each. */
-    List<String> receiveAll(LazuliCloud cloud, String queue) throws IOException, InterruptedException {
-        String url = cloud.queueEndpoint("node-1") + "/" + LazuliCloud.ACCOUNT + "/" + queue + "/messages"
+    List<String> receiveAll(Cloud cloud, String queue) throws IOException, InterruptedException {
+        String url = cloud.queueEndpoint("node-1") + "/" + Cloud.ACCOUNT + "/" + queue + "/messages"
                 + LeaderLossIT.SIGNATURE
                 + "&numofmessages=32&visibilitytimeout=36000";
         List<String> received = new ArrayList<>();
@@ -128,7 +128,7 @@ final class BulkData {
         return Long.toHexString(hash);
     }
 
-    private static Map<String, String> etags(LazuliCloud cloud) {
+    private static Map<String, String> etags(Cloud cloud) {
         BlobContainerClient container = new BlobServiceClientBuilder().connectionString(cloud.connectionString("node-1"))
                 .buildClient().getBlobContainerClient(NAME);
         Map<String, String> etags = new TreeMap<>();
@@ -137,12 +137,12 @@ final class BulkData {
         return etags;
     }
 
-    private static TableClient table(LazuliCloud cloud) {
-        return new TableClient(List.of(cloud.tableEndpoint("node-1") + "/" + LazuliCloud.ACCOUNT), NAME, 0);
+    private static TableClient table(Cloud cloud) {
+        return new TableClient(List.of(cloud.tableEndpoint("node-1") + "/" + Cloud.ACCOUNT), NAME, 0);
     }
 
     private static String path() {
-        return "/" + LazuliCloud.ACCOUNT + "/" + NAME;
+        return "/" + Cloud.ACCOUNT + "/" + NAME;
     }
 
     private static String text(int number) {

@@ -3,9 +3,10 @@ package io.lazuli.storage.conformance.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.storage.conformance.state.TestPackage;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Cloud;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -33,35 +34,32 @@ class EntityIT {
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final LedgerTraffic traffic = new LedgerTraffic();
-    private LazuliCloud cloud;
+    private Cloud cloud;
     private String ledgers;
 
     @Test
     void eachKeyHasOneWriterThroughUpdatesAndKills(@TempDir Path files) throws Exception {
-        try (LazuliCloud started = LazuliCloud.start(3); http) {
+        try (Cloud started = Clouds.start(3); http) {
             cloud = started;
             cloud.keepLogs();
-            JsonNode status = cloud.status();
-            String oldest = FaultKind.KILL_OLDEST.victim(status);
-            ledgers = status.path("nodes").path(oldest.equals("node-3") ? 1 : 2).path("endpoints").path("gateway").asText()
-                    + "/.lazuli/roles/shop/ledger/ledger/";
+            ledgers = cloud.gatewayEndpoint("node-3") + "/.lazuli/roles/shop/ledger/ledger/";
             cloud.command("deploy", PACKAGE.without(LedgerRole.Novelty.class).write(files.resolve("one.jar")));
             reachInEveryWay();
             moveWithoutLossOrDisorder();
             updateBeyondReturn(PACKAGE.write(files.resolve("two.jar")));
-            long roleHost = roleHostWithKeys(oldest);
+            long roleHost = roleHostWithKeys(Clouds.OLDEST);
             observe("kill -9 of a role host", false, () -> ProcessHandle.of(roleHost).orElseThrow().destroyForcibly());
-            roleHostWithKeys(oldest);
+            roleHostWithKeys(Clouds.OLDEST);
             cloud.command("ask", "shop/ledger/reminded", "{\"type\": \"Later\", \"id\": 5, \"seconds\": 3}");
-            observe("kill -9 of the oldest node", false, () -> cloud.kill(oldest));
-            WebFaultIT.await("the reminder has fired", () -> read("reminded").startsWith("[5"));
+            observe("kill of the oldest node", false, () -> cloud.kill(Clouds.OLDEST));
+            Await.until("the reminder has fired", () -> read("reminded").startsWith("[5"));
             traffic.verify(key -> read("" + key));
             cloud.deleteLogs();
         }
     }
 
     private void reachInEveryWay() {
-        WebFaultIT.await("a key answers", () -> read("first").equals("[]"));
+        Await.until("a key answers", () -> read("first").equals("[]"));
         assertEquals("200 {\"position\":0,\"version\":1}", post("%61+/b", "{\"id\": 7, \"type\": \"Append\"}"));
         assertEquals("409 {\"error\":{\"code\":\"Refused\",\"message\":\"negative\"}}",
                 post("a", "{\"type\": \"Append\", \"id\": -1}"));
@@ -72,7 +70,7 @@ class EntityIT {
         assertTrue(post("%61+/b", "{\"id\": 6, \"type\": \"Append\"}").startsWith("200"), "a write after a restart");
         assertEquals("[7,6]", read("a%2b/b"));
         cloud.command("queue", "put", "ledgers", "{\"key\": \"queued\", \"type\": \"Append\", \"id\": 8}");
-        WebFaultIT.await("the message is handled", () -> read("queued").equals("[8]"));
+        Await.until("the message is handled", () -> read("queued").equals("[8]"));
         assertTrue(cloud.command("entities", "shop/ledger", "--key", "queued").text().strip().endsWith("[8]"));
         assertEquals("\"shop/greeter/1\"",
                 cloud.command("ask", "shop/ledger/a", "{\"type\": \"Relay\", \"index\": 1}", "--timeout", "25").text().strip());
@@ -93,7 +91,7 @@ class EntityIT {
     private void updateBeyondReturn(String jar) throws InterruptedException {
         observe("update", true, () -> {
             cloud.command("deploy", jar, "--set", "ledger.version=3", "--pause-after", "1");
-            WebFaultIT.await("the key runs new code", () -> post("new", "{\"type\": \"Append\"}").contains("\"version\":3"));
+            Await.until("the key runs new code", () -> post("new", "{\"type\": \"Append\"}").contains("\"version\":3"));
             cloud.command("ask", "shop/ledger/new", "{\"type\": \"Innovate\"}", "--timeout", "25");
             String refusal = cloud.run("rollback", "shop").error();
             assertTrue(refusal.contains("cannot read the stored " + LedgerRole.Novelty.class.getName()), refusal);
@@ -104,7 +102,7 @@ class EntityIT {
 
     /** Waits until the node holds a key. */
     private long roleHostWithKeys(String node) {
-        WebFaultIT.await(node + " holds a key", () -> {
+        Await.until(node + " holds a key", () -> {
             IntStream.range(0, LedgerTraffic.KEYS / 2).forEach(key -> read("" + key));
             return cloud.command("entities", "shop/ledger", "--json").json().findValuesAsText("node").contains(node);
         });

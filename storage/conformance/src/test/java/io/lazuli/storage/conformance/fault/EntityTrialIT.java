@@ -4,13 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.storage.conformance.cloud.NamespaceNetwork;
 import io.lazuli.storage.conformance.cloud.NodeNetwork;
 import io.lazuli.storage.conformance.fault.LedgerLoad.Plan;
 import io.lazuli.storage.conformance.state.TestPackage;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.TestCloud;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -21,7 +23,6 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,20 +34,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures entities on one cloud of {@code lazuli.entity.nodes} nodes. {@code lazuli.entity.run} lists the steps: {@code sleep}
- * (for one node), {@code warm-up}, {@code speed}, {@code kill-leader}, {@code kill-oldest}, {@code pause} and {@code partition}.
+ * Entities under faults, and their speed. The short form cuts off a node in this JVM. The long form has processes, as many as
+ * {@code lazuli.entity.nodes} says, and so has a run with {@code lazuli.entity.run}. That lists the steps: {@code sleep} (for
+ * one node), {@code warm-up}, {@code speed}, {@code kill-leader}, {@code kill-oldest}, {@code pause} and {@code partition}.
  * Times are printed, not asserted. {@code lazuli.entity.seconds} is the length of each measurement of speed.
  */
-@EnabledIfSystemProperty(named = "lazuli.entity.run", matches = ".+")
 class EntityTrialIT {
 
+    private static final Optional<String> GIVEN_STEPS = Optional.ofNullable(System.getProperty("lazuli.entity.run"));
+    private static final boolean PROCESSES = LongForm.isOn() || GIVEN_STEPS.isPresent();
     private static final int NODES = Integer.getInteger("lazuli.entity.nodes", 3);
     private static final int SECONDS = Integer.getInteger("lazuli.entity.seconds", 4);
-    private static final int REQUESTS_PER_SECOND = Integer.getInteger("lazuli.fault.entityRequestsPerSecond", 40);
+    private static final int REQUESTS_PER_SECOND =
+            Integer.getInteger("lazuli.fault.entityRequestsPerSecond", PROCESSES ? 40 : 20);
     /** So few that each is asked several times a second. */
     private static final int WATCHED_KEYS = 10;
     /** On few cores the better compiler of so many JVMs takes minutes. */
@@ -60,7 +63,6 @@ class EntityTrialIT {
     private static final int EVENTS = 10_000;
     private static final int EVENTS_PER_WRITE = 100;
     private static final int RECOVERIES = 5;
-    private static final Duration SILENCE = Duration.ofSeconds(10);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String COUNT = "{\"type\": \"Count\"}";
     private static final String SERVICE = """
@@ -72,7 +74,7 @@ class EntityTrialIT {
             roles.sleepy {
               kind = entity, class = "%1$s", instances = %3$d, settings.version = 1, http = [Fill, Count], idle-timeout = 10 s
             }
-            roles.load { kind = web, class = "%4$s", instances = 1 }
+            roles.load { kind = web, class = "%4$s", instances = %5$d }
             """;
 
     @AutoClose
@@ -82,18 +84,24 @@ class EntityTrialIT {
     private final LedgerTraffic traffic = new LedgerTraffic();
     private final long beganNanos = System.nanoTime();
     @AutoClose
-    private MachineCloud cloud;
+    private TrialSite cloud;
 
     @Test
     void answeredCommandsAreStoredOnceAndOthersAtMostOnce(@TempDir Path files) throws Exception {
-        List<String> steps = List.of(System.getProperty("lazuli.entity.run").split(","));
-        cloud = new MachineCloud(LazuliCloud.launcher(), Collections.nCopies(NODES, MachineCloud.STORAGE), network(steps),
-                Optional.empty(), NODE_OPTIONS);
-        cloud.keepLogs();
-        cloud.form(steps.contains(FaultKind.KILL_OLDEST.option()));
-        WebFaultIT.await("the cloud is whole", cloud::isWhole);
+        List<String> steps = List.of(GIVEN_STEPS.orElseGet(EntityTrialIT::usualSteps).split(","));
+        if (PROCESSES) {
+            MachineCloud machines = new MachineCloud(LazuliCloud.launcher(), Collections.nCopies(NODES, MachineCloud.STORAGE),
+                    network(steps), Optional.empty(), NODE_OPTIONS);
+            cloud = new TrialSite.OnMachines(machines);
+            machines.keepLogs();
+            machines.form(steps.contains(FaultKind.KILL_OLDEST.option()));
+        } else {
+            cloud = new TrialSite.InThisJvm(TestCloud.start(NODES));
+        }
+        cloud.awaitWhole();
         cloud.command("deploy", TestPackage.of(
-                SERVICE.formatted(LedgerRole.class.getName(), NODES, steps.contains("sleep") ? 1 : 0, LedgerLoad.class.getName()),
+                SERVICE.formatted(LedgerRole.class.getName(), NODES, steps.contains("sleep") ? 1 : 0, LedgerLoad.class.getName(),
+                        PROCESSES ? 1 : 0),
                 LedgerRole.class, LedgerLoad.class).write(files.resolve("shop.jar")));
         for (String step : steps) {
             print("%s", step);
@@ -108,6 +116,15 @@ class EntityTrialIT {
                 }
             }
         }
+    }
+
+    private static String usualSteps() {
+        if (!PROCESSES) {
+            return FaultKind.PARTITION.option();
+        }
+        Optional<String> obstacle = NamespaceNetwork.obstacle();
+        obstacle.ifPresent(why -> System.out.println("no partition: " + why));
+        return "speed,kill-oldest,kill-leader,pause" + (obstacle.isEmpty() ? ",partition" : "");
     }
 
     private static NodeNetwork network(List<String> steps) throws IOException {
@@ -149,7 +166,7 @@ class EntityTrialIT {
     }
 
     private String fromRole(Plan plan) {
-        return post(cloud.url("node-1", "gateway") + "/.lazuli/roles/shop/load/", plan.text()).join();
+        return post(cloud.gateway("node-1") + "/.lazuli/roles/shop/load/", plan.text()).join();
     }
 
     /** With the default {@code memory} and {@code max-live}. */
@@ -161,7 +178,7 @@ class EntityTrialIT {
         printMemory();
         wake("sleepy", WOKEN_KEYS);
         printMemory();
-        WebFaultIT.await("all keys sleep", () -> liveKeys() == 0);
+        Await.until("all keys sleep", () -> liveKeys() == 0);
         printMemory();
         for (int key = 0; key < RECOVERIES; key++) {
             long sentNanos = System.nanoTime();
@@ -176,7 +193,7 @@ class EntityTrialIT {
 
     private void printMemory() throws IOException {
         print("%d live keys; role host: %s; node: %s", liveKeys(), memory(instances("sleepy").getFirst()),
-                memory(cloud.status().path("nodes").path(0)));
+                memory(admin("/status").path("nodes").path(0)));
     }
 
     /** The histogram collects the garbage first, and ends with the sum of bytes. */
@@ -197,7 +214,7 @@ class EntityTrialIT {
 
     /** A second client writes to the same keys through the victim, where the old copies are. */
     private void suffer(FaultKind fault) throws IOException, InterruptedException {
-        String victim = fault.victim(cloud.status());
+        String victim = fault.victim(admin("/status"));
         if (instances("ledger").stream().noneMatch(one -> one.path("node").asText().equals(victim))) {
             // Instances do not move to a node that has come back.
             cloud.command("scale", "shop", "ledger=" + (instances("ledger").size() + 1));
@@ -207,14 +224,14 @@ class EntityTrialIT {
                         IntStream.range(0, WATCHED_KEYS).mapToObj(key -> traffic.at(ledgers, id -> key)).toList());
                 ConstantRateClient rival = new ConstantRateClient(Math.max(1, REQUESTS_PER_SECOND / 10),
                         List.of(traffic.at(keysAt(victim, "ledger"), id -> id % WATCHED_KEYS)))) {
-            WebFaultIT.await(victim + " holds a key", () -> admin("/deployments/shop/entities/ledger").path("keys")
+            Await.until(victim + " holds a key", () -> admin("/deployments/shop/entities/ledger").path("keys")
                     .findParents("key").stream()
                     .anyMatch(key -> key.path("key").asText().matches("\\d") && key.path("node").asText().equals(victim)));
             client.awaitSuccesses(REQUESTS_PER_SECOND * SECONDS / WATCHED_KEYS);
             client.forgetGaps();
-            inflict(fault, victim, client);
+            cloud.inflict(fault, victim, () -> client.awaitSuccesses(3));
             double gapSeconds = client.longestGapSeconds();
-            WebFaultIT.await("the cloud has healed", this::heal);
+            cloud.awaitWhole();
             client.awaitSuccesses(5);
             print("%s, %s: a key had no answer for %.1f s (%.1f s with healing); %s", fault.option(), victim, gapSeconds,
                     client.longestGapSeconds(), client.finish());
@@ -223,47 +240,16 @@ class EntityTrialIT {
         traffic.verify(key -> post(ledgers + key, "{\"type\": \"Read\"}").join());
     }
 
-    /** Returns when every key has answered again, and the victim is on its way back. */
-    private void inflict(FaultKind fault, String victim, ConstantRateClient client) throws IOException, InterruptedException {
-        switch (fault) {
-            case KILL_LEADER, KILL_OLDEST, KILL_IDLE -> cloud.kill(List.of(victim));
-            case PAUSE -> {
-                cloud.pause(victim);
-                Thread.sleep(SILENCE);
-                cloud.resume(victim);
-            }
-            case PARTITION -> {
-                cloud.cutOff(victim);
-                Thread.sleep(SILENCE);
-                cloud.joinAgain(victim);
-            }
-            case KILL_COMPUTE, DISK, POWER -> throw new IllegalArgumentException("there is no step " + fault.option());
-        }
-        client.awaitSuccesses(3);
-        if (fault.leavesDeadNode()) {
-            cloud.start(victim);
-        }
-    }
-
-    private boolean heal() {
-        try {
-            cloud.startEnded();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return cloud.isWhole();
-    }
-
     private List<JsonNode> instances(String role) {
         return admin("/instances").findParents("role").stream().filter(one -> one.path("role").asText().equals(role)).toList();
     }
 
     private JsonNode admin(String path) {
-        return new AdminClient(List.of(cloud.url("node-1", "admin")), Optional.of(cloud.token()), "node-1").get(path);
+        return cloud.admin().get(path);
     }
 
     private String keysAt(String node, String role) {
-        return cloud.url(node, "gateway") + "/.lazuli/roles/shop/" + role + "/" + role + "/";
+        return cloud.gateway(node) + "/.lazuli/roles/shop/" + role + "/" + role + "/";
     }
 
     private CompletableFuture<String> post(String url, String body) {

@@ -2,7 +2,11 @@ package io.lazuli.storage.conformance.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.LongForm;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Cloud;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -15,20 +19,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Long runs of queue roles, on as many nodes as {@code -Dlazuli.fault.queueRoleNodes} says. Times are printed, not asserted. */
-@EnabledIfSystemProperty(named = QueueRoleIT.NODES_PROPERTY, matches = "[0-9]+")
+/**
+ * Queue roles on a cloud. Their speed is measured on as many nodes as {@code -Dlazuli.fault.queueRoleNodes} says. Times are
+ * printed, not asserted.
+ */
 class QueueRoleIT {
 
-    static final String NODES_PROPERTY = "lazuli.fault.queueRoleNodes";
-
-    private static final int NODES = Integer.getInteger(NODES_PROPERTY, 1);
-    private static final int BACKLOG = NODES == 1 ? 30_000 : 12_000;
+    private static final int NODES = 3;
+    private static final int KILLS = LongForm.choose(1, NODES);
+    private static final int MESSAGES_PER_KILL = LongForm.choose(100, 1_000);
+    private static final int MEASURED_NODES = Integer.getInteger("lazuli.fault.queueRoleNodes", NODES);
+    private static final int BACKLOG = MEASURED_NODES == 1 ? 30_000 : 12_000;
     private static final int SENDERS = 64;
     private static final int TIMED_MESSAGES = 300;
     private static final long PACE_NANOS = 40_000_000;
@@ -36,16 +41,13 @@ class QueueRoleIT {
     @TempDir
     private Path files;
     @AutoClose
-    private final LazuliCloud cloud = LazuliCloud.start(NODES);
+    private Cloud cloud;
     private QueueRoleTrial trial;
 
-    @BeforeEach
-    void connect() {
-        trial = new QueueRoleTrial(cloud, files);
-    }
-
     @Test
+    @Tag("long")
     void speed() throws IOException {
+        use(LazuliCloud.start(MEASURED_NODES));
         trial.queue.createIfAbsent();
         for (int loops : List.of(1, 16)) {
             measureRate("kind = worker, settings.loops = " + loops);
@@ -66,25 +68,30 @@ class QueueRoleIT {
     }
 
     @Test
-    @DisabledIfSystemProperty(named = NODES_PROPERTY, matches = "[12]")
     void nothingIsLostOrHandledByTwoAtOnceWhileNodesAreKilled() throws IOException {
+        use(Clouds.start(NODES));
         trial.checkPoisonAndStops();
         trial.deploy("kind = queue, visibility-timeout = 10 s, instances = " + NODES);
         Set<String> sent = new HashSet<>();
-        for (String node : cloud.nodeIds()) {
-            for (int i = 0; i < 1_000; i++) {
+        for (String node : cloud.nodeIds().subList(0, KILLS)) {
+            for (int i = 0; i < MESSAGES_PER_KILL; i++) {
                 sent.add(node + "-" + i);
                 // Some outlast their visibility timeout.
                 trial.queue.put("work " + node + "-" + i + " " + (i % 50 == 0 ? 12_000 : 300));
             }
             cloud.kill(node);
-            cloud.awaitWhole(180_000);
+            cloud.awaitWhole();
         }
         trial.awaitEmpty();
         assertEquals(sent, Set.copyOf(trial.notes("done")));
         assertEquals(List.of(), trial.notes("overlap"));
         System.out.printf(Locale.ROOT, "%d messages, %d handlers begun, %d finished%n",
                 sent.size(), trial.notes("begun").size(), trial.notes("done").size());
+    }
+
+    private void use(Cloud started) {
+        cloud = started;
+        trial = new QueueRoleTrial(cloud, files);
     }
 
     private void measureRate(String keys) throws IOException {
@@ -108,7 +115,7 @@ class QueueRoleIT {
     /** Returns how many messages are left. */
     private long workOff(long downTo, int maxSeconds) {
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(maxSeconds);
-        WebFaultIT.await("the role has worked",
+        Await.until("the role has worked",
                 () -> System.nanoTime() - endNanos > 0 || trial.queue.approximateMessageCount() <= downTo);
         return trial.queue.approximateMessageCount();
     }

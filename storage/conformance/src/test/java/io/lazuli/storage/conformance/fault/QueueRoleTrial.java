@@ -8,7 +8,8 @@ import io.lazuli.host.HostSettings.QueueSettings;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.role.RoleQueue;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Cloud;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -24,16 +25,16 @@ final class QueueRoleTrial {
     static final String NAME = "tasks";
 
     final RoleQueue queue;
-    private final LazuliCloud cloud;
+    private final Cloud cloud;
     private final Path files;
 
-    QueueRoleTrial(LazuliCloud cloud, Path files) {
+    QueueRoleTrial(Cloud cloud, Path files) {
         this.cloud = cloud;
         this.files = files;
         List<URI> endpoints =
-                cloud.nodeIds().stream().map(node -> URI.create(cloud.queueEndpoint(node) + "/" + LazuliCloud.ACCOUNT)).toList();
+                cloud.nodeIds().stream().map(node -> URI.create(cloud.queueEndpoint(node) + "/" + Cloud.ACCOUNT)).toList();
         this.queue = new QueueClient(
-                new StorageAccess("", endpoints, LazuliCloud.ACCOUNT, LazuliCloud.ACCOUNT_KEY),
+                new StorageAccess("", endpoints, Cloud.ACCOUNT, Cloud.ACCOUNT_KEY),
                 new QueueSettings(120_000, 50, 1_000, 60_000)).queue(NAME, new CompletableFuture<>());
     }
 
@@ -56,7 +57,7 @@ final class QueueRoleTrial {
     }
 
     void awaitEmpty() {
-        WebFaultIT.await("the queue is empty", () -> queue.approximateMessageCount() == 0);
+        Await.until("the queue is empty", () -> queue.approximateMessageCount() == 0);
     }
 
     /** A message of the largest size and one that kills its JVM become poison. A planned stop costs no attempt. */
@@ -76,7 +77,7 @@ final class QueueRoleTrial {
         assertTrue(poison.findValuesAsText("error").getLast().contains("its process ended"));
 
         queue.put("wait");
-        WebFaultIT.await("the handler runs", () -> !notes("wait").isEmpty());
+        Await.until("the handler runs", () -> !notes("wait").isEmpty());
         remove();
         RoleQueue.Message back = queue.receive(1, Duration.ofMinutes(1), Duration.ofMinutes(2)).getFirst();
         assertEquals(notes("wait").getFirst(), back.id() + " " + back.dequeueCount());

@@ -1,58 +1,43 @@
 package io.lazuli.storage.conformance.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.cli.local.CloudDirectory;
-import io.lazuli.cli.local.LocalNode;
-import io.lazuli.cli.local.Processes;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.lazuli.storage.conformance.cloud.Clouds;
+import io.lazuli.storage.conformance.cloud.LongForm;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Cloud;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * A cloud of one node grows to three, and so to three groups: its queues spread over them while clients use them. Runs with
- * {@code -Dlazuli.fault.spread=true}.
+ * A cloud of one node grows to three, and so to three groups: its queues spread over them while clients use them.
  */
-@EnabledIfSystemProperty(named = "lazuli.fault.spread", matches = "true")
 class QueueSpreadIT {
 
     private static final int QUEUES = 6;
     /** Of six queues in one group of three. */
     private static final int MOVES = 4;
-    private static final long PATIENCE_SECONDS = 300;
     private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration REST = Duration.ofMillis(20);
-    private static final Pattern MOVED = Pattern.compile("moved (\\d+) queues, to spread them");
+    private static final Duration REST = Duration.ofMillis(LongForm.choose(150, 20));
 
     @Test
     void queuesOfASmallCloudAreSpreadWhenItHasGrown() throws Exception {
-        try (LazuliCloud cloud = LazuliCloud.start(1)) {
+        try (Cloud cloud = Clouds.start(1)) {
             cloud.keepLogs();
             List<QueueTraffic> traffic = IntStream.range(0, QUEUES)
                     .mapToObj(number -> new QueueTraffic(cloud, "queue-" + number, VISIBILITY_TIMEOUT, REST)).toList();
             traffic.forEach(Traffic::start);
-            cloud.command("up", "--nodes", "3");
+            cloud.growTo(3);
             traffic.forEach(Traffic::forgetGaps);
-            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-            while (movedQueues(cloud.data()) < MOVES) {
-                assertTrue(System.nanoTime() - end < 0, () -> "only " + movedQueues(cloud.data()) + " queues have moved");
-                Processes.pause();
-            }
+            Await.until(() -> MOVES + " queues have moved, not only " + movedQueues(cloud), Await.PATIENCE,
+                    () -> movedQueues(cloud) >= MOVES);
+            Traffic.awaitService(traffic);
+            traffic.forEach(Traffic::askToStop);
             for (QueueTraffic queue : traffic) {
-                queue.awaitService();
                 System.out.printf("longest gap %.1f s%n", queue.longestGapSeconds());
-                queue.askToStop();
                 queue.awaitStop();
             }
             List<String> problems = new ArrayList<>();
@@ -62,19 +47,9 @@ class QueueSpreadIT {
         }
     }
 
-    private static int movedQueues(Path data) {
-        int moved = 0;
-        for (LocalNode node : new CloudDirectory(data).nodes()) {
-            Path log = node.consoleLog().resolveSibling("node.log");
-            try {
-                Matcher lines = MOVED.matcher(Files.exists(log) ? Files.readString(log) : "");
-                while (lines.find()) {
-                    moved += Integer.parseInt(lines.group(1));
-                }
-            } catch (IOException e) {
-                throw new AssertionError(e);
-            }
-        }
-        return moved;
+    /** All were made in group 0. */
+    private static long movedQueues(Cloud cloud) {
+        return cloud.asked("/partitions?kind=queues").stream().flatMap(answer -> answer.path("ranges").valueStream())
+                .filter(queue -> queue.path("group").asInt() != 0).count();
     }
 }

@@ -10,7 +10,7 @@ import com.azure.storage.queue.QueueClientBuilder;
 import com.azure.storage.queue.models.PeekedMessageItem;
 import com.azure.storage.queue.models.QueueMessageItem;
 import com.azure.storage.queue.models.QueueStorageException;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.testing.Cloud;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,14 +50,14 @@ final class QueueTraffic extends Traffic {
     private final Semaphore room = new Semaphore(MAX_WAITING);
 
     /** As much as the cloud can take. */
-    QueueTraffic(LazuliCloud cloud, String queue, Duration visibilityTimeout) {
+    QueueTraffic(Cloud cloud, String queue, Duration visibilityTimeout) {
         this(cloud, queue, visibilityTimeout, Duration.ZERO);
     }
 
     /** @param rest of each client before it puts or receives */
-    QueueTraffic(LazuliCloud cloud, String queue, Duration visibilityTimeout, Duration rest) {
-        this(cloud.nodeIds().stream().map(node -> cloud.queueEndpoint(node) + "/" + LazuliCloud.ACCOUNT).toList(),
-                new StorageSharedKeyCredential(LazuliCloud.ACCOUNT, LazuliCloud.ACCOUNT_KEY), queue, visibilityTimeout, rest);
+    QueueTraffic(Cloud cloud, String queue, Duration visibilityTimeout, Duration rest) {
+        this(cloud.nodeIds().stream().map(node -> cloud.queueEndpoint(node) + "/" + Cloud.ACCOUNT).toList(),
+                new StorageSharedKeyCredential(Cloud.ACCOUNT, Cloud.ACCOUNT_KEY), queue, visibilityTimeout, rest);
     }
 
     /** @param endpoints of all nodes, with the account */

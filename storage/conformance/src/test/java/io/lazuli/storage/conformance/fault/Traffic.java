@@ -80,6 +80,19 @@ abstract class Traffic {
         }
     }
 
+    /** Returns when the clients of all these have succeeded often enough. They are all counted from now on. */
+    static void awaitService(List<? extends Traffic> all) throws InterruptedException {
+        Map<ServiceGap, Long> before = new HashMap<>();
+        for (Traffic traffic : all) {
+            traffic.gaps.forEach(gap -> before.put(gap, gap.successes()));
+        }
+        for (Traffic traffic : all) {
+            for (ServiceGap gap : traffic.gaps) {
+                gap.awaitTotal(before.get(gap) + traffic.steadyOperations, traffic.serviceTimeoutMillis);
+            }
+        }
+    }
+
     final void forgetGaps() {
         gaps.forEach(ServiceGap::restart);
     }

@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.local.CloudDirectory;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
@@ -43,27 +44,24 @@ class UpdateIT {
     private final List<String> problems = new ArrayList<>();
     @TempDir
     private Path files;
-    private LazuliCloud cloud;
+    private Cloud cloud;
     private int gatewayPort;
     private JsonNode survivor;
 
     @Test
     void versionsChangeWithoutAFailedRequest() throws Exception {
-        try (LazuliCloud started = LazuliCloud.start(3)) {
+        try (Cloud started = Clouds.start(3)) {
             cloud = started;
             cloud.keepLogs();
-            JsonNode status = cloud.status();
-            String controller = FaultKind.KILL_OLDEST.victim(status);
-            survivor = status.path("nodes").path(controller.equals("node-3") ? 1 : 2);
+            survivor = cloud.status().path("nodes").path(2);
             deployFirst();
             update();
             failedUpdates();
             stageAndSwap();
-            new QueueRoleTrial(cloud, files).checkPoisonAndStops();
             cloud.command("rollback", "shop", "--to", "1", "--pause-after", "1");
-            observe("kill -9 of the controller's node in an update", false, () -> {
+            observe("kill of the controller's node in an update", false, () -> {
                 cloud.command("resume", "shop", "--no-wait");
-                cloud.kill(controller);
+                cloud.kill(Clouds.OLDEST);
                 cloud.command("resume", "shop");
             });
             awaitAnswer(HOST, "Hi one");
@@ -114,7 +112,7 @@ class UpdateIT {
         assertEquals("Good day three", get(STAGING, "/relay"));
         assertEquals("Good day two", get(HOST, "/relay"));
         assertFalse(cloud.command("logs", "shop/worker/0").text().contains("works as three"));
-        AdminClient admin = CloudDirectory.admin(new CloudDirectory(cloud.data()).nodes(), "the test");
+        AdminClient admin = cloud.admin();
         admin.get("/deployments/shop");
         observe("swap", true, () -> {
             long beganNanos = System.nanoTime();
@@ -122,7 +120,7 @@ class UpdateIT {
             awaitAnswer(HOST, "Good day three");
             System.out.printf(Locale.ROOT, "the new version answers %.2f s after the swap%n",
                     (System.nanoTime() - beganNanos) / 1e9);
-            WebFaultIT.await("the workers follow", () -> admin.get("/deployments/shop/history").path("update").isNull());
+            Await.until("the workers follow", () -> admin.get("/deployments/shop/history").path("update").isNull());
         });
         awaitAnswer(STAGING, "Good day two");
         String output = cloud.command("run", "shop/migrate").error() + cloud.command("logs", "shop/worker/0").text();
@@ -166,7 +164,7 @@ class UpdateIT {
     }
 
     private void awaitAnswer(String host, String expected) {
-        WebFaultIT.await(host + " says " + expected, () -> get(host, "/").equals(expected));
+        Await.until(host + " says " + expected, () -> get(host, "/").equals(expected));
     }
 
     /** With the gateway as a proxy, so that no name is resolved. */

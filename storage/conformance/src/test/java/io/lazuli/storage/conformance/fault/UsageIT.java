@@ -11,34 +11,38 @@ import com.azure.storage.queue.QueueClient;
 import com.azure.storage.queue.QueueClientBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.Clouds;
+import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Cloud;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * The meter beside a client's own count, while ranges split and nodes are killed in turn. Runs with
- * {@code -Dlazuli.usage.kills=3}.
+ * The meter beside a client's own count, while ranges split and nodes are killed in turn. {@code -Dlazuli.usage.kills}
+ * says how often: once in the short form, three times in the long one.
  */
-@EnabledIfSystemProperty(named = "lazuli.usage.kills", matches = "\\d+")
 class UsageIT {
 
-    private static final int REQUESTS_PER_SECOND = 96;
-    private static final int SUCCESSES_BETWEEN_KILLS = 50;
-    private static final String OPTIONS = "-Dlazuli.cluster.stable-after=6s -Dlazuli.partition.table-directory.split-bytes=64KiB";
+    private static final int KILLS = Integer.getInteger("lazuli.usage.kills", LongForm.choose(1, 3));
+    private static final int REQUESTS_PER_SECOND = LongForm.choose(48, 96);
+    private static final int SUCCESSES_BETWEEN_KILLS = LongForm.choose(10, 50);
+    private static final String[] SETTINGS =
+            {"lazuli.cluster.stable-after=6s", "lazuli.partition.table-directory.split-bytes=64KiB"};
+    /** The short form has few rows, and they must fill more than one range. */
+    private static final int PADDING_CHARS = LongForm.choose(4_000, 0);
     private static final String NAME = LeaderLossIT.NAME;
 
     @Test
     void writesAreCountedExactlyAndReadsNeverTwice() throws InterruptedException, IOException {
-        try (LazuliCloud cloud = LazuliCloud.start(3, OPTIONS)) {
+        try (Cloud cloud = Clouds.start(3, SETTINGS)) {
             cloud.keepLogs();
             String connection = cloud.connectionString(cloud.nodeIds().getFirst());
             QueueClient queue = new QueueClientBuilder().connectionString(connection).queueName(NAME).buildClient();
@@ -73,16 +77,17 @@ class UsageIT {
         }
     }
 
-    private static ConstantRateClient.Report loadWithKills(LazuliCloud cloud) throws InterruptedException {
+    private static ConstantRateClient.Report loadWithKills(Cloud cloud) throws InterruptedException {
         List<Operation> operations = new ArrayList<>();
         cloud.status().path("nodes").forEach(node -> operations.addAll(operationsAt(node)));
         try (ConstantRateClient client = new ConstantRateClient(REQUESTS_PER_SECOND, operations)) {
             client.awaitSuccesses(2 * SUCCESSES_BETWEEN_KILLS);
-            for (int kill = 0; kill < Integer.getInteger("lazuli.usage.kills"); kill++) {
+            for (int kill = 0; kill < KILLS; kill++) {
                 cloud.kill(cloud.nodeIds().get(kill % cloud.nodeIds().size()));
-                cloud.awaitWhole(TimeUnit.MINUTES.toMillis(3));
+                cloud.awaitWhole();
                 client.awaitSuccesses(SUCCESSES_BETWEEN_KILLS);
             }
+            Await.until("the table has split", () -> cloud.ranges().findValues("partition").size() > 1);
             return client.finish();
         }
     }
@@ -95,7 +100,8 @@ class UsageIT {
         return List.of(
                 LeaderLossIT.putsAt(node),
                 new Operation("table", "insert", number -> Call.post(table, LeaderLossIT.HEADERS,
-                        "{\"PartitionKey\":\"" + number + "\",\"RowKey\":\"" + "r".repeat(200) + "\"}")),
+                        "{\"PartitionKey\":\"" + number + "\",\"RowKey\":\"" + "r".repeat(200)
+                                + "\",\"Padding\":\"" + "p".repeat(PADDING_CHARS) + "\"}")),
                 new Operation("blob", "put", number -> new Call(
                         HttpMethod.PUT, container + "/" + number + LeaderLossIT.SIGNATURE, headers, "content", answer -> { })),
                 new Operation("read", "get", number -> new Call(
@@ -108,7 +114,7 @@ class UsageIT {
                 .count();
     }
 
-    private static Map<String, Long> transactions(LazuliCloud cloud) throws IOException {
+    private static Map<String, Long> transactions(Cloud cloud) throws IOException {
         Map<String, Long> counts = new HashMap<>();
         for (JsonNode line : new ObjectMapper().readTree(cloud.command("usage", "--json").text()).path("lines")) {
             if (line.path("meter").asText().equals("transactions")) {

@@ -2,6 +2,7 @@ package io.lazuli.storage.conformance.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,7 +24,7 @@ final class WatchedCommand implements AutoCloseable {
     private String last = "";
     private long peakKibibytes;
 
-    WatchedCommand(LazuliCloud cloud, Map<String, String> environment, String... arguments) throws IOException {
+    WatchedCommand(Cloud cloud, Map<String, String> environment, String... arguments) throws IOException {
         List<String> line = new ArrayList<>(List.of(LazuliCloud.launcher().toString()));
         line.addAll(List.of(arguments));
         line.addAll(List.of("--json", "--data", cloud.data().toString()));

@@ -5,24 +5,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.Clouds;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Cloud;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Actor roles of both isolations, with and without a Jackson of their own. They choose the ids of the cloud's own actors. */
 class PersistenceIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final TestPackage PACKAGE = TestPackage.of("""
             roles.hosted { kind = actor, class = "%1$s", settings.id = "fabric|controller" }
             roles.trusted { kind = actor, class = "%1$s", settings.id = "deployment|one", isolation = node }
             """.formatted(CountingActor.class.getName()), CountingActor.class);
 
-    private LazuliCloud cloud;
+    private Cloud cloud;
     private int round;
 
     @Test
@@ -30,7 +31,7 @@ class PersistenceIT {
         String plain = PACKAGE.write(files.resolve("plain.jar"));
         String jackson =
                 PACKAGE.withLibraries(JsonCreator.class, JsonParser.class, ObjectMapper.class).write(files.resolve("own.jar"));
-        try (LazuliCloud started = LazuliCloud.start(1)) {
+        try (Cloud started = Clouds.start(1)) {
             cloud = started;
             cloud.keepLogs();
             deploy(plain, "one", 1);
@@ -53,13 +54,11 @@ class PersistenceIT {
     }
 
     private void awaitStarts(String name, int starts) {
-        long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
         for (String role : List.of("hosted", "trusted")) {
-            String log = "";
-            while (!log.contains(round + ": events " + starts + ", state " + starts)) {
-                assertTrue(System.nanoTime() - deadlineNanos < 0, log);
-                log = cloud.run("logs", name + "/" + role + "/0").text();
-            }
+            Supplier<String> log = () -> cloud.asked("/deployments/" + name + "/logs?instance=" + role + "/0")
+                    .map(answer -> answer.path("text").asText()).orElse("");
+            String line = round + ": events " + starts + ", state " + starts;
+            Await.until(() -> "'" + line + "' is in " + log.get(), Await.PATIENCE, () -> log.get().contains(line));
         }
     }
 }

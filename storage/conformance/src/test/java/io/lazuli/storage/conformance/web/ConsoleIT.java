@@ -1,7 +1,7 @@
 package io.lazuli.storage.conformance.web;
 
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import java.io.IOException;
+import io.lazuli.storage.conformance.cloud.Clouds;
+import io.lazuli.testing.Cloud;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
@@ -19,12 +19,12 @@ class ConsoleIT {
     @AutoClose
     private static Chromium chromium;
     @AutoClose
-    private static LazuliCloud cloud;
+    private static Cloud cloud;
 
     @BeforeAll
-    static void start() throws IOException {
+    static void start() {
         chromium = Chromium.launch();
-        cloud = LazuliCloud.startWithToken(Integer.getInteger("lazuli.console.nodes", 3), ConsoleTests.TOKEN, "");
+        cloud = Clouds.startWithToken(Integer.getInteger("lazuli.console.nodes", 3), ConsoleTests.TOKEN);
         ConsoleTests.use(chromium, cloud);
     }
 

@@ -11,7 +11,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.RequestOptions;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.testing.Cloud;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ abstract class ConsoleTests {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     static Chromium chromium;
-    static LazuliCloud cloud;
+    static Cloud cloud;
     /** The first node's console, without a slash at the end. */
     static String origin;
     /** For Azure SDKs, to the development account on the first node. */
@@ -38,7 +38,7 @@ abstract class ConsoleTests {
     Page page;
     final List<String> complaints = new ArrayList<>();
 
-    static void use(Chromium browser, LazuliCloud running) {
+    static void use(Chromium browser, Cloud running) {
         chromium = browser;
         cloud = running;
         origin = running.adminEndpoint("node-1");

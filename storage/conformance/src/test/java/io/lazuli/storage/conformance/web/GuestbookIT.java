@@ -15,7 +15,8 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
-import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.Clouds;
+import io.lazuli.testing.Cloud;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBufferByte;
 import java.io.ByteArrayOutputStream;
@@ -42,7 +43,7 @@ class GuestbookIT {
     @AutoClose
     private static Chromium chromium;
     @AutoClose
-    private static LazuliCloud cloud;
+    private static Cloud cloud;
     private static String url;
 
     @AutoClose
@@ -53,7 +54,7 @@ class GuestbookIT {
     @BeforeAll
     static void deploy() {
         chromium = Chromium.launch();
-        cloud = LazuliCloud.start(1);
+        cloud = Clouds.start(1);
         for (JsonNode role : cloud.command("deploy", "guestbook", "--json").json().path("roles")) {
             if (role.path("name").asText().equals("web")) {
                 url = role.path("urls").get(0).asText();
