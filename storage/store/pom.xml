@@ -22,4 +22,17 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Tests of the modules above use the store in memory. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions><execution>
+          <goals><goal>test-jar</goal></goals>
+          <configuration><includes><include>**/MemoryRowStore*.class</include></includes></configuration>
+        </execution></executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

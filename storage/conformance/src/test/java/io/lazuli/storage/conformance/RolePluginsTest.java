@@ -11,10 +11,10 @@ import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.journal.JournalContract;
-import io.lazuli.storage.journal.MemoryRowStore;
 import io.lazuli.storage.journal.PluginUnderTest;
 import io.lazuli.storage.journal.RoleJournals;
 import io.lazuli.storage.journal.SnapshotStoreContract;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.support.jackson.JacksonJson;
 import io.lazuli.support.json.Json;
 import io.lazuli.support.link.CopyRequest;
@@ -56,7 +56,7 @@ class RolePluginsTest {
 
     @BeforeAll
     static void start() {
-        rows = new MemoryRowStore();
+        rows = MemoryRowStore.onOwnThread();
         kit = ActorTestKit.create(ConfigFactory.parseString(PersistenceScopes.SETTINGS + "pekko.test.single-expect-default = 1m")
                 .withFallback(ConfigFactory.defaultReference()));
         Executor executor = kit.system().executionContext();

@@ -3,6 +3,7 @@ package io.lazuli.storage.journal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.storage.store.MemoryRowStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Typed event-sourced behaviors, as the fabric has them, on two nodes with one store. */
 class EventSourcedTest {
 
-    private final MemoryRowStore rows = new MemoryRowStore();
+    private final MemoryRowStore rows = MemoryRowStore.onOwnThread();
     private final ActorSystem<Void> left = Nodes.start(rows);
     private final ActorSystem<Void> right = Nodes.start(rows);
     private final String pid = "ledger|" + UUID.randomUUID();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.storage.store.MemoryRowStore;
 import java.util.Collections;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -15,13 +16,13 @@ class JournalLimitsTest {
 
     @Test
     void manyWritesAtOnceTravelInSeveralBatchesInOrder() throws Exception {
-        try (MemoryRowStore rows = new MemoryRowStore()) {
+        try (MemoryRowStore rows = MemoryRowStore.onOwnThread()) {
             ActorSystem<Void> node = Nodes.start(rows);
             String halfMebi = "x".repeat(512 << 10);
             Incarnation actor = new Incarnation(node, "many", "uuid");
             actor.recover();
             assertNull(actor.write(1, Collections.nCopies(9, halfMebi).toArray()));
-            assertEquals(3, rows.commits.get());
+            assertEquals(3, rows.commits().size());
             assertEquals(10, actor.recover().size());
             Nodes.stop(node);
         }
@@ -29,7 +30,7 @@ class JournalLimitsTest {
 
     @Test
     void eventBeyondTheLimitIsRejectedAndTheNextIsWritten() throws Exception {
-        try (MemoryRowStore rows = new MemoryRowStore()) {
+        try (MemoryRowStore rows = MemoryRowStore.onOwnThread()) {
             ActorSystem<Void> node = Nodes.start(rows);
             Incarnation actor = new Incarnation(node, "large", "uuid");
             assertEquals(List.of(true, false), actor.writeEach(1, "x".repeat(JournalLimits.MAX_EVENT_BYTES), "small"), "rejected");
@@ -40,7 +41,7 @@ class JournalLimitsTest {
 
     @Test
     void operationsWaitForTheStore() throws Exception {
-        try (MemoryRowStore rows = new MemoryRowStore()) {
+        try (MemoryRowStore rows = MemoryRowStore.onOwnThread()) {
             ActorSystem<Void> node = Nodes.startWithoutStore("");
             Incarnation actor = new Incarnation(node, "early", "uuid");
             actor.send(1, "a");

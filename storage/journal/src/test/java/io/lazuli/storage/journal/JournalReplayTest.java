@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ class JournalReplayTest {
     private static final int EVENTS = 100_000;
     private static final int PAGE_ROWS = 500;
 
-    private final MemoryRowStore rows = new MemoryRowStore();
+    private final MemoryRowStore rows = MemoryRowStore.onOwnThread();
     private final ActorSystem<Void> node = Nodes.start(rows, "lazuli.journal.replay-page-rows = " + PAGE_ROWS);
 
     @AfterEach
@@ -46,11 +47,13 @@ class JournalReplayTest {
 
         private final MemoryRowStore rows;
         private final CompletableFuture<long[]> result;
+        private final long scannedBefore;
         private long received;
         private long farthestAhead;
 
         Receiver(MemoryRowStore rows, CompletableFuture<long[]> result) {
             this.rows = rows;
+            this.scannedBefore = rows.rowsScanned();
             this.result = result;
         }
 
@@ -58,7 +61,7 @@ class JournalReplayTest {
         public Receive createReceive() {
             return receiveBuilder()
                     .match(ReplayedMessage.class, message -> {
-                        farthestAhead = Math.max(farthestAhead, rows.rowsRead.get() - received);
+                        farthestAhead = Math.max(farthestAhead, rows.rowsScanned() - scannedBefore - received);
                         received++;
                         if (message.persistent().sequenceNr() != received) {
                             result.completeExceptionally(new AssertionError("event " + message.persistent().sequenceNr()));
@@ -73,8 +76,7 @@ class JournalReplayTest {
     @Test
     void hundredThousandEventsAreNeverInMemoryTogether() throws Exception {
         fill("long", EVENTS);
-        rows.scans.set(0);
-        rows.rowsRead.set(0);
+        int readsBefore = rows.reads();
         CompletableFuture<long[]> result = new CompletableFuture<>();
         ActorRef receiver = Nodes.spawn(node, Props.create(Receiver.class, () -> new Receiver(rows, result)));
         journal().tell(new ReplayMessages(1, Long.MAX_VALUE, Long.MAX_VALUE, "long", receiver), ActorRef.noSender());
@@ -82,13 +84,13 @@ class JournalReplayTest {
         assertEquals(EVENTS, seen[0]);
         assertEquals(EVENTS, seen[1]);
         assertTrue(seen[2] <= 2 * PAGE_ROWS + 1, "at most two pages and the last event, not " + seen[2]);
-        assertEquals(1 + EVENTS / PAGE_ROWS, rows.scans.get(), "the last event, and the pages");
+        assertEquals(1 + EVENTS / PAGE_ROWS, rows.reads() - readsBefore, "the last event, and the pages");
     }
 
     @Test
     void replayEndsWhenItsActorHasEnded() throws Exception {
         fill("orphan", 10 * PAGE_ROWS);
-        rows.scans.set(0);
+        int readsBefore = rows.reads();
         ActorRef receiver = Nodes.spawn(node, Props.create(Receiver.class, () -> new Receiver(rows, new CompletableFuture<>())));
         receiver.tell(PoisonPill.getInstance(), ActorRef.noSender());
         CompletableFuture<Throwable> failed = new CompletableFuture<>();
@@ -96,7 +98,8 @@ class JournalReplayTest {
                 Nodes.spawn(node, Props.create(Listener.class, () -> new Listener(failed))), ReplayMessages.class);
         journal().tell(new ReplayMessages(1, Long.MAX_VALUE, Long.MAX_VALUE, "orphan", receiver), ActorRef.noSender());
         failed.get(60, TimeUnit.SECONDS);
-        assertTrue(rows.scans.get() <= 4, "pages read for nobody: " + rows.scans.get());
+        int pages = rows.reads() - readsBefore;
+        assertTrue(pages <= 4, "pages read for nobody: " + pages);
     }
 
     /** Hears that the journal is done with a replay. */

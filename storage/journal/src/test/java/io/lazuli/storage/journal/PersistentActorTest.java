@@ -2,6 +2,7 @@ package io.lazuli.storage.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lazuli.storage.store.MemoryRowStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -24,7 +25,7 @@ class PersistentActorTest {
 
     private static final int EVENTS = 1_000;
 
-    private final MemoryRowStore rows = new MemoryRowStore();
+    private final MemoryRowStore rows = MemoryRowStore.onOwnThread();
     private final ActorSystem<Void> node = Nodes.start(rows);
 
     enum Way { PERSIST, PERSIST_ALL, PERSIST_ASYNC, PERSIST_ALL_ASYNC }

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.RowOp;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -29,7 +30,7 @@ class RoleJournalsTest {
     private static final int CLOUDS_OWN = 1_400_001;
     private static final SnapshotRows.Selection ALL = new SnapshotRows.Selection(0, Long.MAX_VALUE, 0, Long.MAX_VALUE);
 
-    private final MemoryRowStore store = new MemoryRowStore();
+    private final MemoryRowStore store = MemoryRowStore.onOwnThread();
     private final List<Integer> groups = new CopyOnWriteArrayList<>(List.of(1));
     private final AtomicInteger level = new AtomicInteger(FormatLevel.ROLE_STATE);
     private final RoleJournals journals = new RoleJournals(

@@ -1,6 +1,7 @@
 package io.lazuli.storage.journal;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.storage.store.MemoryRowStore;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -15,7 +16,7 @@ class RowJournalContractTest extends JournalContract {
 
     @BeforeAll
     static void start() {
-        rows = new MemoryRowStore();
+        rows = MemoryRowStore.onOwnThread();
         node = Nodes.start(rows);
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.util.List;
@@ -25,7 +26,7 @@ class SnapshotRowsTest {
     private static final SnapshotRows.Selection ALL = new SnapshotRows.Selection(0, Long.MAX_VALUE, Long.MIN_VALUE, Long.MAX_VALUE);
     private static final int LARGE_BYTES = 3 * JournalLimits.SNAPSHOT_PART_BYTES + 17;
 
-    private final MemoryRowStore rows = new MemoryRowStore();
+    private final MemoryRowStore rows = MemoryRowStore.onOwnThread();
     private final ActorSystem<Void> left = Nodes.start(rows, "lazuli.journal.max-snapshot = 2 MiB");
     private final ActorSystem<Void> right = Nodes.start(rows);
     private final SnapshotRows snapshots = new SnapshotRows(JournalStore.get(left), left.executionContext());

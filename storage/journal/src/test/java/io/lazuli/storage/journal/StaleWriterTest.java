@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.util.List;
 import java.util.UUID;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Two nodes on one store: whoever recovered last is the only one who writes. */
 class StaleWriterTest {
 
-    private final MemoryRowStore rows = new MemoryRowStore();
+    private final MemoryRowStore rows = MemoryRowStore.onOwnThread();
     private final ActorSystem<Void> left = Nodes.start(rows);
     private final ActorSystem<Void> right = Nodes.start(rows);
     private final String pid = "pid-" + UUID.randomUUID();

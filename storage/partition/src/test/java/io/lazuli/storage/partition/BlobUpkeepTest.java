@@ -51,6 +51,7 @@ import io.lazuli.storage.partition.range.RangeRows;
 import io.lazuli.storage.partition.transfer.RangeExport;
 import io.lazuli.storage.partition.transfer.RangeImport;
 import io.lazuli.storage.partition.transfer.Slice;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.Row;
 import java.nio.ByteBuffer;
 import java.time.Duration;

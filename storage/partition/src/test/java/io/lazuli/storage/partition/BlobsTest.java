@@ -39,6 +39,7 @@ import io.lazuli.storage.partition.blob.ContainerState.PublicAccess;
 import io.lazuli.storage.partition.blob.NewContent;
 import io.lazuli.storage.partition.blob.TagExpressions;
 import io.lazuli.storage.partition.blob.service.MemoryChunks;
+import io.lazuli.storage.store.MemoryRowStore;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;

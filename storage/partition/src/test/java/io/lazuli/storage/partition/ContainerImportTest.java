@@ -36,6 +36,7 @@ import io.lazuli.storage.partition.transfer.ContainerExport;
 import io.lazuli.storage.partition.transfer.ContainerImport;
 import io.lazuli.storage.partition.transfer.RangeExport;
 import io.lazuli.storage.partition.transfer.RangeImport.Staged;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.RowBatch;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -17,6 +17,7 @@ import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.partition.queue.service.PartitionedQueueService;
 import io.lazuli.storage.partition.routing.PartitionCaller;
 import io.lazuli.storage.partition.routing.StorageNodes;
+import io.lazuli.storage.store.MemoryRowStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

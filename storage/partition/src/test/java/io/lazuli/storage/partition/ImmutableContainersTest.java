@@ -24,6 +24,7 @@ import io.lazuli.storage.partition.blob.ContainerState.PublicAccess;
 import io.lazuli.storage.partition.blob.ImmutabilityPolicy;
 import io.lazuli.storage.partition.blob.NewContent;
 import io.lazuli.storage.partition.blob.service.MemoryChunks;
+import io.lazuli.storage.store.MemoryRowStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

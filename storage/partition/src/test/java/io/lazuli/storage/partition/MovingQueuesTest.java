@@ -31,6 +31,7 @@ import io.lazuli.storage.partition.queue.service.QueueImport;
 import io.lazuli.storage.partition.routing.PartitionCaller;
 import io.lazuli.storage.partition.routing.StorageNodes;
 import io.lazuli.storage.partition.writer.PartitionRequest;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

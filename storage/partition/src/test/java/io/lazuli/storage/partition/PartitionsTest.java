@@ -15,6 +15,7 @@ import io.lazuli.storage.partition.queue.QueueService.MessageDraft;
 import io.lazuli.storage.partition.queue.QueueService.QueueMessage;
 import io.lazuli.storage.partition.queue.QueueService.QueueProperties;
 import io.lazuli.storage.partition.queue.QueueService.UpdatedMessage;
+import io.lazuli.storage.store.MemoryRowStore;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

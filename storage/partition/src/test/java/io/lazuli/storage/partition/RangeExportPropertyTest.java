@@ -16,6 +16,7 @@ import io.lazuli.storage.partition.table.EntityWrite;
 import io.lazuli.storage.partition.table.TableService;
 import io.lazuli.storage.partition.transfer.RangeExport;
 import io.lazuli.storage.partition.transfer.Slice;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowPage;

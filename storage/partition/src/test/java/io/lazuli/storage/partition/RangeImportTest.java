@@ -32,6 +32,7 @@ import io.lazuli.storage.partition.table.EntityWrite;
 import io.lazuli.storage.partition.transfer.RangeExport;
 import io.lazuli.storage.partition.transfer.RangeImport.Staged;
 import io.lazuli.storage.partition.transfer.Slice;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowBatch;

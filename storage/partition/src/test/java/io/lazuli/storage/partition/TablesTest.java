@@ -24,6 +24,7 @@ import io.lazuli.storage.partition.table.TableService.EntityPage;
 import io.lazuli.storage.partition.table.TableService.EntityScan;
 import io.lazuli.storage.partition.table.TableService.RangeInfo;
 import io.lazuli.storage.partition.table.TableService.TableListing;
+import io.lazuli.storage.store.MemoryRowStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.Failures;
 import io.lazuli.storage.model.PartitionId;
-import io.lazuli.storage.partition.MemoryRowStore;
 import io.lazuli.storage.partition.queue.QueueMove.Step;
 import io.lazuli.storage.partition.queue.QueueService.MessageDraft;
 import io.lazuli.storage.partition.queue.QueueService.QueueMessage;
 import io.lazuli.storage.partition.writer.SealedBatch;
 import io.lazuli.storage.store.Claim;
 import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.StoreUnavailableException;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.model.StorageException;
-import io.lazuli.storage.partition.MemoryRowStore;
 import io.lazuli.storage.partition.blob.BlobContent;
 import io.lazuli.storage.partition.blob.BlobRows;
 import io.lazuli.storage.partition.blob.BlobService.BlobListing;
@@ -13,6 +12,7 @@ import io.lazuli.storage.partition.blob.BlobService.BlobQuery;
 import io.lazuli.storage.partition.blob.BlobService.Include;
 import io.lazuli.storage.partition.blob.BlobState;
 import io.lazuli.storage.partition.blob.TagExpressions;
+import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.RowOp;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,21 +1,8 @@
-package io.lazuli.storage.partition;
+package io.lazuli.storage.store;
 
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
-import io.lazuli.storage.store.Claim;
-import io.lazuli.storage.store.FencedException;
-import io.lazuli.storage.store.ReadPoint;
-import io.lazuli.storage.store.Row;
-import io.lazuli.storage.store.RowBatch;
-import io.lazuli.storage.store.RowOp;
-import io.lazuli.storage.store.RowPage;
-import io.lazuli.storage.store.RowRange;
-import io.lazuli.storage.store.RowStore;
-import io.lazuli.storage.store.RowsRead;
-import io.lazuli.storage.store.RowsWanted;
-import io.lazuli.storage.store.StoreLimits;
-import io.lazuli.storage.store.StoreUnavailableException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,11 +16,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** A {@link RowStore} in memory, for tests without Raft: it can hold calls back, refuse them, and counts them. */
-public class MemoryRowStore implements RowStore {
+public class MemoryRowStore implements RowStore, AutoCloseable {
+
+    /** What an operation takes in a batch besides its keys and value, at most. */
+    private static final int OP_BYTES = 16;
 
     /** By row space: the ranges of a table or container in one group share theirs. */
     private final Map<PartitionId, NavigableMap<byte[], byte[]>> rows = new HashMap<>();
@@ -52,6 +45,27 @@ public class MemoryRowStore implements RowStore {
     private long index;
     private int confirmations;
     private int reads;
+    private long rowsScanned;
+    private Predicate<RowBatch> refused = batch -> false;
+    private RuntimeException refusal;
+    private Optional<ExecutorService> thread = Optional.empty();
+
+    /** One that answers later, on a thread of its own, as the real store does. Others answer before the call returns. */
+    public static MemoryRowStore onOwnThread() {
+        MemoryRowStore store = new MemoryRowStore();
+        store.thread = Optional.of(Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("store").factory()));
+        return store;
+    }
+
+    /** Batches that match fail from now on with {@code failure} and change nothing. */
+    public synchronized void refuse(Predicate<RowBatch> batches, RuntimeException failure) {
+        refused = batches;
+        refusal = failure;
+    }
+
+    public synchronized void refuseNothing() {
+        refused = batch -> false;
+    }
 
     /** From now on commits are applied only when {@link #releaseHeld} is called. */
     public synchronized void holdCommits() {
@@ -137,8 +151,16 @@ public class MemoryRowStore implements RowStore {
         return reads;
     }
 
+    public synchronized long rowsScanned() {
+        return rowsScanned;
+    }
+
+    public synchronized List<Row> rowsOf(PartitionId partition) {
+        return spaceOf(partition).entrySet().stream().map(row -> new Row(row.getKey(), row.getValue())).toList();
+    }
+
     public synchronized int rowCount(PartitionId partition) {
-        return rowsOf(partition).size();
+        return spaceOf(partition).size();
     }
 
     public synchronized long epoch(PartitionId partition) {
@@ -169,12 +191,16 @@ public class MemoryRowStore implements RowStore {
             return CompletableFuture.failedStage(failure);
         }
         return call(() -> holdCommits || batch.partition().equals(heldPartition), () -> {
+            checkSize(batch);
+            if (refused.test(batch)) {
+                throw refusal;
+            }
             checkEpoch(batch.partition(), batch.epoch());
             boolean fails = commitsUntilFailure-- == 0;
             if (fails && !failedIsApplied) {
                 throw new StoreUnavailableException("told to fail", false);
             }
-            batch.ops().forEach(op -> apply(rowsOf(batch.partition()), op));
+            batch.ops().forEach(op -> apply(spaceOf(batch.partition()), op));
             commits.add(batch);
             index++;
             if (fails) {
@@ -198,7 +224,7 @@ public class MemoryRowStore implements RowStore {
         return call(() -> holdReads, () -> {
             reads++;
             checkApplied(at);
-            return Optional.ofNullable(rowsOf(partition).get(key));
+            return Optional.ofNullable(spaceOf(partition).get(key));
         });
     }
 
@@ -222,7 +248,7 @@ public class MemoryRowStore implements RowStore {
             if (bytes >= StoreLimits.MAX_READ_BYTES) {
                 break;
             }
-            byte[] value = rowsOf(partition).get(key);
+            byte[] value = spaceOf(partition).get(key);
             values.add(Optional.ofNullable(value));
             bytes += value == null ? 0 : value.length;
         }
@@ -234,7 +260,7 @@ public class MemoryRowStore implements RowStore {
         return call(() -> holdReads, () -> {
             reads++;
             checkApplied(at);
-            NavigableMap<byte[], byte[]> tail = rowsOf(partition).tailMap(range.fromInclusive(), true);
+            NavigableMap<byte[], byte[]> tail = spaceOf(partition).tailMap(range.fromInclusive(), true);
             NavigableMap<byte[], byte[]> part = range.toExclusive() == null ? tail : tail.headMap(range.toExclusive(), false);
             List<Row> page = new ArrayList<>();
             long bytes = 0;
@@ -243,6 +269,7 @@ public class MemoryRowStore implements RowStore {
                     return new RowPage(page, true);
                 }
                 page.add(new Row(row.getKey(), row.getValue()));
+                rowsScanned++;
                 bytes += row.getKey().length + row.getValue().length;
             }
             return new RowPage(page, false);
@@ -258,6 +285,26 @@ public class MemoryRowStore implements RowStore {
                 .sorted(Comparator.comparing(PartitionId::name))
                 .limit(max)
                 .toList());
+    }
+
+    @Override
+    public void close() {
+        thread.ifPresent(ExecutorService::shutdown);
+    }
+
+    private static void checkSize(RowBatch batch) {
+        long bytes = 0;
+        for (RowOp op : batch.ops()) {
+            bytes += OP_BYTES + switch (op) {
+                case RowOp.Put put -> put.key().length + put.value().length;
+                case RowOp.Delete delete -> delete.key().length;
+                case RowOp.DeleteRange range ->
+                        range.fromInclusive().length + (range.toExclusive() == null ? 0 : range.toExclusive().length);
+            };
+        }
+        if (bytes > StoreLimits.MAX_BATCH_BYTES) {
+            throw new IllegalArgumentException("a batch of " + bytes + " bytes");
+        }
     }
 
     private <T> CompletionStage<T> call(BooleanSupplier hold, Supplier<T> action) {
@@ -280,7 +327,7 @@ public class MemoryRowStore implements RowStore {
                 return result;
             }
         }
-        call.run();
+        thread.ifPresentOrElse(own -> own.execute(call), call);
         return result;
     }
 
@@ -301,7 +348,7 @@ public class MemoryRowStore implements RowStore {
         }
     }
 
-    private NavigableMap<byte[], byte[]> rowsOf(PartitionId partition) {
+    private NavigableMap<byte[], byte[]> spaceOf(PartitionId partition) {
         String name = partition.name();
         PartitionId space = partition.kind().isRange()
                 ? new PartitionId(partition.group(), partition.kind(), name.substring(0, name.indexOf('/')) + "/rows")
@@ -313,6 +360,7 @@ public class MemoryRowStore implements RowStore {
         switch (op) {
             case RowOp.Put put -> rows.put(put.key(), put.value());
             case RowOp.Delete delete -> rows.remove(delete.key());
+            case RowOp.DeleteRange range when range.toExclusive() == null -> rows.tailMap(range.fromInclusive()).clear();
             case RowOp.DeleteRange range -> rows.subMap(range.fromInclusive(), true, range.toExclusive(), false).clear();
         }
     }
