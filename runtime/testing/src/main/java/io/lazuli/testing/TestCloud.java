@@ -8,6 +8,8 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.storage.store.StoreSettings;
+import io.lazuli.storage.store.StoreStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -127,12 +129,18 @@ public final class TestCloud implements Cloud {
         awaitReady(node(nodeId));
     }
 
-    /** Also waits until all nodes agree who the members are, because one that was given up may not know it yet. */
+    /**
+     * Also waits until all nodes agree who the members are, because one that was given up may not know it yet, and until the
+     * store has opened all its groups.
+     */
     @Override
     public void awaitWhole() {
         nodes.forEach(TestNode::start);
         Await.until("all nodes know each other as members", () -> nodes.stream().allMatch(TestNode::runs) && areAllMembers());
-        Cloud.super.awaitWhole();
+        up();
+        int maxGroups = StoreSettings.of(system(nodeIds().getFirst()).settings().config()).maxGroups();
+        awaitStatus("the cloud is whole", status -> Cloud.isWhole(status, nodes.size(), nodes.size())
+                && status.path("groups").size() >= StoreStatus.wantedGroups(maxGroups, nodes.size()));
     }
 
     private boolean areAllMembers() {
