@@ -44,7 +44,8 @@ class GrowAndShrinkIT {
             assertEquals(GROUPS * COPIES, copies(cloud.status(), ""));
 
             cloud.stop("node-1");
-            cloud.awaitStatus("nothing is wrong without it", now -> now.path("problems").isEmpty() && now.path("ready").asBoolean());
+            cloud.awaitStatus("nothing is wrong without it",
+                    now -> now.path("problems").isEmpty() && now.path("ready").asBoolean());
             assertEquals("hello\n", cloud.command("queue", "get", "lines", "--delete").text());
             Path read = files.resolve("read");
             cloud.command("blob", "get", "container/blob", read.toString());
