@@ -41,6 +41,11 @@ public final class MachineCloud implements AutoCloseable {
     private static final int STATUS_ROUNDS = 5;
     /** Replicas under traffic are never quite level. */
     private static final long MAX_LAG_ENTRIES = 100;
+    /**
+     * Linux shares the cores among sessions. In the test's own, a node would starve beside those that {@code lazuli up} starts.
+     */
+    private static final List<String> OWN_SESSION =
+            Files.isExecutable(Path.of("/usr/bin/setsid")) ? List.of("/usr/bin/setsid") : List.of();
 
     private static final class Node {
         private final int number;
@@ -168,7 +173,8 @@ public final class MachineCloud implements AutoCloseable {
 
     private synchronized void start(String id, List<String> options) throws IOException {
         Node node = nodes.get(id);
-        List<String> line = new ArrayList<>(network.on(node.number));
+        List<String> line = new ArrayList<>(OWN_SESSION);
+        line.addAll(network.on(node.number));
         line.addAll(List.of(launcher.toString(), "node", "--config", conf(node).toString()));
         line.addAll(options);
         ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true)

@@ -12,6 +12,7 @@ import com.azure.storage.common.StorageSharedKeyCredential;
 import com.azure.storage.common.policy.RequestRetryOptions;
 import com.azure.storage.common.policy.RetryPolicyType;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.LongForm;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class BlobTraffic extends Traffic {
 
-    private static final int STEADY_OPERATIONS = 10;
+    private static final int STEADY_OPERATIONS = LongForm.choose(5, 10);
     /** Before each operation, so that the nodes' disks can be read again and again, and all names in the end. */
     private static final long REST_NANOS = 250_000_000;
     private static final long SERVICE_TIMEOUT_MILLIS = 240_000;

@@ -37,7 +37,7 @@ final class DamageTrial {
     static final String ROWS = "store/group-N/rows/rows-N/N.sst";
     static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("lazuli.fault.patienceSeconds", 180));
 
-    private static final String OPTIONS = " -Dlazuli.store.max-groups=1 -Dlazuli.store.scrub.interval=10s"
+    private static final String OPTIONS = " -Dlazuli.store.max-groups=1 -Dlazuli.store.scrub.interval=4s"
             + " -Dlazuli.store.digest-interval=10s -Dlazuli.chunk.local.scrub-interval=1s"
             + " -Dlazuli.chunk.replication.compare-interval=2s -Dlazuli.chunk.replication.settle=1s ";
     /** Each look asks all nodes. */

@@ -28,14 +28,14 @@ class NodeFaultIT {
 
     /** New queues go to the groups of the store in turn, so each group has one. */
     private static final int QUEUES = 3;
-    private static final int BLOB_PAIRS = 2;
+    private static final int BLOB_PAIRS = LongForm.choose(1, 2);
     private static final long WHOLE_TIMEOUT_MILLIS = 300_000;
     private static final int PAUSE_SECONDS = Integer.getInteger("lazuli.fault.pauseSeconds", LongForm.choose(7, 10));
     private static final int PAUSES = Integer.getInteger("lazuli.fault.pauses", 1);
     private static final long MAX_BLOB_BYTES = Long.getLong("lazuli.fault.maxBlobBytes", 3_000_000L);
     private static final long BLOB_TRAFFIC_TIMES = LongForm.choose(3, 20);
     /** Of the clients of queues. In the long form they take all that the cloud can give. */
-    private static final Duration REST = Duration.ofMillis(LongForm.choose(40, 0));
+    private static final Duration REST = Duration.ofMillis(LongForm.choose(100, 0));
     private static final Duration BLOB_TRY_TIMEOUT = Duration.ofSeconds(10 + MAX_BLOB_BYTES / 2_000_000);
 
     private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(PAUSE_SECONDS + 10L);

@@ -10,6 +10,7 @@ import com.azure.storage.queue.QueueClientBuilder;
 import com.azure.storage.queue.models.PeekedMessageItem;
 import com.azure.storage.queue.models.QueueMessageItem;
 import com.azure.storage.queue.models.QueueStorageException;
+import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.testing.Cloud;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class QueueTraffic extends Traffic {
     private static final int MAX_WAITING = 100;
     private static final Duration TRY_TIMEOUT = Duration.ofSeconds(3);
     private static final int DELETE_ATTEMPTS = 8;
-    private static final int STEADY_OPERATIONS = 50;
+    private static final int STEADY_OPERATIONS = LongForm.choose(15, 50);
     private static final long SERVICE_TIMEOUT_MILLIS = 240_000;
 
     private final List<QueueClient> clients = new ArrayList<>();
@@ -231,7 +232,7 @@ final class QueueTraffic extends Traffic {
                 client++;
             }
             client++;
-            LockSupport.parkNanos(PEEK_INTERVAL_NANOS);
+            LockSupport.parkNanos(PEEK_INTERVAL_NANOS + 2 * restNanos);
         }
     }
 

@@ -2,6 +2,7 @@ package io.lazuli.storage.conformance.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.LongForm;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,7 @@ final class TableSplitFire extends Traffic implements Runnable {
 
     private static final int NODES = 3;
     private static final String TABLE = "Fire";
-    private static final int STEADY_OPERATIONS = 50;
+    private static final int STEADY_OPERATIONS = LongForm.choose(15, 50);
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(240);
     private static final long RETRY_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -90,10 +91,10 @@ final class TableSplitFire extends Traffic implements Runnable {
         this.cloud = cloud;
         entities = 4_000_000;
         partitionKeys = 50;
-        writers = 4;
+        writers = LongForm.choose(2, 4);
         batch = 20;
         textChars = 200;
-        restMillis = 100;
+        restMillis = LongForm.choose(200, 100);
     }
 
     public static void main(String[] arguments) {
