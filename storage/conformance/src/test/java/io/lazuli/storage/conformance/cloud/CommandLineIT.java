@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(1)
 class CommandLineIT {
 
-
     @Test
     void aUserStartsUsesBreaksAndStopsACloud(@TempDir Path files) throws IOException, InterruptedException {
         LazuliCloud cloud = SharedCloud.EVERYDAY.take();

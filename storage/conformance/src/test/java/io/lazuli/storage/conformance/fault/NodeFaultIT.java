@@ -40,7 +40,6 @@ class NodeFaultIT {
 
     private static final Duration VISIBILITY_TIMEOUT = Duration.ofSeconds(PAUSE_SECONDS + 10L);
 
-
     private interface Fault {
         void happen(LazuliCloud cloud, String node) throws IOException;
     }
