@@ -12,8 +12,9 @@ public enum SharedCloud {
     /** Bills and logs are made often. Its classes have the orders from 1 on. */
     EVERYDAY("-Dlazuli.billing.check-interval=1s -Dlazuli.analytics.flush-interval=1s"),
 
-    /** Ranges split at half a megabyte, and nodes look after their bytes of blobs all the time. Orders from 11 on. */
-    MENDING("-Dlazuli.partition.table-directory.split-bytes=524288 -Dlazuli.partition.table.report-interval=1s"
+    /** Ranges split early, and nodes look after their bytes of blobs all the time. Orders from 11 on. */
+    MENDING("-Dlazuli.partition.table-directory.split-bytes=" + LongForm.choose(131_072, 524_288)
+            + " -Dlazuli.partition.table.report-interval=1s"
             + " -Dlazuli.chunk.replication.compare-interval=2s -Dlazuli.chunk.replication.settle=2s"
             + " -Dlazuli.chunk.local.scrub-interval=2s -Dlazuli.chunk.local.scrub-per-second=256MiB"
             + " -Dlazuli.chunk.local.extent-size=64MiB");

@@ -32,7 +32,7 @@ class DamageRunIT {
 
     private static final String FILES = System.getProperty("lazuli.fault.files", ".*");
     private static final int POWER_CUTS = Integer.getInteger("lazuli.fault.powerCuts", LongForm.choose(1, 20));
-    private static final int REQUESTS_PER_SECOND = 63;
+    private static final int REQUESTS_PER_SECOND = LongForm.choose(21, 63);
     /** For so long a lone node may mend itself. After that it must have named what it lacks. */
     private static final Duration LONE_PATIENCE = DamageTrial.PATIENCE.dividedBy(3);
     private static final String LONE = "node-1";

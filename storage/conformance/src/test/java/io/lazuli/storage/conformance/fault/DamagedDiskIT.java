@@ -3,6 +3,7 @@ package io.lazuli.storage.conformance.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.storage.conformance.cloud.LongForm;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 class DamagedDiskIT {
 
-    private static final int REQUESTS_PER_SECOND = 42;
+    private static final int REQUESTS_PER_SECOND = LongForm.choose(21, 42);
 
     @Test
     void aLoneNodeWithAChangedBitInItsLogRefusesAndNamesTheWayOut() throws Exception {

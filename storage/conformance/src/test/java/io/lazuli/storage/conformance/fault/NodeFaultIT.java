@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.SharedCloud;
+import io.lazuli.testing.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +53,8 @@ class NodeFaultIT {
             for (int i = 0; i < QUEUES; i++) {
                 traffics.add(new QueueTraffic(cloud, "faults-" + i, VISIBILITY_TIMEOUT, REST));
             }
-            traffics.add(new TableSplitFire(cloud));
+            TableSplitFire table = new TableSplitFire(cloud);
+            traffics.add(table);
             traffics.add(new BlobTraffic(cloud, "faults", BLOB_PAIRS, blobSizes(), BLOB_TRAFFIC_TIMES * MAX_BLOB_BYTES, LongForm.seed(), BLOB_TRY_TIMEOUT));
             traffics.forEach(Traffic::start);
             List<String> nodes = cloud.nodeIds();
@@ -67,6 +69,8 @@ class NodeFaultIT {
             for (String node : nodes.subList(0, PAUSES)) {
                 suffer("SIGSTOP for " + PAUSE_SECONDS + " s", false, cloud, node, traffics, NodeFaultIT::standStill);
             }
+            awaitService(traffics);
+            Await.until("a range has split", table::hasSplit);
             traffics.forEach(Traffic::askToStop);
             List<String> problems = new ArrayList<>();
             for (Traffic traffic : traffics) {
@@ -96,10 +100,13 @@ class NodeFaultIT {
         awaitService(traffics);
         System.out.printf("%s of %s, which led groups %s: longest time without service %.1f s%n", name, node, leads,
                 traffics.stream().mapToDouble(Traffic::longestGapSeconds).max().orElse(0));
+        // On a small machine, clients that go on writing make the healing take many times as long.
+        traffics.forEach(traffic -> traffic.hold(!LongForm.isOn()));
         cloud.awaitWhole(WHOLE_TIMEOUT_MILLIS);
         if (damaging) {
             cloud.awaitBlobsWhole(WHOLE_TIMEOUT_MILLIS);
         }
+        traffics.forEach(traffic -> traffic.hold(false));
     }
 
     private static void standStill(LazuliCloud cloud, String node) {

@@ -85,7 +85,7 @@ final class TableSplitFire extends Traffic implements Runnable {
         super(STEADY_OPERATIONS, TimeUnit.NANOSECONDS.toMillis(PATIENCE_NANOS));
     }
 
-    /** The short form, on a cloud that bears faults anyway and has been started with {@link #cloudOptions}: ranges of half a megabyte. */
+    /** The short form, on a cloud that bears faults anyway and has small ranges. */
     TableSplitFire(LazuliCloud cloud) {
         this();
         this.cloud = cloud;
@@ -183,6 +183,10 @@ final class TableSplitFire extends Traffic implements Runnable {
             problem("no range was split");
         }
         return List.copyOf(problems);
+    }
+
+    boolean hasSplit() {
+        return rangesByGroup(cloud.ranges()).values().stream().mapToInt(Integer::intValue).sum() > 1;
     }
 
     private void killOneInTheMiddle() {

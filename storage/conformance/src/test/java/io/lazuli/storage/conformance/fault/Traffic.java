@@ -13,12 +13,14 @@ abstract class Traffic {
 
     private static final long CREATION_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(240);
     private static final long CREATION_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long HELD_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final int steadyOperations;
     private final long serviceTimeoutMillis;
     private final List<ServiceGap> gaps = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean stopped;
+    private volatile boolean held;
 
     /**
      * @param steadyOperations so many of each kind must succeed before the service counts as steady
@@ -67,7 +69,11 @@ abstract class Traffic {
         threads.add(Thread.ofPlatform().name(name).start(work));
     }
 
+    /** Clients ask this before each operation. It waits while they are held. */
     final boolean stopped() {
+        while (held && !stopped) {
+            LockSupport.parkNanos(HELD_PAUSE_NANOS);
+        }
         return stopped;
     }
 
@@ -102,6 +108,11 @@ abstract class Traffic {
     /** The longest time since {@link #forgetGaps} in which no operation of some kind succeeded. */
     final double longestGapSeconds() {
         return gaps.stream().mapToDouble(ServiceGap::longestSeconds).max().orElseThrow();
+    }
+
+    /** While they are held, the clients begin nothing new. */
+    final void hold(boolean isHeld) {
+        held = isHeld;
     }
 
     /** The clients end after what they are doing. */
