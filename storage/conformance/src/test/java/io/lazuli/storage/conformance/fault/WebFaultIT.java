@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -161,10 +160,6 @@ class WebFaultIT {
 
     private Stream<JsonNode> instances() {
         return StreamSupport.stream(admin.get("/instances").path("instances").spliterator(), false);
-    }
-
-    static void await(String what, BooleanSupplier condition) {
-        Await.until(what, condition);
     }
 
     private static String get(String url) {
