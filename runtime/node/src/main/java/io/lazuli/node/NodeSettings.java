@@ -32,7 +32,7 @@ import java.util.Set;
  * @param roleGatewayEndpoint where they reach web roles
  * @param expectedNodes how many the cloud will have at least; 0 if that is not known
  */
-record NodeSettings(
+public record NodeSettings(
         String cloudName, boolean development, Optional<NodeId> configuredId, Path dataDirectory, String host, String bindHost,
         Set<String> roles, String configuredFaultDomain, Ports ports, List<HostPort> join,
         List<HostPort> roleQueueEndpoints, Optional<HostPort> roleTableEndpoint, Optional<HostPort> roleBlobEndpoint,
@@ -48,7 +48,7 @@ record NodeSettings(
      * @param sharedGateway 0 if there is none
      * @param console the second port of the management API, 0 if there is none
      */
-    record Ports(
+    public record Ports(
             int blob, int queue, int table, int admin, int gateway, int cluster, int raft, int chunk, int sharedGateway,
             int console) {}
 

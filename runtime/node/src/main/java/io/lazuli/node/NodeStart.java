@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.api.RouteTable;
 import io.lazuli.backup.routes.TransferRoutes;
+import io.lazuli.backup.service.NodeBackups;
+import io.lazuli.cluster.ClusterView;
 import io.lazuli.cluster.DeadLetterBouncer;
 import io.lazuli.cluster.MemberMemory;
 import io.lazuli.cluster.NodeRetirements;
@@ -37,8 +39,10 @@ import io.lazuli.fabric.routes.DrainRoutes;
 import io.lazuli.fabric.routes.JobRoutes;
 import io.lazuli.fabric.routes.PackageRoutes;
 import io.lazuli.fabric.routes.UpdateRoutes;
+import io.lazuli.fabric.service.InstanceShutdown;
 import io.lazuli.fabric.state.RoleState;
 import io.lazuli.gateway.routes.GatewayRoutes;
+import io.lazuli.gateway.service.NodeGateway;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.RoleNetwork;
@@ -65,6 +69,10 @@ import io.lazuli.meter.routes.BillingRoutes;
 import io.lazuli.meter.routes.BudgetRoutes;
 import io.lazuli.meter.routes.KnownOwners;
 import io.lazuli.meter.routes.QuotaRoutes;
+import io.lazuli.meter.service.NodeBilling;
+import io.lazuli.meter.usage.HourlyRows;
+import io.lazuli.meter.usage.NodeUsage;
+import io.lazuli.meter.usage.StoredQuotas;
 import io.lazuli.monitor.diagnosis.DiagnosisRoutes;
 import io.lazuli.monitor.diagnosis.Informant;
 import io.lazuli.monitor.diagnosis.Informants;
@@ -74,12 +82,6 @@ import io.lazuli.monitor.events.EventRoutes;
 import io.lazuli.monitor.events.StoredEvents;
 import io.lazuli.monitor.metrics.Monitoring;
 import io.lazuli.monitor.status.StatusRoutes;
-import io.lazuli.node.backup.NodeBackups;
-import io.lazuli.node.billing.LogExpiry;
-import io.lazuli.node.billing.NodeBilling;
-import io.lazuli.node.usage.HourlyRows;
-import io.lazuli.node.usage.NodeUsage;
-import io.lazuli.node.usage.StoredQuotas;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.service.NodeGuardian;
@@ -94,6 +96,7 @@ import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.protocol.analytics.AnalyticsLogs;
 import io.lazuli.storage.protocol.analytics.LogContainers;
+import io.lazuli.storage.service.LogExpiry;
 import io.lazuli.storage.service.manage.AccountBlobSettings;
 import io.lazuli.storage.service.manage.AccountQueues;
 import io.lazuli.storage.service.manage.CloudAccounts;
@@ -153,7 +156,7 @@ import org.slf4j.LoggerFactory;
  * Starts a node's parts in the order in which they need each other: replicas, actor system and membership, store,
  * journal, partitions, fabric, accounts, node agent, front ends. What was started is ended again if a later part fails.
  */
-final class NodeStart {
+public final class NodeStart {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
     private static final String NO_DATA = "no-data";
@@ -579,7 +582,7 @@ final class NodeStart {
         return await(spawned, SPAWN_TIMEOUT.toMillis(), "the actor " + name);
     }
 
-    static <T> T await(CompletionStage<T> stage, long timeoutMillis, String what) {
+    public static <T> T await(CompletionStage<T> stage, long timeoutMillis, String what) {
         try {
             return stage.toCompletableFuture().get(timeoutMillis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -592,7 +595,7 @@ final class NodeStart {
         }
     }
 
-    static CompletionStage<Done> done(CompletionStage<?> stage) {
+    public static CompletionStage<Done> done(CompletionStage<?> stage) {
         return stage.handle((value, failure) -> {
             if (failure != null) {
                 LOG.warn("a part of the node did not end in order", failure);

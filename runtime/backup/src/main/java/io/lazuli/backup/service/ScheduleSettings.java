@@ -1,0 +1,67 @@
+package io.lazuli.backup.service;
+
+import com.typesafe.config.Config;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.backup.BackupRequest;
+import io.lazuli.backup.destination.Destination;
+import io.lazuli.kernel.CronSchedule;
+import io.lazuli.kernel.SettingsReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * {@code lazuli.backup}.
+ *
+ * @param id the same on nodes with the same schedule and destination, which share the work
+ */
+public record ScheduleSettings(String id, CronSchedule schedule, Supplier<Destination> destination, BackupRequest request,
+        int keep) {
+
+    private static final int MAX_KEEP = 10_000;
+
+    /** Empty without a schedule. */
+    static Optional<ScheduleSettings> of(Config config) {
+        SettingsReader settings = new SettingsReader(config).under("lazuli.backup");
+        String expression = settings.stringOrEmpty("schedule");
+        if (expression.isBlank()) {
+            return Optional.empty();
+        }
+        String place = settings.string("destination");
+        if (!place.contains("://") && !Path.of(place).isAbsolute()) {
+            throw settings.wrong("destination", "must be an absolute path, or the URL of a container");
+        }
+        Optional<String> key = optional(settings, "account-key");
+        Supplier<Destination> destination = () -> Destination.of(place, key);
+        List<String> accounts = settings.strings("accounts");
+        BackupRequest request =
+                new BackupRequest(accounts, optional(settings, "passphrase"), settings.bytesIn("rate", 0, Long.MAX_VALUE));
+        try (Destination checked = destination.get()) {
+            String identity =
+                    String.join("\n", expression, settings.string("time-zone"), checked.toString(), accounts.toString());
+            return Optional.of(new ScheduleSettings(UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)).toString(),
+                    schedule(settings, expression), destination, request, settings.intIn("keep", 1, MAX_KEEP)));
+        } catch (BackupException e) {
+            throw settings.wrong("destination", "cannot be used: " + e.getMessage());
+        }
+    }
+
+    private static CronSchedule schedule(SettingsReader settings, String expression) {
+        try {
+            return CronSchedule.parse(expression, ZoneId.of(settings.string("time-zone")));
+        } catch (DateTimeException e) {
+            throw settings.wrong("time-zone", "must be a time zone such as Europe/Berlin");
+        } catch (IllegalArgumentException e) {
+            throw settings.wrong("schedule", "cannot be used: " + e.getMessage());
+        }
+    }
+
+    private static Optional<String> optional(SettingsReader settings, String key) {
+        return Optional.of(settings.stringOrEmpty(key)).filter(text -> !text.isEmpty());
+    }
+}

@@ -1,0 +1,89 @@
+package io.lazuli.fabric.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.SavedDeployment;
+import io.lazuli.kernel.config.Secrets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A deployment's item. Settings that look secret are only named in its properties; their values are in its secrets. */
+public final class DeploymentJson {
+
+    private static final Pattern SETTING =
+            Pattern.compile("[^.]+\\." + Pattern.quote(Overrides.SETTINGS) + "(.*)", Pattern.DOTALL);
+
+    private DeploymentJson() {}
+
+    /** @param saved empty for state that a removed deployment has left */
+    public static Item item(String name, Optional<SavedDeployment> saved) {
+        ObjectNode properties = JsonNodeFactory.instance.objectNode();
+        ObjectNode secrets = JsonNodeFactory.instance.objectNode();
+        ArrayNode versions = properties.putArray("versions");
+        saved.ifPresent(deployment -> {
+            properties.put("createdAt", Instant.ofEpochMilli(deployment.createdAtMillis()).toString());
+            deployment.versions().forEach(version -> write(versions.addObject(), secrets, version));
+            deployment.missingSettings().forEach(versions.get(versions.size() - 1).<ArrayNode>withArray("secretSettings")::add);
+        });
+        return new Item(ItemKind.DEPLOYMENT, "", name, properties, secrets, "");
+    }
+
+    private static void write(ObjectNode json, ObjectNode secrets, HistoryEntry version) {
+        json.put("version", version.version()).put("cause", version.cause().name().toLowerCase(Locale.ROOT))
+                .put("at", Instant.ofEpochMilli(version.atMillis()).toString()).put("package", version.packageDigest())
+                .put("complete", version.overrides().complete());
+        ObjectNode values = json.putObject("values");
+        ArrayNode secretSettings = json.putArray("secretSettings");
+        new TreeMap<>(version.overrides().values()).forEach((key, value) -> {
+            Matcher setting = SETTING.matcher(key);
+            if (setting.matches() && Secrets.isSecret(setting.group(1), value)) {
+                secretSettings.add(key);
+                secrets.withObjectProperty(Integer.toString(version.version())).put(key, value);
+            } else {
+                values.put(key, value);
+            }
+        });
+    }
+
+    /** Without the earlier versions whose secrets were left out: a rollback would run them without. */
+    static Optional<SavedDeployment> saved(Item item, String requestId) {
+        List<HistoryEntry> versions = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
+        for (JsonNode json : item.properties().required("versions")) {
+            if (!missing.isEmpty()) {
+                versions.removeLast();
+                missing.clear();
+            }
+            int number = json.required("version").asInt();
+            Map<String, String> values = new TreeMap<>();
+            Stream.of(json.required("values"), item.secrets().path(Integer.toString(number)))
+                    .forEach(some -> some.properties().forEach(value -> values.put(value.getKey(), value.getValue().asText())));
+            json.required("secretSettings").forEach(key -> missing.add(key.asText()));
+            missing.removeAll(values.keySet());
+            versions.add(new HistoryEntry(
+                    number, HistoryEntry.Cause.valueOf(json.required("cause").asText().toUpperCase(Locale.ROOT)),
+                    json.required("package").asText(), new Overrides(values, json.required("complete").asBoolean()),
+                    List.of(requestId), millis(json.required("at")), HistoryEntry.Outcome.SUCCEEDED, ""));
+        }
+        return versions.isEmpty() ? Optional.empty()
+                : Optional.of(new SavedDeployment(millis(item.properties().required("createdAt")), versions, missing));
+    }
+
+    private static long millis(JsonNode time) {
+        return Instant.parse(time.asText()).toEpochMilli();
+    }
+}

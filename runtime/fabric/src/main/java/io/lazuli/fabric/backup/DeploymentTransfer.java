@@ -1,0 +1,261 @@
+package io.lazuli.fabric.backup;
+
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Content;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.fabric.SavedDeployments;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.RestoreService;
+import io.lazuli.fabric.api.SavedDeployment;
+import io.lazuli.fabric.api.StoredState;
+import io.lazuli.fabric.packages.StoredPackages;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.service.backup.AttemptRows;
+import io.lazuli.service.backup.FrozenRows;
+import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.storage.journal.JournalExport;
+import io.lazuli.storage.journal.JournalImport;
+import io.lazuli.storage.store.LeaderBoard;
+import io.lazuli.storage.store.RowStore;
+import java.io.InputStream;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deployments with their journals and packages, and the journals that removed deployments have left. Packages are the last
+ * entries, the current one last of all, because a package that no deployment names yet is collected after some minutes.
+ *
+ * <pre>
+ * write    journals into new partitions, noted in {@link AttemptRows}
+ * finish   check the package ▶ remove what has the name ▶ publish the journals ▶ create the deployment, stopped
+ * </pre>
+ *
+ * A handle is the attempt, a slash and the deployment's name.
+ */
+public final class DeploymentTransfer implements ItemTransfer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeploymentTransfer.class);
+    private static final int PAGE_DEPLOYMENTS = 8;
+    /** The cursor behind the journals. */
+    private static final String PACKAGES = "packages";
+    private static final Duration REMOVAL_POLL = Duration.ofMillis(200);
+    /** Then {@code finish} has to be called again. */
+    private static final int MAX_REMOVAL_POLLS = 150;
+
+    private record Handle(String attempt, String name) {
+
+        static Handle parse(String text) {
+            int slash = text.indexOf('/');
+            return new Handle(text.substring(0, slash), text.substring(slash + 1));
+        }
+    }
+
+    private final RowStore store;
+    private final LeaderBoard leaders;
+    private final FabricService fabric;
+    private final PackageContents packages;
+    private final RandomGenerator random = new SecureRandom();
+
+    public DeploymentTransfer(RowStore store, LeaderBoard leaders, FabricService fabric, StoredPackages packages) {
+        this.store = store;
+        this.leaders = leaders;
+        this.fabric = fabric;
+        this.packages = new PackageContents(packages);
+    }
+
+    /**
+     * Journals are frozen a moment after their deployment. A removal in that moment would leave half of them, and an update
+     * events that the saved version cannot read.
+     */
+    @Override
+    public boolean isWhole(FrozenRows rows, String account) {
+        FabricRows frozen = new FabricRows(rows.store());
+        return frozen.deploymentNames().stream().map(frozen::deployment)
+                .allMatch(state -> SavedDeployments.of(state).map(then -> hasSameCodeNow(state.name(), then)).orElse(true));
+    }
+
+    private boolean hasSameCodeNow(String name, SavedDeployment then) {
+        return status(name).saved().filter(now -> now.createdAtMillis() == then.createdAtMillis()
+                && now.current().packageDigest().equals(then.current().packageDigest())).isPresent();
+    }
+
+    @Override
+    public Page<Item> items(FrozenRows rows, String account, String cursor) {
+        FabricRows frozen = new FabricRows(rows.store());
+        List<String> names = frozen.deploymentNames().tailSet(cursor, false).stream().limit(PAGE_DEPLOYMENTS).toList();
+        List<Item> items = names.stream().map(frozen::deployment)
+                .filter(state -> SavedDeployments.of(state).isPresent()
+                        || (state.disposal() == StoredState.Disposal.KEEP && hasJournals(rows.store(), state.name())))
+                .map(state -> DeploymentJson.item(state.name(), SavedDeployments.of(state))).toList();
+        return new Page<>(items, names.size() < PAGE_DEPLOYMENTS ? "" : names.getLast());
+    }
+
+    @Override
+    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
+        if (!cursor.equals(PACKAGES)) {
+            Page<Entry> page = new JournalPages(rows.store(), item.name()).page(cursor);
+            return page.hasNext() ? page : new Page<>(page.values(), PACKAGES);
+        }
+        return Page.last(SavedDeployments.of(new FabricRows(rows.store()).deployment(item.name()))
+                .map(saved -> packagesOf(item.name(), saved)).orElse(List.of()));
+    }
+
+    /** An earlier version's package may have been collected since, and then the restore drops that version. */
+    private List<Entry> packagesOf(String name, SavedDeployment saved) {
+        String current = saved.current().packageDigest();
+        Entry last = packages.entry(current).orElseThrow(() -> !hasSameCodeNow(name, saved)
+                ? PackageContents.collected(current)
+                : new BackupException(Reason.FAILED, "the package of deployment '" + name + "' is not stored; deploy it again"));
+        Stream<Entry> earlier = saved.versions().stream().map(HistoryEntry::packageDigest).distinct()
+                .filter(digest -> !digest.equals(current)).flatMap(digest -> packages.entry(digest).stream());
+        return Stream.concat(earlier, Stream.of(last)).toList();
+    }
+
+    @Override
+    public byte[] read(FrozenRows rows, Content content, long offset) {
+        return packages.read(content, offset);
+    }
+
+    @Override
+    public boolean exists(Item item) {
+        RestoreService.Status status = status(item.name());
+        return status.taken() || (hasJournals(store, item.name())
+                && !isHalfPublished(AttemptRows.peek(store, labelOf(item.name())), status));
+    }
+
+    /** Whether the name's journals are those of an unfinished restore: it has had no deployment since that began to publish. */
+    private static boolean isHalfPublished(AttemptRows.Progress progress, RestoreService.Status status) {
+        return progress.phase() == AttemptRows.Phase.PUBLISHING && progress.revision() == status.revision();
+    }
+
+    /** The roles and their routes come from the package, so nothing is known of them before that is stored. */
+    @Override
+    public void check(Item item, RestoreOptions options) {
+        DeploymentJson.saved(item, options.id()).filter(saved -> packages.keepIfStored(saved.current().packageDigest()))
+                .ifPresent(saved -> FabricCalls.await(fabric.restores().check(item.name(), saved)));
+    }
+
+    @Override
+    public String begin(Item item, RestoreOptions options) {
+        // Refuses a wrong name before that names a partition.
+        status(item.name());
+        return restart(item.name(), new AttemptRows(store, labelOf(item.name()))) + "/" + item.name();
+    }
+
+    private String restart(String name, AttemptRows attempt) {
+        return attempt.restart(
+                () -> new JournalImport(store, name, attempt.notes()).discard(isHalfPublished(attempt.progress(), status(name))));
+    }
+
+    @Override
+    public Content upload(String handle, long lengthBytes, InputStream bytes) {
+        return packages.upload(lengthBytes, bytes);
+    }
+
+    @Override
+    public void write(String handle, List<Entry> entries) {
+        Handle parsed = Handle.parse(handle);
+        AttemptRows attempt = AttemptRows.of(store, labelOf(parsed.name()), parsed.attempt());
+        attempt.requireFilling();
+        List<Integer> groups = leaders.groups().stream().filter(leaders::takesGrowth).toList();
+        if (groups.isEmpty()) {
+            throw new BackupException(Reason.BUSY, "no group of the store is known to have room");
+        }
+        List<Entry> ofJournals = entries.stream().filter(entry -> !PackageContents.isPackage(entry)).toList();
+        new JournalImport(store, parsed.name(), attempt.notes()).write(JournalJson.batches(ofJournals), groups, random);
+    }
+
+    @Override
+    public void finish(String handle, Item item, RestoreOptions options) {
+        Handle parsed = Handle.parse(handle);
+        String name = parsed.name();
+        AttemptRows attempt = AttemptRows.of(store, labelOf(name), parsed.attempt());
+        JournalImport journals = new JournalImport(store, name, attempt.notes());
+        Optional<SavedDeployment> saved = DeploymentJson.saved(item, parsed.attempt());
+        if (attempt.progress().phase() == AttemptRows.Phase.FILLING) {
+            saved.ifPresent(deployment -> {
+                packages.keep(deployment.current().packageDigest());
+                FabricCalls.await(fabric.restores().check(name, deployment));
+            });
+            attempt.advance(AttemptRows.Phase.PUBLISHING, free(name, attempt, journals, options));
+        }
+        if (attempt.progress().phase() == AttemptRows.Phase.PUBLISHING) {
+            RestoreService.Status status = status(name);
+            if (!status.requestId().equals(parsed.attempt())) {
+                if (!isHalfPublished(attempt.progress(), status) || !journals.publish()) {
+                    throw new BackupException(Reason.EXISTS, "'" + name + "' was deployed while it was being restored");
+                }
+                saved.ifPresent(deployment -> create(name, parsed.attempt(), deployment));
+            }
+            attempt.advance(AttemptRows.Phase.FINISHED, 0);
+        }
+        journals.discard(false);
+    }
+
+    private void create(String name, String requestId, SavedDeployment saved) {
+        packages.keep(saved.current().packageDigest());
+        try {
+            FabricCalls.await(fabric.restores().restore(name, requestId, saved));
+        } catch (BackupException e) {
+            // The controller may not have heard yet that the name is free. The next call sees whether it is.
+            throw e.reason() == Reason.EXISTS ? new BackupException(Reason.BUSY, e.getMessage(), e) : e;
+        }
+        LOG.info("deployment '{}' is restored and stopped; settings that it lacks: {}", name, saved.missingSettings());
+    }
+
+    /** Removes the deployment and the journals that the name has. Returns its revision afterwards. */
+    private long free(String name, AttemptRows attempt, JournalImport journals, RestoreOptions options) {
+        RestoreService.Status status = status(name);
+        if (!status.taken() && !hasJournals(store, name)) {
+            return status.revision();
+        }
+        if (!options.replace()) {
+            throw new BackupException(Reason.EXISTS, "deployment '" + name + "' or its stored state exists already");
+        }
+        // If a repetition has overtaken this call, what has the name may be the restored deployment.
+        Blocking.await(attempt.notes().confirm());
+        FabricCalls.awaitUnless(fabric.remove(name, StoredState.Disposal.DELETE_ALL), FabricErrorCode.DEPLOYMENT_NOT_FOUND);
+        for (int polls = 0; status.taken(); polls++) {
+            if (polls == MAX_REMOVAL_POLLS) {
+                throw new BackupException(Reason.BUSY, "deployment '" + name + "' is still being removed");
+            }
+            LockSupport.parkNanos(REMOVAL_POLL.toNanos());
+            status = status(name);
+        }
+        journals.deletePublished();
+        return status.revision();
+    }
+
+    @Override
+    public void abort(String handle) {
+        Handle parsed = Handle.parse(handle);
+        AttemptRows.find(store, labelOf(parsed.name()), parsed.attempt())
+                .filter(attempt -> attempt.progress().phase() != AttemptRows.Phase.FINISHED)
+                .ifPresent(attempt -> restart(parsed.name(), attempt));
+    }
+
+    private RestoreService.Status status(String name) {
+        return FabricCalls.await(fabric.restores().status(name));
+    }
+
+    private static boolean hasJournals(RowStore rows, String name) {
+        return !new JournalExport(rows).journals(name, "", 1).isEmpty();
+    }
+
+    private static String labelOf(String name) {
+        return "deployment '" + name + "'";
+    }
+}

@@ -1,0 +1,41 @@
+package io.lazuli.meter.service;
+
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.host.RoleKind;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.meter.budget.Deployments;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Lets budgets stop and start deployments. */
+record FabricDeployments(FabricService fabric) implements Deployments {
+
+    @Override
+    public Map<String, Scale> all() {
+        return Blocking.await(fabric.deployments()).stream().filter(deployment -> !deployment.removing())
+                .collect(Collectors.toMap(FabricService.DeploymentInfo::name, FabricDeployments::scaleOf));
+    }
+
+    private static Scale scaleOf(FabricService.DeploymentInfo deployment) {
+        return new Scale(deployment.createdAtMillis(), deployment.roles().stream().filter(role -> role.kind() != RoleKind.JOB)
+                .collect(Collectors.toMap(FabricService.RoleInfo::name, FabricService.RoleInfo::instances)));
+    }
+
+    @Override
+    public boolean isUpdating(String deployment) {
+        return Blocking.await(fabric.updates().history(deployment)).update()
+                .filter(update -> update.stage() != UpdateStage.PAUSED).isPresent();
+    }
+
+    @Override
+    public void scale(String deployment, Map<String, Integer> counts) {
+        Blocking.await(fabric.scale(deployment, counts));
+    }
+
+    @Override
+    public void stopRuns(String deployment) {
+        Blocking.await(fabric.jobs().list(deployment)).runs().stream().filter(run -> !run.result().hasEnded())
+                .forEach(run -> Blocking.await(fabric.jobs().stop(deployment, run.role(), run.number())));
+    }
+}
