@@ -12,14 +12,10 @@
   <description>Writes, verifies, prunes and restores backups; runs in the command line and in nodes.</description>
 
   <dependencies>
-    <!-- Its package io.lazuli.kernel.files only, as in the command line. -->
-    <dependency>
-      <groupId>io.lazuli</groupId>
-      <artifactId>lazuli-kernel</artifactId>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId></dependency>
   </dependencies>
 </project>

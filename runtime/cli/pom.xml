@@ -19,7 +19,9 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
-    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-backup</artifactId></dependency>
+    <!-- Without what its package io.lazuli.backup.service needs, which only a node loads. -->
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-backup</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

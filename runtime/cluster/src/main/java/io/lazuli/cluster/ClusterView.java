@@ -1,17 +1,13 @@
 package io.lazuli.cluster;
 
-import io.lazuli.cluster.CloudView;
-import io.lazuli.cluster.CopyReport;
-import io.lazuli.cluster.MemberMemory;
-import io.lazuli.cluster.Roster;
 import io.lazuli.cluster.Roster.NodeCard;
-import io.lazuli.fabric.api.FabricService;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
-import io.lazuli.monitor.events.EventRecorder;
-import io.lazuli.node.NodeSettings;
-import io.lazuli.storage.partition.queue.QueueService;
+import io.lazuli.kernel.config.MovedAddresses;
+import io.lazuli.service.Hooks;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.StoreStatus;
 import io.lazuli.storage.store.wiring.Stores;
 import java.time.Duration;
@@ -23,11 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.ClusterEvent;
@@ -39,18 +33,16 @@ import org.apache.pekko.cluster.typed.Cluster;
 public final class ClusterView implements CloudView {
 
     private static final Duration ROSTER_TIMEOUT = Duration.ofSeconds(1);
-    private static final long PROBE_TIMEOUT_MILLIS = 3_000;
 
+    /** As in the status of the cloud. */
+    public record Health(List<NodeStatus> nodes, List<String> problems) {}
+
+    private final ServiceContext context;
     private final ActorSystem<?> system;
-    private final NodeSettings settings;
     private final ActorRef<Roster.Command> roster;
     private final Stores stores;
     private final int maxGroups;
-    private final QueueService queues;
-    private final String account;
-    private final FabricService fabric;
-    private final BooleanSupplier accountsAreKnown;
-    private final Predicate<NodeId> isDrained;
+    private final MovedAddresses moved;
     private final String whyNoMember;
     private final Supplier<Optional<String>> storeWait;
 
@@ -58,20 +50,14 @@ public final class ClusterView implements CloudView {
      * @param whyNoMember what to say while this node is not a member of the cluster
      * @param storeWait why the replicas of this node find no leader, if that is known
      */
-    public ClusterView(
-            ActorSystem<?> system, NodeSettings settings, ActorRef<Roster.Command> roster, Stores stores, int maxGroups,
-            QueueService queues, String account, FabricService fabric, BooleanSupplier accountsAreKnown,
-            Predicate<NodeId> isDrained, String whyNoMember, Supplier<Optional<String>> storeWait) {
-        this.system = system;
-        this.settings = settings;
+    ClusterView(ServiceContext context, ActorRef<Roster.Command> roster, MovedAddresses moved, String whyNoMember,
+            Supplier<Optional<String>> storeWait) {
+        this.context = context;
+        this.system = context.system();
         this.roster = roster;
-        this.stores = stores;
-        this.maxGroups = maxGroups;
-        this.queues = queues;
-        this.account = account;
-        this.fabric = fabric;
-        this.accountsAreKnown = accountsAreKnown;
-        this.isDrained = isDrained;
+        this.stores = context.stores();
+        this.maxGroups = StoreSettings.of(context.config()).maxGroups();
+        this.moved = moved;
         this.whyNoMember = whyNoMember;
         this.storeWait = storeWait;
     }
@@ -85,21 +71,12 @@ public final class ClusterView implements CloudView {
         if (Cluster.get(system).selfMember().status() != MemberStatus.up()) {
             return CompletableFuture.completedFuture(new Readiness(false, List.of(storeProblem().orElse(whyNoMember))));
         }
-        CompletionStage<List<String>> storage = stored.thenCompose(status -> {
-            List<String> reasons = storageReasons(status);
-            return reasons.isEmpty()
-                    ? probe("queues", queues.listQueues(account, "", "", 1, false))
-                    : CompletableFuture.completedFuture(reasons);
-        });
-        CompletionStage<List<String>> services = storage.thenCombine(probe("roles", fabric.deployments()),
-                (storageReasons, fabricReasons) -> {
-            List<String> reasons = new ArrayList<>(storageReasons);
-            reasons.addAll(fabricReasons);
-            if (!accountsAreKnown.getAsBoolean()) {
-                reasons.add("this node does not know the storage accounts yet");
-            }
-            return reasons;
-        });
+        CompletionStage<List<String>> services = stored.thenApply(this::storageReasons);
+        CompletionStage<Boolean> storeServes = services.thenApply(List::isEmpty);
+        for (Hooks.HealthCheck check : context.all(Hooks.HealthCheck.class)) {
+            services = services.thenCombine(
+                    check.obstacles(storeServes), (before, more) -> Stream.concat(before.stream(), more.stream()).toList());
+        }
         CompletionStage<List<String>> copies = nodes.thenCombine(stored, this::missingCopies);
         return services.thenCombine(copies, (missing, missingCopies) -> {
             List<String> reasons = new ArrayList<>(missing);
@@ -114,7 +91,7 @@ public final class ClusterView implements CloudView {
         CompletionStage<StoreStatus> stored = stores.status();
         return nodes.thenCombine(stored, NodesAndStore::new)
                 .thenCombine(readiness(nodes, stored), (both, readiness) -> new CloudStatus(
-                settings.cloudName(), settings.development() ? "development" : "production", readiness.ready(),
+                context.place().cloudName(), context.place().development() ? "development" : "production", readiness.ready(),
                 both.nodes().stream().map(this::waitingIfOwn).toList(),
                 groups(both.store()), report(both.nodes(), both.store()).problems()));
     }
@@ -134,22 +111,29 @@ public final class ClusterView implements CloudView {
         return storeWait.get().map(warning -> warning.split("; ", 2)[0]);
     }
 
-    /** The nodes and the problems of the copies, without the probes that tell whether the cloud is ready. */
-    public CompletionStage<EventRecorder.Health> health() {
-        return nodes()
-                .thenCombine(stores.status(), (nodes, store) -> new EventRecorder.Health(nodes, report(nodes, store).problems()));
+    /**
+     * The nodes and the problems of the copies, without the probes that tell whether the cloud is ready. It leaves out drains,
+     * which only edge nodes know of, so that all nodes see the same.
+     */
+    public CompletionStage<Health> health() {
+        return nodes(List.of())
+                .thenCombine(stores.status(), (nodes, store) -> new Health(nodes, report(nodes, store).problems()));
     }
 
     private record NodesAndStore(List<NodeStatus> nodes, StoreStatus store) {}
 
     @Override
     public CompletionStage<List<NodeStatus>> nodes() {
-        return Asking.ask(roster, Roster.Ask::new, ROSTER_TIMEOUT, system).thenApply(this::nodes);
+        return nodes(context.all(Hooks.KnownDrains.class));
+    }
+
+    private CompletionStage<List<NodeStatus>> nodes(List<Hooks.KnownDrains> drains) {
+        return Asking.ask(roster, Roster.Ask::new, ROSTER_TIMEOUT, system).thenApply(known -> nodes(known, drains));
     }
 
     private CopyReport report(List<NodeStatus> nodes, StoreStatus store) {
         return new CopyReport(nodes, groups(store),
-                store.leaving().stream().map(settings.moved()::addressOf).collect(Collectors.toSet()));
+                store.leaving().stream().map(moved::addressOf).collect(Collectors.toSet()));
     }
 
     private List<String> storageReasons(StoreStatus status) {
@@ -188,12 +172,6 @@ public final class ClusterView implements CloudView {
         return upMembers().stream().filter(facts -> facts.nodeRoles().contains(MemberFacts.STORAGE)).count();
     }
 
-    private static CompletionStage<List<String>> probe(String what, CompletionStage<?> call) {
-        return call.toCompletableFuture().thenApply(List::of)
-                .orTimeout(PROBE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                .handle((answer, failure) -> failure == null ? List.of() : List.of(what + " cannot be served yet"));
-    }
-
     private List<MemberFacts> upMembers() {
         List<MemberFacts> facts = new ArrayList<>();
         for (Member member : Cluster.get(system).state().getMembers()) {
@@ -204,11 +182,11 @@ public final class ClusterView implements CloudView {
         return facts;
     }
 
-    private List<NodeStatus> nodes(Roster.Known known) {
+    private List<NodeStatus> nodes(Roster.Known known, List<Hooks.KnownDrains> drains) {
         ClusterEvent.CurrentClusterState state = Cluster.get(system).state();
         Set<Member> unreachable = state.getUnreachable();
         Map<NodeId, NodeStatus> nodes = new TreeMap<>();
-        known.cards().values().forEach(card -> nodes.put(card.node(), status(card, "down")));
+        known.cards().values().forEach(card -> nodes.put(card.node(), status(card, "down", drains)));
         for (Member member : state.getMembers()) {
             MemberFacts facts = MemberFacts.ofClusterRoles(member.getRoles());
             String word = unreachable.contains(member) ? "unreachable" : word(member.status());
@@ -216,7 +194,7 @@ public final class ClusterView implements CloudView {
             nodes.put(
                     facts.node(),
                     card != null
-                            ? status(card, word)
+                            ? status(card, word, drains)
                             : new NodeStatus(
                                     facts.node().value(), 0, word, facts.nodeRoles(), facts.faultDomain(), 0,
                                     Map.of("cluster", MemberMemory.addressOf(member.address()).toString()), List.of()));
@@ -224,10 +202,10 @@ public final class ClusterView implements CloudView {
         return List.copyOf(nodes.values());
     }
 
-    private NodeStatus status(NodeCard card, String state) {
+    private NodeStatus status(NodeCard card, String state, List<Hooks.KnownDrains> drains) {
         boolean own = card.node().equals(MemberFacts.ofClusterRoles(Cluster.get(system).selfMember().getRoles()).node());
         List<String> warnings = new ArrayList<>(state.equals("down") && !own ? List.of() : card.warnings());
-        if (isDrained.test(card.node())) {
+        if (drains.stream().anyMatch(known -> known.isDrained(card.node()))) {
             warnings.add(card.node() + " is drained and gets no instances; 'lazuli node resume " + card.node() + "' ends that");
         }
         return new NodeStatus(
@@ -254,7 +232,7 @@ public final class ClusterView implements CloudView {
                         group.replicas().stream()
                                 .map(replica -> new ReplicaStatus(
                                         replica.node().map(NodeId::value).orElse(""),
-                                                settings.moved().addressOf(replica.address()),
+                                                moved.addressOf(replica.address()),
                                         replica.alive(), replica.lagEntries()))
                                 .toList()))
                 .toList();

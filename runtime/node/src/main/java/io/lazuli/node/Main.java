@@ -77,7 +77,8 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try {
-            NodeSurroundings machine = new NodeSurroundings(Clock.system(), PeerRoutes.DIRECT, system -> { }, Main::halt);
+            NodeSurroundings machine =
+                    new NodeSurroundings(Clock.system(), PeerRoutes.DIRECT, system -> { }, Main::halt, Services::all);
             NodeRunner node = new NodeRunner(configFile, machine, order(), join);
             System.setProperty("lazuli.log.dir", node.dataDirectory().resolve("log").toString());
             System.setProperty("lazuli.log.format", new SettingsReader(node.config()).oneOf("lazuli.log.format", "text", "json"));

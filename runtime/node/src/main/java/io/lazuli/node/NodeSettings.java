@@ -3,14 +3,15 @@ package io.lazuli.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.lazuli.cluster.directory.NodeDirectory;
+import io.lazuli.fabric.service.RoleEndpoints;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
-import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.files.VoterName;
+import io.lazuli.service.NodePlace;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -26,31 +27,18 @@ import java.util.Set;
  * @param configuredId the id that the configuration asks for, empty to keep or make one
  * @param host where others reach this node
  * @param bindHost what all its ports are bound to
- * @param roleQueueEndpoints where this node's roles reach the queue service, the first preferred; empty if they run nowhere
- * @param roleTableEndpoint where they reach the table service
- * @param roleBlobEndpoint where they reach the blob service
- * @param roleGatewayEndpoint where they reach web roles
  * @param expectedNodes how many the cloud will have at least; 0 if that is not known
  */
-public record NodeSettings(
+record NodeSettings(
         String cloudName, boolean development, Optional<NodeId> configuredId, Path dataDirectory, String host, String bindHost,
         Set<String> roles, String configuredFaultDomain, Ports ports, List<HostPort> join,
-        List<HostPort> roleQueueEndpoints, Optional<HostPort> roleTableEndpoint, Optional<HostPort> roleBlobEndpoint,
-        HostPort roleGatewayEndpoint, long heartbeatIntervalMillis, long acceptablePauseMillis, long stableAfterMillis,
+        RoleEndpoints roleEndpoints, long heartbeatIntervalMillis, long acceptablePauseMillis, long stableAfterMillis,
         int expectedNodes, MovedAddresses moved) {
 
     private static final int MAX_PORT = 65_535;
     private static final int MAX_ADDRESSES = 100;
-    private static final List<String> PORT_NAMES =
-            List.of("blob", "queue", "table", "admin", "gateway", "cluster", "raft", "chunk", "shared-gateway", "metrics");
 
-    /**
-     * @param sharedGateway 0 if there is none
-     * @param console the second port of the management API, 0 if there is none
-     */
-    public record Ports(
-            int blob, int queue, int table, int admin, int gateway, int cluster, int raft, int chunk, int sharedGateway,
-            int console) {}
+    record Ports(int blob, int queue, int table, int admin, int gateway, int cluster, int raft, int chunk) {}
 
     static NodeSettings of(Config config) {
         SettingsReader reader = new SettingsReader(config);
@@ -77,10 +65,10 @@ public record NodeSettings(
         return new NodeSettings(
                 cloudName, development, id(reader), Path.of(dataDirectory).toAbsolutePath().normalize(), host, bindHost, roles,
                 reader.stringOrEmpty("lazuli.node.fault-domain"), ports, addresses(reader, "lazuli.join"),
-                queueEndpoints,
-                roleEndpoint(reader, roles, "lazuli.node.role-table-endpoint", new HostPort(host, ports.table())),
-                roleEndpoint(reader, roles, "lazuli.node.role-blob-endpoint", new HostPort(host, ports.blob())),
-                roleEndpoint(reader, roles, "lazuli.node.role-gateway-endpoint", nearestGateway).orElse(nearestGateway),
+                new RoleEndpoints(queueEndpoints,
+                        roleEndpoint(reader, roles, "lazuli.node.role-table-endpoint", new HostPort(host, ports.table())),
+                        roleEndpoint(reader, roles, "lazuli.node.role-blob-endpoint", new HostPort(host, ports.blob())),
+                        roleEndpoint(reader, roles, "lazuli.node.role-gateway-endpoint", nearestGateway).orElse(nearestGateway)),
                 reader.millisIn("lazuli.cluster.heartbeat-interval", 100, 10_000),
                 reader.millisIn("lazuli.cluster.acceptable-pause", 500, 60_000),
                 reader.millisIn("lazuli.cluster.stable-after", 500, 60_000),
@@ -91,16 +79,16 @@ public record NodeSettings(
         return roles.contains(MemberFacts.STORAGE);
     }
 
-    boolean isCompute() {
-        return roles.contains(MemberFacts.COMPUTE);
-    }
-
-    boolean isEdge() {
-        return roles.contains(MemberFacts.EDGE);
-    }
-
     HostPort clusterAddress() {
         return new HostPort(host, ports.cluster());
+    }
+
+    NodePlace place(NodeId id, Path directory) {
+        MemberFacts facts = new MemberFacts(id, roles,
+                isStorage() ? Optional.of(voterName().name()) : Optional.empty(),
+                isStorage() ? Optional.of(new HostPort(host, ports.chunk()).toString()) : Optional.empty(),
+                configuredFaultDomain.isEmpty() ? id.value() : configuredFaultDomain);
+        return new NodePlace(cloudName, development, facts, host, bindHost, directory);
     }
 
     VoterName voterName() {
@@ -137,8 +125,8 @@ public record NodeSettings(
     private static Ports ports(SettingsReader reader) {
         Ports ports = new Ports(
                 port(reader, "blob"), port(reader, "queue"), port(reader, "table"), port(reader, "admin"),
-                port(reader, "gateway"), port(reader, "cluster"), port(reader, "raft"), port(reader, "chunk"),
-                reader.intIn("lazuli.ports.shared-gateway", 0, MAX_PORT), consolePort(reader));
+                port(reader, "gateway"), port(reader, "cluster"), port(reader, "raft"), port(reader, "chunk"));
+        reader.intIn("lazuli.ports.shared-gateway", 0, MAX_PORT);
         List<Integer> all = List.of(
                 ports.blob(), ports.queue(), ports.table(), ports.admin(), ports.gateway(), ports.cluster(), ports.raft(),
                 ports.chunk());
@@ -146,13 +134,6 @@ public record NodeSettings(
             throw new SettingsException("lazuli.ports", "must be eight different ports");
         }
         return ports;
-    }
-
-    /** Gives way to every configured port: Vert.x would share that between two servers, and the gateway could not bind it. */
-    private static int consolePort(SettingsReader reader) {
-        int port = ConsolePort.of(port(reader, "admin"));
-        boolean configured = PORT_NAMES.stream().anyMatch(name -> reader.intIn("lazuli.ports." + name, 0, MAX_PORT) == port);
-        return configured || !reader.bool("lazuli.admin.second-port") ? 0 : port;
     }
 
     private static int port(SettingsReader reader, String name) {

@@ -19,7 +19,7 @@ class BindHostTest {
         NodeSettings settings = settings("mode = production, node { host = pod, bind-host = \"0.0.0.0\" }");
         assertEquals("0.0.0.0", settings.bindHost());
         assertEquals("pod", settings.clusterAddress().host());
-        assertEquals("pod", settings.roleQueueEndpoints().getFirst().host());
+        assertEquals("pod", settings.roleEndpoints().queues().getFirst().host());
     }
 
     @Test

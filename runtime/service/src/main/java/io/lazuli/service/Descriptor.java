@@ -22,7 +22,9 @@ public record Descriptor(String name, Stage stage, Optional<String> nodeRole, Li
         /** Keeps data or runs code. It may require what earlier services provide. */
         WORK,
         /** Lets clients in. It finds all that the services of the first stage have registered. */
-        FRONT
+        FRONT,
+        /** Makes the node a member, whom the others ask at once for what it knows. It is too late to register anything. */
+        JOIN
     }
 
     /** The meters that count one resource, which is a word of bills such as {@code queue}. */

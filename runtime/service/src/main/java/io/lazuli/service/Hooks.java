@@ -2,6 +2,7 @@ package io.lazuli.service;
 
 import io.lazuli.api.Routes;
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
@@ -23,6 +24,16 @@ public final class Hooks {
     /** Keeps a service's work away from a node, or lets it come back. It completes when the cloud remembers the order. */
     public interface Drain {
         CompletionStage<Void> setDrained(NodeId node, boolean drained);
+    }
+
+    /** Lists the nodes of the cloud as this one knows them, without waiting for the store. */
+    public interface CloudNodes {
+        CompletionStage<List<StatusApi.Node>> list();
+    }
+
+    /** Says which nodes are drained, as far as this node has heard. */
+    public interface KnownDrains {
+        boolean isDrained(NodeId node);
     }
 
     /** Tells whether a service serves. A node with an obstacle is not ready. */

@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /**
  * A port of a service. The status of a node names it.
@@ -11,19 +13,24 @@ import io.lazuli.kernel.SettingsReader;
  * @param name the last part of its key {@code lazuli.ports.NAME}
  * @param usualNumber on the first node of a machine; no two ports have the same last two digits
  * @param scheme of its address, such as {@code http://}; empty for a port between nodes
+ * @param rule for a port that has no key: gives its number, or 0 if the node does not open it
  */
-public record Port(String name, int usualNumber, String scheme) {
+public record Port(String name, int usualNumber, String scheme, Optional<ToIntFunction<Config>> rule) {
 
     private static final int MAX_NUMBER = 65_535;
     /** Every released configuration has this port, so it tells the offset of all. */
     private static final Port LANDMARK = http("queue", 10_001);
 
     public static Port http(String name, int usualNumber) {
-        return new Port(name, usualNumber, "http://");
+        return new Port(name, usualNumber, "http://", Optional.empty());
     }
 
     public static Port betweenNodes(String name, int usualNumber) {
-        return new Port(name, usualNumber, "");
+        return new Port(name, usualNumber, "", Optional.empty());
+    }
+
+    public Port derivedBy(ToIntFunction<Config> other) {
+        return new Port(name, usualNumber, scheme, Optional.of(other));
     }
 
     /**
@@ -33,6 +40,9 @@ public record Port(String name, int usualNumber, String scheme) {
      * @throws SettingsException if the result is no port
      */
     public int number(Config config) {
+        if (rule.isPresent()) {
+            return rule.get().applyAsInt(config);
+        }
         String key = "lazuli.ports." + name;
         if (config.hasPath(key) || name.equals(LANDMARK.name)) {
             return new SettingsReader(config).intIn(key, 1, MAX_NUMBER);

@@ -15,9 +15,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -116,6 +118,11 @@ public final class ServiceContext {
         host.provide(Periodic.class, work);
     }
 
+    /** For a service that looks for what later ones provide. The step runs before the node joins the cluster. */
+    public void afterAllStarted(Runnable step) {
+        host.provide(ServiceHost.LateStep.class, new ServiceHost.LateStep(step));
+    }
+
     public void routes(Hooks.RouteSource source) {
         host.provide(Hooks.RouteSource.class, source);
     }
@@ -156,6 +163,11 @@ public final class ServiceContext {
         return host.own(part);
     }
 
+    /** As {@link #own}, but an orderly end closes the part before the actors end, so that what waits for it fails in time. */
+    public void closeBeforeActors(AutoCloseable part) {
+        host.closeBeforeActors(part);
+    }
+
     /** Offers something to other services. Several may provide the same type, such as a listener. */
     public <T> void provide(Class<T> type, T value) {
         host.provide(type, value);
@@ -174,6 +186,15 @@ public final class ServiceContext {
     /** Those that were provided so far, in that order. The list is complete before the node joins the cluster. */
     public <T> List<T> all(Class<T> type) {
         return host.all(type);
+    }
+
+    /** Runs one hook of all services after the other. The first that fails stops the rest. */
+    public <H> CompletionStage<Void> runAll(Class<H> hooks, Function<H, CompletionStage<Void>> call) {
+        CompletionStage<Void> done = CompletableFuture.completedStage(null);
+        for (H hook : all(hooks)) {
+            done = done.thenCompose(before -> call.apply(hook));
+        }
+        return done;
     }
 
     /** A promise of the descriptor that is not kept would lose data or leave them behind, and nobody would notice. */

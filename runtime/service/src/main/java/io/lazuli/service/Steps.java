@@ -43,4 +43,13 @@ public final class Steps {
             return Done.getInstance();
         });
     }
+
+    /** Logs a failure, so that the other parts are closed too. */
+    public static void close(AutoCloseable part) {
+        try {
+            part.close();
+        } catch (Exception e) {
+            LOG.warn("a part of the node did not close", e);
+        }
+    }
 }

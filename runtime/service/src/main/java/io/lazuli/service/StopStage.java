@@ -11,8 +11,8 @@ public enum StopStage {
     UNBIND(CoordinatedShutdown.PhaseServiceUnbind()),
     /** What is buffered is written. The store may have no majority any more. */
     FLUSH(CoordinatedShutdown.PhaseServiceStop()),
-    /** The node has left the cluster. Its actors end next. */
-    LEFT(CoordinatedShutdown.PhaseBeforeActorSystemTerminate());
+    /** The node is about to leave the cluster, and its shards move next. */
+    LEAVE(CoordinatedShutdown.PhaseBeforeClusterShutdown());
 
     private final String phase;
 

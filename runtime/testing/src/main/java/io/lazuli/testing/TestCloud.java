@@ -8,6 +8,8 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.node.Services;
+import io.lazuli.service.Service;
 import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.StoreStatus;
 import java.io.IOException;
@@ -30,7 +32,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Member;
@@ -56,13 +60,15 @@ public final class TestCloud implements Cloud {
 
     private final Path data;
     private final String settings;
+    private final Supplier<List<Service>> services;
     private final TestNetwork network = new TestNetwork();
     private final List<TestNode> nodes = new CopyOnWriteArrayList<>();
     private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private volatile boolean keepLogs;
 
-    private TestCloud(String settings) {
+    private TestCloud(String settings, Supplier<List<Service>> services) {
+        this.services = services;
         this.settings = settings;
         try {
             this.data = Files.createTempDirectory("lazuli-test-cloud");
@@ -77,7 +83,13 @@ public final class TestCloud implements Cloud {
      * @param settings lines of HOCON for every node, such as {@code lazuli.admin.token = secret}
      */
     public static TestCloud start(int nodes, String... settings) {
-        TestCloud cloud = new TestCloud(String.join("\n", settings));
+        return startWith(List::of, nodes, settings);
+    }
+
+    /** The same with more services than a node has. {@code more} makes new ones for each life of each node. */
+    public static TestCloud startWith(Supplier<List<Service>> more, int nodes, String... settings) {
+        TestCloud cloud = new TestCloud(
+                String.join("\n", settings), () -> Stream.concat(Services.all().stream(), more.get().stream()).toList());
         try {
             cloud.add(nodes);
             cloud.awaitWhole();
@@ -110,7 +122,7 @@ public final class TestCloud implements Cloud {
         try {
             while (nodes.size() < count) {
                 Path directory = data.resolve("node-" + (nodes.size() + 1));
-                nodes.add(new TestNode(directory, nodes.stream().findFirst(), network, settings));
+                nodes.add(new TestNode(directory, nodes.stream().findFirst(), network, settings, services));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

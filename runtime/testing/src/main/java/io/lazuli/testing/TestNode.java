@@ -3,6 +3,7 @@ package io.lazuli.testing;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.node.NodeRunner;
 import io.lazuli.node.NodeSurroundings;
+import io.lazuli.service.Service;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** One node of a {@link TestCloud}: its directory, ports and clock, and the thread that runs it. */
@@ -25,6 +27,7 @@ final class TestNode {
     final TestClock clock;
     private final Path configFile;
     private final TestNetwork network;
+    private final Supplier<List<Service>> services;
     private Optional<Run> run = Optional.empty();
     private volatile ActorSystem<?> system;
 
@@ -34,11 +37,13 @@ final class TestNode {
      * @param first the node that founds the cloud; empty if it is this one
      * @param settings HOCON that overrides all other
      */
-    TestNode(Path directory, Optional<TestNode> first, TestNetwork network, String settings) throws IOException {
+    TestNode(Path directory, Optional<TestNode> first, TestNetwork network, String settings,
+            Supplier<List<Service>> services) throws IOException {
         this.id = directory.getFileName().toString();
         this.ports = NodePorts.claim();
         this.clock = first.map(node -> node.clock.copy()).orElseGet(TestClock::new);
         this.network = network;
+        this.services = services;
         this.configFile = Files.createDirectories(directory).resolve("node.conf");
         List<String> lines = new ArrayList<>();
         try (InputStream defaults = TestNode.class.getResourceAsStream("test-node.conf")) {
@@ -61,7 +66,7 @@ final class TestNode {
         NodeRunner runner = new NodeRunner(configFile, new NodeSurroundings(
                 clock, address -> network.route(ports, address), this::attach, () -> {
                     throw new IllegalStateException("the actors of " + id + " do not end");
-                }));
+                }, services));
         CompletableFuture<Void> ended = new CompletableFuture<>();
         run = Optional.of(new Run(runner, ended));
         Thread.ofPlatform().daemon().name(id).start(() -> {

@@ -1,75 +1,59 @@
 package io.lazuli.backup.service;
 
-import com.typesafe.config.Config;
 import io.lazuli.api.backup.BackupSource;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.backup.remote.TransferServer;
-import io.lazuli.fabric.account.AccountService;
-import io.lazuli.fabric.api.FabricService;
-import io.lazuli.fabric.backup.DeploymentTransfer;
-import io.lazuli.fabric.packages.StoredPackages;
+import io.lazuli.backup.routes.TransferRoutes;
 import io.lazuli.kernel.Blocking;
-import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.NodeWarnings;
-import io.lazuli.meter.backup.BillingTransfer;
-import io.lazuli.security.ConfiguredAccounts;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
+import io.lazuli.service.RowKind;
+import io.lazuli.service.RowKind.Lifetime;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.backup.AttemptRows;
 import io.lazuli.service.backup.ItemTransfer;
 import io.lazuli.service.documents.Documents;
-import io.lazuli.service.documents.StoredDocuments;
-import io.lazuli.storage.chunk.ChunkStore;
-import io.lazuli.storage.partition.PartitionSettings;
-import io.lazuli.storage.partition.Partitions;
-import io.lazuli.storage.service.backup.AccountTransfer;
-import io.lazuli.storage.service.backup.ContainerTransfer;
-import io.lazuli.storage.service.backup.QueueTransfer;
-import io.lazuli.storage.service.backup.TableTransfer;
+import io.lazuli.service.periodic.Periodic;
+import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.LeaderBoard;
-import io.lazuli.storage.store.RowStore;
-import io.lazuli.storage.store.wiring.Stores;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /** Backups and restores on a node: it serves those that run elsewhere, and makes those of its schedule. */
-public final class NodeBackups implements AutoCloseable {
-
-    /** @param blocking for work that may wait */
-    public record Dependencies(String cloud, Stores stores, ChunkStore chunks, Partitions.Services services,
-            ConfiguredAccounts configured, AccountService accounts, FabricService fabric, StoredPackages packages,
-            Executor blocking, Clock clock) {}
+public final class NodeBackups implements Service {
 
     private static final String ID_DOCUMENT = "backup-id";
 
-    private final TransferServer server;
-    private final Optional<ScheduledBackups> schedule;
+    @Override
+    public Descriptor describe() {
+        String restore = "it notes how far a restore into this cloud has come";
+        return Descriptor.named("backups").at(Descriptor.Stage.FRONT).storing(
+                RowKind.documents(ID_DOCUMENT, new RowKind.Transient("a restored cloud is another cloud")),
+                RowKind.documents(ScheduledBackups.DOCUMENTS, new RowKind.Transient("a schedule begins anew")),
+                RowKind.notBackedUp(PartitionKind.JOURNAL, RestoreProgress.PREFIX, Lifetime.CLOUD, restore),
+                RowKind.notBackedUp(PartitionKind.MAP, AttemptRows.PREFIX, Lifetime.CLOUD, restore));
+    }
 
-    /** @throws io.lazuli.kernel.SettingsException if {@code lazuli.backup} is wrong */
-    public NodeBackups(Config config, Dependencies cloud, NodeWarnings warnings) {
-        RowStore store = cloud.stores().rowStore();
-        Partitions.Services services = cloud.services();
-        AccountTransfer accounts = new AccountTransfer(store, cloud.configured(), cloud.accounts(), services);
-        Map<ItemKind, ItemTransfer> transfers = Map.of(
-                ItemKind.ACCOUNT, accounts,
-                ItemKind.QUEUE, new QueueTransfer(services.queueImport()),
-                ItemKind.TABLE, new TableTransfer(services.tableImport()),
-                ItemKind.CONTAINER, new ContainerTransfer(services.containerImport(), cloud.stores(), cloud.chunks(),
-                        PartitionSettings.of(config), cloud.blocking(), cloud.clock()),
-                ItemKind.DEPLOYMENT,
-                        new DeploymentTransfer(store, cloud.stores().leaderBoard(), cloud.fabric(), cloud.packages()),
-                ItemKind.BILLING, new BillingTransfer(store));
-        Documents documents = new StoredDocuments(store, cloud.blocking());
-        BackupSource source = new CloudBackupSource(() -> cloud.cloud() + "-" + storedId(documents),
-                cloud.stores()::checkpoint, accounts::accounts, transfers, store.formatLevel(), cloud.clock());
-        LeaderBoard leaders = cloud.stores().leaderBoard();
-        CloudRestoreTarget target = new CloudRestoreTarget(transfers, new RestoreProgress(store, cloud.clock()),
-                store.formatLevel(),
+    @Override
+    public void start(ServiceContext node) {
+        Map<ItemKind, ItemTransfer> transfers = node.all(Hooks.BackupItems.class).stream()
+                .collect(Collectors.toUnmodifiableMap(Hooks.BackupItems::kind, Hooks.BackupItems::transfer));
+        Documents documents = node.documents();
+        FormatLevel level = node.formatLevel();
+        BackupSource source = new CloudBackupSource(() -> node.place().cloudName() + "-" + storedId(documents),
+                node.stores()::checkpoint, node.require(Hooks.FrozenAccounts.class)::in, transfers, level, node.clock());
+        LeaderBoard leaders = node.stores().leaderBoard();
+        CloudRestoreTarget target = new CloudRestoreTarget(transfers, new RestoreProgress(node.rows(), node.clock()), level,
                 () -> !leaders.groups().isEmpty() && leaders.groups().stream().noneMatch(leaders::takesGrowth));
-        server = new TransferServer(source, target, System::nanoTime);
-        schedule = ScheduleSettings.of(config)
-                .map(settings -> new ScheduledBackups(settings, source, documents, store.formatLevel(), warnings, cloud.clock()));
-        schedule.ifPresent(ScheduledBackups::start);
+        ScheduleSettings.of(node.config()).ifPresent(settings -> node.repeat(new Periodic.ByLease("backup-schedule",
+                ScheduledBackups.INTERVAL, new ScheduledBackups(settings, source, documents, level, node.warnings(),
+                node.clock()))));
+        TransferServer server = new TransferServer(source, target, System::nanoTime);
+        node.routes(node.own(new TransferRoutes(server))::addTo);
     }
 
     /** Made at the first backup. Without it the empty successor of a lost cloud would push that cloud's generations out. */
@@ -78,14 +62,5 @@ public final class NodeBackups implements AutoCloseable {
             String fresh = HexFormat.of().toHexDigits(new SecureRandom().nextInt());
             return Blocking.await(documents.update(ID_DOCUMENT, stored -> stored.orElse(fresh)));
         });
-    }
-
-    public TransferServer server() {
-        return server;
-    }
-
-    @Override
-    public void close() {
-        schedule.ifPresent(ScheduledBackups::close);
     }
 }

@@ -26,6 +26,7 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class RestoreProgress {
 
+    static final String PREFIX = "lazuli-restore|";
     /** After that the same command is a new restore: what it finds may have been used and changed for long. */
     static final Duration MAX_AGE = Duration.ofDays(1);
     private static final byte VERSION = 1;
@@ -78,7 +79,7 @@ public final class RestoreProgress {
 
     /** Who adds {@code --replace} to the command wants everything replaced, so that is another restore. */
     private static PartitionId partition(String id, boolean replace) {
-        return new PartitionId(0, PartitionKind.JOURNAL, "lazuli-restore|" + id + (replace ? "|replace" : ""));
+        return new PartitionId(0, PartitionKind.JOURNAL, PREFIX + id + (replace ? "|replace" : ""));
     }
 
     private static byte[] key(Item item) {

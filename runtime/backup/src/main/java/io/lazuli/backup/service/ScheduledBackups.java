@@ -1,5 +1,6 @@
 package io.lazuli.backup.service;
 
+import io.lazuli.service.periodic.Lease;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupSource;
@@ -13,11 +14,9 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.service.documents.Documents;
 import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,11 +25,15 @@ import org.slf4j.LoggerFactory;
  * Makes the backups that {@code lazuli.backup} asks for. Nodes with the same schedule take turns by a stored
  * {@link ScheduleState}. Two runs at a time waste work but do no harm, so a runner that has lost its lease is only interrupted.
  */
-public final class ScheduledBackups implements AutoCloseable {
+public final class ScheduledBackups implements Lease {
+
+    /** Between two looks at the schedule, and between two renewals of the lease. */
+    static final Duration INTERVAL = Duration.ofSeconds(10);
+    /** The id of a schedule follows. */
+    static final String DOCUMENTS = "backup-schedule/";
 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
     private static final String WARNING = "backup";
-    private static final long LOOK_MILLIS = 10_000;
 
     private final ScheduleSettings settings;
     private final BackupSource source;
@@ -38,7 +41,6 @@ public final class ScheduledBackups implements AutoCloseable {
     private final FormatLevel level;
     private final NodeWarnings warnings;
     private final Clock clock;
-    private final Thread loop = Thread.ofVirtual().name("backup-schedule").unstarted(this::loop);
 
     ScheduledBackups(ScheduleSettings settings, BackupSource source, Documents documents, FormatLevel level,
             NodeWarnings warnings, Clock clock) {
@@ -50,36 +52,25 @@ public final class ScheduledBackups implements AutoCloseable {
         this.clock = clock;
     }
 
-    void start() {
-        loop.start();
-    }
-
-    private void loop() {
-        while (true) {
-            try {
-                Thread.sleep(LOOK_MILLIS);
-                if (level.hasReached(FormatLevel.BACKUPS)) {
-                    look();
-                } else {
-                    warnings.raise(WARNING, "no backups are made until this node is in a cloud whose nodes all know backups");
-                }
-            } catch (InterruptedException closed) {
-                return;
-            } catch (RuntimeException e) {
-                LOG.warn("the schedule of backups cannot be read or written, and is tried again: {}", e.toString());
-            }
+    @Override
+    public Optional<Turn> acquire() {
+        if (!level.hasReached(FormatLevel.BACKUPS)) {
+            warnings.raise(WARNING, "no backups are made until this node is in a cloud whose nodes all know backups");
+            return Optional.empty();
         }
-    }
-
-    private void look() throws InterruptedException {
         String run = UUID.randomUUID().toString();
         UnaryOperator<ScheduleState> begin = state -> state.begin(settings.schedule(), run, clock.epochMillis()).orElse(state);
         ScheduleState state = Blocking.await(documents.read(document())).map(ScheduledBackups::parse)
                 .filter(stored -> begin.apply(stored).equals(stored))
                 .orElseGet(() -> change(begin));
         if (state.runner().equals(run)) {
-            state = change(backUp(run));
+            return Optional.of(new Backup(run));
         }
+        warnOf(state);
+        return Optional.empty();
+    }
+
+    private void warnOf(ScheduleState state) {
         if (!state.error().isEmpty()) {
             warnings.raise(WARNING, "the last scheduled backup has failed, so the newest data have no backup: " + state.error());
         } else if (!state.removalProblem().isEmpty()) {
@@ -89,35 +80,32 @@ public final class ScheduledBackups implements AutoCloseable {
         }
     }
 
-    /** Returns the change that records how it has ended. */
-    private UnaryOperator<ScheduleState> backUp(String run) throws InterruptedException {
-        FutureTask<String> task = new FutureTask<>(() -> backUpAndPrune(settings, source));
-        Thread.ofPlatform().name("backup").daemon().start(task);
-        try {
-            while (true) {
-                try {
-                    String removalProblem = task.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-                    return state -> state.succeeded(run, removalProblem, clock.epochMillis());
-                } catch (TimeoutException goesOn) {
-                    if (hasLostLease(run)) {
-                        return UnaryOperator.identity();
-                    }
-                }
-            }
-        } catch (ExecutionException e) {
-            String error = String.valueOf(CloudCalls.translate(e.getCause()).getMessage());
-            return state -> state.failed(run, error, clock.epochMillis());
-        } finally {
-            task.cancel(true);
-        }
-    }
+    /** One scheduled backup. */
+    private final class Backup implements Turn {
 
-    private boolean hasLostLease(String run) {
-        try {
-            return !change(state -> state.renewed(run, clock.epochMillis())).runner().equals(run);
-        } catch (RuntimeException e) {
-            LOG.warn("the lease of a scheduled backup was not renewed: {}", e.toString());
-            return false;
+        private final String id;
+        private String removalProblem = "";
+
+        Backup(String id) {
+            this.id = id;
+        }
+
+        @Override
+        public void run() {
+            removalProblem = backUpAndPrune(settings, source);
+        }
+
+        @Override
+        public boolean renew() {
+            return change(state -> state.renewed(id, clock.epochMillis())).runner().equals(id);
+        }
+
+        @Override
+        public void release(Optional<Throwable> failure) {
+            Optional<String> error = failure.map(cause -> String.valueOf(CloudCalls.translate(cause).getMessage()));
+            warnOf(change(state -> error.isPresent()
+                    ? state.failed(id, error.get(), clock.epochMillis())
+                    : state.succeeded(id, removalProblem, clock.epochMillis())));
         }
     }
 
@@ -142,7 +130,7 @@ public final class ScheduledBackups implements AutoCloseable {
     }
 
     private String document() {
-        return "backup-schedule/" + settings.id();
+        return DOCUMENTS + settings.id();
     }
 
     private static ScheduleState parse(String json) {
@@ -151,10 +139,5 @@ public final class ScheduledBackups implements AutoCloseable {
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    @Override
-    public void close() {
-        loop.interrupt();
     }
 }

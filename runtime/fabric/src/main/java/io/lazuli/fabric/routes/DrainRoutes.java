@@ -8,6 +8,7 @@ import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.service.Hooks;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,8 +19,9 @@ import java.util.function.Supplier;
  * What the API does with the instances of nodes that are drained or stop.
  *
  * @param nodes all of the cloud, as this node knows them
+ * @param services drains a node of the work of all services
  */
-public record DrainRoutes(FabricService fabric, Supplier<CompletionStage<List<StatusApi.Node>>> nodes) {
+public record DrainRoutes(FabricService fabric, Supplier<CompletionStage<List<StatusApi.Node>>> nodes, Hooks.Drain services) {
 
     /** Nodes stop one after the other. If they have not after this, whoever announced it has given up. */
     private static final Duration STOP_TIME = Duration.ofSeconds(30);
@@ -37,7 +39,7 @@ public record DrainRoutes(FabricService fabric, Supplier<CompletionStage<List<St
             if (all.stream().noneMatch(node -> node.id().equals(name))) {
                 throw new ApiException(404, "NodeNotFound", "there is no node " + name + "; lazuli status shows all");
             }
-            return fabric.setDrained(new NodeId(name), drained);
+            return services.setDrained(new NodeId(name), drained);
         }).thenApply(Empty::after);
     }
 

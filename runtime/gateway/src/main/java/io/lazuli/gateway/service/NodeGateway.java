@@ -1,6 +1,5 @@
 package io.lazuli.gateway.service;
 
-import com.typesafe.config.Config;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.GatewayPlace;
 import io.lazuli.gateway.GatewaySettings;
@@ -9,92 +8,84 @@ import io.lazuli.gateway.TrafficListener;
 import io.lazuli.gateway.feed.CloudRequestLog;
 import io.lazuli.gateway.feed.EdgeState;
 import io.lazuli.gateway.feed.GatewayFeed;
+import io.lazuli.gateway.routes.GatewayRoutes;
 import io.lazuli.gateway.routes.GatewayView;
+import io.lazuli.host.CloudDomain;
 import io.lazuli.host.WebRoleInfo;
-import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.NodeId;
-import io.lazuli.kernel.NodeWarnings;
-import io.lazuli.node.NodeSettings;
-import io.lazuli.node.NodeStart;
+import io.lazuli.host.WebUrls;
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
+import io.lazuli.service.NodePlace;
+import io.lazuli.service.Port;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.Steps;
+import io.lazuli.service.StopStage;
+import io.lazuli.service.usage.Meter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.Done;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
 
-/** The gateway of an edge node, and what the management API sees of it. */
-public final class NodeGateway implements GatewayView, AutoCloseable {
+/** The gateway of an edge node, and what the management API sees of it. It listens when it knows the routes. */
+public final class NodeGateway implements Service {
 
+    private static final Port PORT = Port.http("gateway", 10_088);
     private static final long START_TIMEOUT_MILLIS = 60_000;
     private static final int HTTP_PORT = 80;
 
-    private final ActorSystem<?> system;
-    private final GatewayPlace place;
-    private final EdgeState state;
-    private final Gateway gateway;
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("gateway").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT).listeningOn(PORT)
+                .metering("gateway", Meter.TRANSACTIONS, Meter.INGRESS, Meter.EGRESS);
+    }
 
-    /** It listens when its {@link #feed} knows the routes. */
-    public NodeGateway(ActorSystem<?> system, Config config, NodeSettings settings, NodeId node, String cloudDomain,
-            Clock clock) {
-        int sharedPort = settings.ports().sharedGateway();
+    @Override
+    public void start(ServiceContext node) {
+        NodePlace own = node.place();
+        int sharedPort = node.config().getInt("lazuli.ports.shared-gateway");
         // By this `lazuli up` tells its own nodes from others on the shared port.
         String process = Long.toString(sharedPort == 0 ? 0 : ProcessHandle.current().pid());
-        this.system = system;
-        this.place = new GatewayPlace(
-                node.value(), process, settings.host(), settings.bindHost(), settings.ports().gateway(), sharedPort, cloudDomain,
-                settings.development());
-        this.state = new EdgeState(node);
-        this.gateway = NodeStart.await(
-                Gateway.start(GatewaySettings.of(config), place, clock, () -> state.obstacle().isEmpty()), START_TIMEOUT_MILLIS,
-                "the gateway");
-        CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
-        shutdown.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "not-ready", () -> {
+        GatewayPlace place = new GatewayPlace(own.id().value(), process, own.host(), own.bindHost(), PORT.number(node.config()),
+                sharedPort, node.require(CloudDomain.class).name(), own.development());
+        EdgeState state = new EdgeState(own.id());
+        Gateway gateway = node.own(Steps.await(
+                Gateway.start(GatewaySettings.of(node.config()), place, node.clock(), () -> state.obstacle().isEmpty()),
+                START_TIMEOUT_MILLIS, "the gateway"));
+        node.onStop(StopStage.HAND_OVER, () -> {
             state.leave();
-            return CompletableFuture.completedFuture(Done.getInstance());
+            return CompletableFuture.completedStage(null);
         });
-        shutdown.addTask(
-                CoordinatedShutdown.PhaseServiceUnbind(), "gateway", () -> NodeStart.done(gateway.stop(!state.hasInstances())));
+        node.onStop(StopStage.UNBIND, () -> gateway.stop(!state.hasInstances()));
+        gateway.onTraffic(node.require(TrafficListener.class));
+        gateway.observe(node.require(RequestObserver.class));
+        node.spawn(GatewayFeed.create(gateway, state, node.warnings()), "gateway");
+        node.provide(Hooks.KnownDrains.class, state::isDrained);
+        GatewayView view = new View(node.system(), place, state);
+        node.provide(WebUrls.class, view::urls);
+        node.routes(routes -> new GatewayRoutes(view).addTo(routes));
     }
 
-    public Behavior<GatewayFeed.Command> feed(NodeWarnings warnings) {
-        return GatewayFeed.create(gateway, state, warnings);
-    }
+    private record View(ActorSystem<?> system, GatewayPlace place, EdgeState state) implements GatewayView {
 
-    public void onTraffic(TrafficListener listener) {
-        gateway.onTraffic(listener);
-    }
+        @Override
+        public Optional<String> obstacle() {
+            return state.obstacle();
+        }
 
-    public void observe(RequestObserver observer) {
-        gateway.observe(observer);
-    }
+        @Override
+        public List<String> urls(WebRoleInfo role) {
+            int port = place.sharedPort() == 0 ? place.port() : place.sharedPort();
+            return role.allRoutes(place.cloudDomain()).stream()
+                    .map(route -> "http://" + route.host() + (port == HTTP_PORT ? "" : ":" + port) + route.pathPrefix()).toList();
+        }
 
-    public boolean isDrained(NodeId node) {
-        return state.isDrained(node);
-    }
-
-    @Override
-    public Optional<String> obstacle() {
-        return state.obstacle();
-    }
-
-    @Override
-    public List<String> urls(WebRoleInfo role) {
-        int port = place.sharedPort() == 0 ? place.port() : place.sharedPort();
-        return role.allRoutes(place.cloudDomain()).stream()
-                .map(route -> "http://" + route.host() + (port == HTTP_PORT ? "" : ":" + port) + route.pathPrefix()).toList();
-    }
-
-    @Override
-    public CompletionStage<CloudRequestLog.Page> requests(String deployment, Map<String, Long> afterSequences, int maxEach) {
-        return CloudRequestLog.read(system, deployment, afterSequences, maxEach);
-    }
-
-    @Override
-    public void close() {
-        gateway.close();
+        @Override
+        public CompletionStage<CloudRequestLog.Page> requests(String deployment, Map<String, Long> afterSequences, int maxEach) {
+            return CloudRequestLog.read(system, deployment, afterSequences, maxEach);
+        }
     }
 }

@@ -60,10 +60,6 @@ final class Collector {
 
     /** Measures the accounts that are due. One that cannot be read keeps its size. */
     void measure() {
-        if (!inCharge.getAsBoolean()) {
-            last.clear();
-            return;
-        }
         Map<String, Limits> limits = Limits.readAll(store);
         for (String account : sizes.accounts()) {
             long minNanos = limits.getOrDefault(account, Limits.NONE).bytes() > 0 ? SHORT_INTERVAL_NANOS : INTERVAL_NANOS;
@@ -83,6 +79,12 @@ final class Collector {
         }
     }
 
+    /** Between runs of {@link #measure}, when this node no longer leads. */
+    void stopMeasuring() {
+        last.clear();
+        measured.clear();
+    }
+
     void accrue(boolean hasRoom) {
         StorageLedger held = ledger;
         ledger = null;
@@ -92,9 +94,13 @@ final class Collector {
             open.update(news, TimeUnit.MILLISECONDS.toSeconds(clock.epochMillis()), hasRoom);
             news.forEach(measured::remove);
             ledger = open;
-        } else {
-            measured.clear();
         }
+    }
+
+    /** Between runs of {@link #accrue}, when this node no longer leads. */
+    void stopAccruing() {
+        ledger = null;
+        measured.clear();
     }
 
     private List<StoredLevel.Part> partsOf(String account) {

@@ -21,6 +21,9 @@ import java.util.TreeMap;
  */
 final class CounterWriter {
 
+    /** The name of a node follows. */
+    static final String PREFIX = "usage-of-";
+
     /** Counters that wait for the store. Amounts for further ones are dropped. */
     private static final int MAX_WAITING = 100_000;
     private static final int MAX_BATCH_COUNTERS = 5_000;
@@ -39,7 +42,7 @@ final class CounterWriter {
 
     CounterWriter(RowStore store, String node) {
         this.store = store;
-        this.partition = new PartitionId(0, PartitionKind.MAP, "usage-of-" + node);
+        this.partition = new PartitionId(0, PartitionKind.MAP, PREFIX + node);
     }
 
     void add(Increment increment) {

@@ -92,7 +92,7 @@ final class RequestCounts implements RequestListener, TrafficListener {
         add(new UsageKey(owner, Meter.EGRESS, resource, ""), bytesOut);
     }
 
-    private void add(UsageKey key, long amount) {
+    void add(UsageKey key, long amount) {
         if (amount > 0) {
             sums.merge(key, amount, Long::sum);
         }

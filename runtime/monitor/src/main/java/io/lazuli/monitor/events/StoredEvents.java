@@ -34,7 +34,7 @@ public final class StoredEvents implements EventLog {
 
     private static final int MAX_EVENTS = 10_000;
     private static final int SCAN_ROWS = 250;
-    private static final PartitionId PARTITION = new PartitionId(0, PartitionKind.JOURNAL, "lazuli-events|log");
+    static final PartitionId PARTITION = new PartitionId(0, PartitionKind.JOURNAL, "lazuli-events|log");
     private static final byte[] HEAD_KEY = {'h'};
     private static final byte EVENT_PREFIX = 'e';
 

@@ -1,5 +1,6 @@
 package io.lazuli.monitor.metrics;
 
+import io.lazuli.service.Samples;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.storage.partition.Partitions;

@@ -1,5 +1,6 @@
 package io.lazuli.monitor.metrics;
 
+import io.lazuli.service.Samples;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;

@@ -11,6 +11,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.monitor.load.LoadCounters;
+import io.lazuli.service.Hooks;
 import io.lazuli.storage.chunk.node.ChunkNode;
 import io.lazuli.storage.protocol.http.RequestListener;
 import io.lazuli.storage.store.RowStore;
@@ -98,6 +99,10 @@ public final class Monitoring implements AutoCloseable {
     /** Blocks, because it looks at the disk of the directory. */
     public LoadCounters load(Path data) {
         return load.read(data);
+    }
+
+    void watch(Hooks.MetricSource source) {
+        scraper.add(source.name(), source.reader());
     }
 
     public void watchCluster(ActorSystem<?> system, NodeWarnings warnings) {

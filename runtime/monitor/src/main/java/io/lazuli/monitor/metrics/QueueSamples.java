@@ -1,5 +1,6 @@
 package io.lazuli.monitor.metrics;
 
+import io.lazuli.service.Samples;
 import io.lazuli.kernel.Clock;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;

@@ -1,5 +1,6 @@
 package io.lazuli.monitor.metrics;
 
+import io.lazuli.service.Samples;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import java.time.Duration;
@@ -59,7 +60,7 @@ final class Scraper implements AutoCloseable {
                     .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS);
             StringBuilder text = new StringBuilder(meters.get());
             read.join();
-            Samples health = new Samples();
+            ScrapedSamples health = new ScrapedSamples();
             for (Source source : sources) {
                 Optional<Reading> reading = source.last.filter(last -> clock.nanos() - last.endedNanos() < MAX_AGE_NANOS);
                 reading.ifPresent(last -> text.append(last.text()));
@@ -97,7 +98,7 @@ final class Scraper implements AutoCloseable {
         private void read() {
             long startNanos = clock.nanos();
             try {
-                Samples samples = new Samples();
+                ScrapedSamples samples = new ScrapedSamples();
                 reader.accept(samples);
                 long tookNanos = clock.nanos() - startNanos;
                 long reuseNanos = tookNanos < COSTLY_NANOS ? 0 : Math.min(REUSE_FACTOR * tookNanos, MAX_REUSE_NANOS);

@@ -1,5 +1,6 @@
 package io.lazuli.monitor.metrics;
 
+import io.lazuli.service.Samples;
 import io.lazuli.storage.chunk.ChunkNodeStatus;
 import io.lazuli.storage.chunk.LocalStatus;
 import io.lazuli.storage.store.local.StoreDamage;

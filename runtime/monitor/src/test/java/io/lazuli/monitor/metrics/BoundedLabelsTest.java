@@ -43,7 +43,7 @@ class BoundedLabelsTest {
 
     /** Each instance is given as {@code role:restarts}. */
     static String instances(InstanceSamples node, String... instances) {
-        Samples samples = new Samples();
+        ScrapedSamples samples = new ScrapedSamples();
         node.add(samples, IntStream.range(0, instances.length).mapToObj(index -> {
             String[] parts = instances[index].split(":", 2);
             return new InstanceStatus(

@@ -189,7 +189,7 @@ class MonitoringTest {
     }
 
     private static void assertAge(long nowMillis, String seconds) {
-        Samples samples = new Samples();
+        ScrapedSamples samples = new ScrapedSamples();
         new QueueSamples(stack.stores.rowStore(), () -> true, 100, new ManualClock(nowMillis)).accept(samples);
         BoundedLabelsTest.assertShows(
                 samples.text(), "queue_oldest_message_age_seconds{account='ages',queue='aging'} " + seconds);

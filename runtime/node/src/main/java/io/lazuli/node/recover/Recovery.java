@@ -5,13 +5,10 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.node.Services;
+import io.lazuli.service.Salvage;
 import io.lazuli.storage.chunk.local.RecoveredChunks;
 import io.lazuli.storage.chunk.node.ChunkSettings;
-import io.lazuli.storage.journal.LostJournals;
-import io.lazuli.storage.partition.blob.service.MissingChunks;
-import io.lazuli.storage.partition.directory.DirectoryKind;
-import io.lazuli.storage.partition.directory.DirectoryRepair;
-import io.lazuli.storage.partition.directory.queues.AccountRepair;
 import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.recovery.GroupHistory;
 import io.lazuli.storage.store.recovery.RecoveredStore;
@@ -128,19 +125,14 @@ final class Recovery {
     }
 
     private void repair(RecoveredStore store, List<SurvivingReplica> chosen, RecoveredChunks chunks, Report report) {
-        report.beginItems();
-        AccountRepair.run(store, report::repair);
-        DirectoryRepair.run(store, DirectoryKind.TABLES, nowMillis, report::repair, table -> { });
-        DirectoryRepair.run(store, DirectoryKind.CONTAINERS, nowMillis, report::repair, container ->
-                container.ranges().forEach(range -> MissingChunks.find(store, range, chunks::holds, (blob, missing) ->
-                        report.blob(container.account() + "/" + container.entry().name() + "/" + blob, missing))));
         Set<Integer> lost = new TreeSet<>();
         for (int group = 0; group < store.groups(); group++) {
             lost.add(group);
         }
         chosen.forEach(replica -> lost.remove(replica.group()));
-        LostJournals.count(store, lost).forEach(report::journals);
-        LostJournals.hit(store, report::journal);
+        report.beginItems();
+        Salvage salvage = new Salvage(store, lost, chunks::holds, nowMillis, report);
+        Services.all().forEach(service -> service.recover(salvage));
         report.unnamed(store);
     }
 }

@@ -1,9 +1,9 @@
 package io.lazuli.node.recover;
 
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.service.Salvage;
 import io.lazuli.storage.chunk.local.RecoveredChunks;
 import io.lazuli.storage.model.PartitionKind;
-import io.lazuli.storage.partition.repair.Repair;
 import io.lazuli.storage.store.recovery.GroupHistory;
 import io.lazuli.storage.store.recovery.RecoveredStore;
 import io.lazuli.storage.store.recovery.SurvivingReplica;
@@ -16,10 +16,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** What a recovery says, line by line as it finds it out: to the person, and into a file. Holds only counts. */
-final class Report implements AutoCloseable {
+final class Report implements Salvage.Findings, AutoCloseable {
 
     private final PrintWriter out;
     private final Path file;
@@ -96,10 +95,6 @@ final class Report implements AutoCloseable {
         }
     }
 
-    void journal(String name) {
-        item("journal " + printable(name) + ": damaged; events or snapshots may be missing");
-    }
-
     /** What has left no row has no name to be told by. */
     void unnamed(RecoveredStore store) {
         Map.of(PartitionKind.JOURNAL, "journals", PartitionKind.PACKAGE, "role packages", PartitionKind.MAP, "usage and quotas")
@@ -115,31 +110,22 @@ final class Report implements AutoCloseable {
         say("\nQueues, tables, containers and blobs that are known to be affected");
     }
 
-    void repair(Repair repair) {
-        String where = repair.groups().stream().map(String::valueOf).collect(Collectors.joining(", ", " (group ", ")"));
-        item(repair.noun() + " " + repair.account() + "/" + repair.name() + ": " + switch (repair.outcome()) {
-            case EMPTY -> "its content is lost; it will be empty";
-            case INCOMPLETE -> "a part of its content is lost; the rest will be served";
-            case REJOINED -> "was being changed or moved; the newest rows that are left will be served";
-            case ADOPTED -> "was found without its name, and gets this one";
-            case DAMAGED -> "damaged; some of it may be missing, be older, or be back after its deletion";
-        } + (repair.groups().isEmpty() ? "" : where));
-        repair.keys().forEach(keys -> say("      keys " + printable(keys)));
+    @Override
+    public void detail(String text) {
+        say("      " + printable(text));
     }
 
-    void blob(String name, int chunks) {
+    @Override
+    public void blob(String name, int chunks) {
         lackingBlobs++;
         missingChunks += chunks;
-        item("blob " + printable(name) + ": chunks without a copy: " + chunks);
+        item("blob " + name + ": chunks without a copy: " + chunks);
     }
 
-    void journals(String deployment, int count) {
-        item("deployment " + deployment + ": journals and shards that are lost and will begin empty: " + count);
-    }
-
-    private void item(String line) {
+    @Override
+    public void item(String line) {
         items++;
-        say("  " + line);
+        say("  " + printable(line));
     }
 
     void consequences(RecoveredChunks.Tally chunks, NewConfig config) {

@@ -28,6 +28,9 @@ import java.util.UUID;
  */
 public final class AttemptRows {
 
+    /** The name of the item follows. */
+    public static final String PREFIX = "restore of ";
+
     private static final byte VERSION = 1;
     private static final byte[] KEY = {'a'};
     private static final byte[] NOTES = {'n'};
@@ -120,6 +123,6 @@ public final class AttemptRows {
     }
 
     private static PartitionId partition(String item) {
-        return new PartitionId(0, PartitionKind.MAP, "restore of " + item);
+        return new PartitionId(0, PartitionKind.MAP, PREFIX + item);
     }
 }

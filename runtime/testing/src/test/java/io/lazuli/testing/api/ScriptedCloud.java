@@ -89,7 +89,7 @@ final class ScriptedCloud implements AutoCloseable {
         new EventRoutes(monitor.events()).addTo(routes);
         new DiagnosisRoutes(monitor.diagnosis()).addTo(routes);
         new NodeRoutes(monitor.nodes()).addTo(routes);
-        new DrainRoutes(deployments, () -> StatusRoutes.nodesOf(view)).addTo(routes);
+        new DrainRoutes(deployments, () -> StatusRoutes.nodesOf(view), deployments::setDrained).addTo(routes);
         new DeploymentRoutes(deployments, gateways::urls).addTo(routes);
         new UpdateRoutes(deployments, packages, gateways::urls).addTo(routes);
         new PackageRoutes(packages, deployments.updates()).addTo(routes);

@@ -37,7 +37,6 @@ import io.lazuli.storage.partition.routing.StorageNodes;
 import io.lazuli.storage.partition.table.EntityLogic;
 import io.lazuli.storage.partition.table.TableService;
 import io.lazuli.storage.partition.table.service.PartitionedTableService;
-import io.lazuli.storage.partition.transfer.AbandonedImports;
 import io.lazuli.storage.partition.transfer.RangeImport;
 import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.RowStore;
@@ -170,7 +169,6 @@ public final class Partitions {
         RangeImport tableImport = new RangeImport(DirectoryKind.TABLES, system, reads, tables, caller, requestTimeout, clock);
         RangeImport containerImport =
                 new RangeImport(DirectoryKind.CONTAINERS, system, reads, blobs, caller, requestTimeout, clock);
-        AbandonedImports.schedule(system, List.of(tableImport, containerImport), () -> leadsDirectories(leaders, self), clock);
         return new Services(
                 queueService,
                 new PartitionedTableService(

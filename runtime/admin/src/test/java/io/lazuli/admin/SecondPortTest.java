@@ -1,4 +1,4 @@
-package io.lazuli.node;
+package io.lazuli.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -28,7 +28,7 @@ class SecondPortTest {
     }
 
     private static int consolePort(String keys) {
-        return NodeSettings.of(ConfigFactory.parseString("lazuli { node.data-dir = data, " + keys + " }")
-                .withFallback(ConfigFactory.defaultReference()).resolve()).ports().console();
+        return NodeAdmin.CONSOLE.number(ConfigFactory.parseString("lazuli { ports.admin = 10080, " + keys + " }")
+                .withFallback(ConfigFactory.defaultReference()));
     }
 }

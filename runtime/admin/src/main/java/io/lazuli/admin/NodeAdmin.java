@@ -1,0 +1,87 @@
+package io.lazuli.admin;
+
+import io.lazuli.api.RouteTable;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import io.lazuli.admin.settings.AdminSettings;
+import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.config.ConsolePort;
+import io.lazuli.security.AccountKeys;
+import io.lazuli.security.StorageService;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
+import io.lazuli.service.NodePlace;
+import io.lazuli.service.Port;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.Steps;
+import io.lazuli.service.StopStage;
+import io.lazuli.service.UploadDirectory;
+import io.vertx.core.Vertx;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The management API and the console of an edge node. It serves the routes of all services. */
+public final class NodeAdmin implements Service {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeAdmin.class);
+    private static final Port ADMIN = Port.http("admin", 10_080);
+    /** The same again, for browsers that refuse the first port. */
+    static final Port CONSOLE = Port.http("console", 10_081).derivedBy(NodeAdmin::consolePort);
+    private static final String UPLOADS = "lazuli.admin.upload-directory";
+    private static final long BIND_TIMEOUT_MILLIS = 10_000;
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("admin").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT).listeningOn(ADMIN, CONSOLE);
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        node.afterAllStarted(() -> listen(node));
+    }
+
+    private static void listen(ServiceContext node) {
+        Config config = node.config().getString(UPLOADS).isEmpty()
+                ? node.config().withValue(
+                        UPLOADS, ConfigValueFactory.fromAnyRef(node.require(UploadDirectory.class).path().toString()))
+                : node.config();
+        RouteTable routes = new RouteTable();
+        node.all(Hooks.RouteSource.class).forEach(source -> source.addTo(routes));
+        Map<StorageService, Integer> storagePorts = Stream.of(StorageService.BLOB, StorageService.QUEUE, StorageService.TABLE)
+                .collect(Collectors.toMap(service -> service, service -> config.getInt("lazuli.ports." + service.label())));
+        NodePlace place = node.place();
+        ConsoleSetup console = new ConsoleSetup(place.cloudName(), place.host(), storagePorts, ConsoleSetup.publicUrls(config),
+                node.require(AccountKeys.class), node.clock());
+        int port = ADMIN.number(config);
+        AdminApi admin = Steps.await(AdminApi.start(node.require(Vertx.class), AdminSettings.of(config), place.bindHost(), port,
+                routes, node.require(MetricsEndpoint.class), console), BIND_TIMEOUT_MILLIS, "the management API at port " + port);
+        node.onStop(StopStage.UNBIND, admin::stop);
+        if (CONSOLE.number(config) != 0) {
+            openToBrowsers(admin, CONSOLE.number(config));
+        }
+    }
+
+    /** No configuration names this port, so the node starts without it if it is taken. */
+    private static void openToBrowsers(AdminApi admin, int port) {
+        Steps.await(admin.listenAlso(port).exceptionally(failure -> {
+            LOG.warn("no console at port {}: {}; free the port, or change lazuli.ports.admin", port,
+                    Failures.cause(failure).getMessage());
+            return port;
+        }), BIND_TIMEOUT_MILLIS, "the console at port " + port);
+    }
+
+    /** Gives way to every configured port: Vert.x would share that between two servers, and the gateway could not bind it. */
+    private static int consolePort(Config config) {
+        int port = ConsolePort.of(ADMIN.number(config));
+        boolean configured = config.getObject("lazuli.ports").values().stream()
+                .anyMatch(value -> String.valueOf(value.unwrapped()).equals(Integer.toString(port)));
+        return configured || !new SettingsReader(config).bool("lazuli.admin.second-port") ? 0 : port;
+    }
+}

@@ -1,0 +1,36 @@
+package io.lazuli.cluster.voters;
+
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Port;
+import io.lazuli.service.RowKind;
+import io.lazuli.service.RowKind.Lifetime;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.StopStage;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.local.StoreNode;
+import java.util.stream.Stream;
+
+/** The store as a service of a storage node. The node has opened its {@link Replicas} and its chunks before. */
+public final class NodeReplicas implements Service {
+
+    private static final String OWN_STATE = "it describes the nodes and groups of one cloud";
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("replicas").onlyOn(MemberFacts.STORAGE)
+                .listeningOn(Port.betweenNodes("raft", 26_000), Port.betweenNodes("chunk", 26_050))
+                .storing(Stream.of("groups", "formats", "retirements", "digests", "holds")
+                        .map(name -> RowKind.notBackedUp(PartitionKind.MAP, name, Lifetime.CLOUD, OWN_STATE))
+                        .toArray(RowKind[]::new));
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        Replicas replicas = node.require(Replicas.class);
+        node.provide(StoreNode.class, replicas.store());
+        node.spawnBlocking(replicas.voters().behavior(node.warnings()), "voters");
+        node.onStop(StopStage.LEAVE, replicas.store()::prepareLeave);
+    }
+}

@@ -1,0 +1,7 @@
+package io.lazuli.fabric.service;
+
+import io.lazuli.host.NodeAgentProtocol;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The actor that supervises the role instances of this node. */
+public record LocalAgent(ActorRef<NodeAgentProtocol.Command> actor) {}

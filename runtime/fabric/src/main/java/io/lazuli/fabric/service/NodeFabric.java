@@ -1,0 +1,84 @@
+package io.lazuli.fabric.service;
+
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.fabric.Fabric;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.backup.DeploymentTransfer;
+import io.lazuli.fabric.packages.StoredPackages;
+import io.lazuli.fabric.routes.DeploymentRoutes;
+import io.lazuli.fabric.routes.DrainRoutes;
+import io.lazuli.fabric.routes.JobRoutes;
+import io.lazuli.fabric.routes.PackageRoutes;
+import io.lazuli.fabric.routes.UpdateRoutes;
+import io.lazuli.fabric.state.RoleState;
+import io.lazuli.host.CloudDomain;
+import io.lazuli.host.WebUrls;
+import io.lazuli.host.packages.PackageSource;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
+import io.lazuli.service.RowKind;
+import io.lazuli.service.RowKind.Lifetime;
+import io.lazuli.service.Salvage;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.UploadDirectory;
+import io.lazuli.storage.journal.LostJournals;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.partition.Partitions;
+import io.lazuli.storage.store.LeaderBoard;
+
+/** Deployments: their packages, their controller, and the state of their actors and entities. */
+public final class NodeFabric implements Service {
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("fabric")
+                .storing(
+                        RowKind.backedUp(PartitionKind.PACKAGE, "", Lifetime.DEPLOYMENT, ItemKind.DEPLOYMENT),
+                        // What roles store. Below format level 6 they chose any name; the rows of this kind lead to those.
+                        RowKind.backedUp(PartitionKind.JOURNAL, "sha256:", Lifetime.DEPLOYMENT, ItemKind.DEPLOYMENT),
+                        // The journal of a name outlives its deployment, because revisions must never repeat.
+                        RowKind.backedUp(PartitionKind.JOURNAL, "deployment|", Lifetime.CLOUD, ItemKind.DEPLOYMENT),
+                        RowKind.notBackedUp(PartitionKind.JOURNAL, "jobs|", Lifetime.CLOUD, "runs are the past of one cloud"),
+                        RowKind.notBackedUp(
+                                PartitionKind.JOURNAL, "fabric|controller", Lifetime.CLOUD, "a restore deploys each name again"))
+                .backingUp(ItemKind.DEPLOYMENT);
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        LeaderBoard leaders = node.stores().leaderBoard();
+        StoredPackages packages = node.own(new StoredPackages(node.rows(), node.require(Partitions.Services.class).blobs(),
+                NodeRoles.hostDirectory(node), node.formatLevel()::current));
+        RoleState state = new RoleState(node.system(), node.rows(), leaders);
+        FabricSettings settings = FabricSettings.of(node.config());
+        FabricService fabric = Fabric.start(node.system(), settings, packages, state, node.clock(), node.blocking());
+        node.provide(PackageSource.class, packages);
+        node.provide(RoleState.class, state);
+        node.provide(FabricService.class, fabric);
+        node.provide(CloudDomain.class, new CloudDomain(settings.cloudDomain()));
+        node.provide(UploadDirectory.class, new UploadDirectory(packages.scratch()));
+
+        node.backup(ItemKind.DEPLOYMENT, new DeploymentTransfer(node.rows(), leaders, fabric, packages));
+        node.onDrain(fabric::setDrained);
+        node.health(storeServes -> Hooks.HealthCheck.probe("roles", fabric.deployments()));
+        node.routes(routes -> {
+            WebUrls urls = node.require(WebUrls.class);
+            new DeploymentRoutes(fabric, urls::of).addTo(routes);
+            new UpdateRoutes(fabric, packages, urls::of).addTo(routes);
+            new PackageRoutes(packages, fabric.updates()).addTo(routes);
+            new JobRoutes(fabric.jobs()).addTo(routes);
+            new DrainRoutes(fabric, node.require(Hooks.CloudNodes.class)::list,
+                    (id, drained) -> node.runAll(Hooks.Drain.class, hook -> hook.setDrained(id, drained))).addTo(routes);
+        });
+    }
+
+    @Override
+    public void recover(Salvage salvage) {
+        LostJournals.count(salvage.store(), salvage.lostGroups()).forEach((deployment, count) -> salvage.findings()
+                .item("deployment " + deployment + ": journals and shards that are lost and will begin empty: " + count));
+        LostJournals.hit(salvage.store(),
+                name -> salvage.findings().item("journal " + name + ": damaged; events or snapshots may be missing"));
+    }
+}

@@ -1,0 +1,34 @@
+package io.lazuli.monitor.events;
+
+import io.lazuli.cluster.ClusterView;
+import io.lazuli.fabric.account.AccountService;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.RowKind;
+import io.lazuli.service.RowKind.Lifetime;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.storage.model.PartitionKind;
+
+/** What has happened in the cloud. The leader of group 0 records it, and every edge node shows it. */
+public final class NodeEvents implements Service {
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("events").storing(RowKind.notBackedUp(
+                PartitionKind.JOURNAL, StoredEvents.PARTITION.name(), Lifetime.CLOUD, "events are the past of one cloud"));
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        StoredEvents events = new StoredEvents(node.rows());
+        if (node.place().hasRole(MemberFacts.STORAGE)) {
+            EventRecorder recorder = new EventRecorder(node.system(), events, node.require(ClusterView.class)::health,
+                    node.require(FabricService.class), node.require(AccountService.class), node::leadsStore, node.clock());
+            node.spawn(recorder.memberListener(), "departures");
+            node.repeat(recorder.task());
+        }
+        node.routes(routes -> new EventRoutes(events).addTo(routes));
+    }
+}

@@ -1,0 +1,49 @@
+package io.lazuli.node;
+
+import io.lazuli.admin.NodeAdmin;
+import io.lazuli.backup.service.NodeBackups;
+import io.lazuli.cluster.NodeCluster;
+import io.lazuli.cluster.NodeMembership;
+import io.lazuli.cluster.voters.NodeReplicas;
+import io.lazuli.entity.NodeEntities;
+import io.lazuli.fabric.service.NodeFabric;
+import io.lazuli.fabric.service.NodeRoles;
+import io.lazuli.gateway.service.NodeGateway;
+import io.lazuli.meter.service.NodeBilling;
+import io.lazuli.meter.usage.NodeUsage;
+import io.lazuli.monitor.NodeDiagnosis;
+import io.lazuli.monitor.events.NodeEvents;
+import io.lazuli.monitor.metrics.NodeMonitoring;
+import io.lazuli.service.Service;
+import io.lazuli.storage.service.NodeAccounts;
+import io.lazuli.storage.service.NodeFrontEnds;
+import io.lazuli.storage.service.NodeStorage;
+import java.util.List;
+
+/** The services of a node. Within its stage each comes after those that it requires. */
+public final class Services {
+
+    private Services() {}
+
+    /** New instances. */
+    public static List<Service> all() {
+        return List.of(
+                new NodeReplicas(),
+                new NodeCluster(),
+                new NodeStorage(),
+                new NodeMonitoring(),
+                new NodeFabric(),
+                new NodeEntities(),
+                new NodeUsage(),
+                new NodeAccounts(),
+                new NodeBilling(),
+                new NodeDiagnosis(),
+                new NodeEvents(),
+                new NodeRoles(),
+                new NodeBackups(),
+                new NodeGateway(),
+                new NodeFrontEnds(),
+                new NodeAdmin(),
+                new NodeMembership());
+    }
+}

@@ -1,0 +1,81 @@
+package io.lazuli.storage.service;
+
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.fabric.account.AccountKeyCache;
+import io.lazuli.fabric.account.AccountService;
+import io.lazuli.fabric.account.AccountSettings;
+import io.lazuli.fabric.account.Accounts;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.SettingsReader;
+import io.lazuli.meter.routes.KnownOwners;
+import io.lazuli.security.AccountKeys;
+import io.lazuli.security.ConfiguredAccounts;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
+import io.lazuli.service.RowKind;
+import io.lazuli.service.RowKind.Lifetime;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.periodic.Periodic;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.partition.Partitions;
+import io.lazuli.storage.protocol.analytics.LogContainers;
+import io.lazuli.storage.service.backup.AccountTransfer;
+import io.lazuli.storage.service.manage.AccountBlobSettings;
+import io.lazuli.storage.service.manage.AccountOperations;
+import io.lazuli.storage.service.manage.CloudAccounts;
+import io.lazuli.storage.service.routes.AccountRoutes;
+import io.lazuli.storage.service.routes.LinkRoutes;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The storage accounts: those of the configuration, and those that were created. It has the other services purge a deleted one.
+ */
+public final class NodeAccounts implements Service {
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("accounts")
+                .storing(RowKind.backedUp(PartitionKind.JOURNAL, Accounts.persistenceId(), Lifetime.CLOUD, ItemKind.ACCOUNT))
+                .backingUp(ItemKind.ACCOUNT);
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        ConfiguredAccounts configured = node.require(ConfiguredAccounts.class);
+        Partitions.Services services = node.require(Partitions.Services.class);
+        Accounts accounts = Accounts.start(node.system(), AccountSettings.of(node.config()), configured.names(),
+                account -> node.runAll(Hooks.AccountPurge.class, hook -> hook.purge(account)), node.clock(), new SecureRandom());
+        node.provide(AccountService.class, accounts.service());
+
+        AccountTransfer transfer = new AccountTransfer(node.rows(), configured, accounts.service(), services);
+        node.backup(ItemKind.ACCOUNT, transfer);
+        node.provide(Hooks.FrozenAccounts.class, transfer::accounts);
+
+        LogContainers logs = LogContainers.of(services.blobs(), services.queues(), services.tables());
+        node.provide(LogContainers.class, logs);
+        long expiryMillis = new SettingsReader(node.config()).millisIn("lazuli.analytics.expiry-interval", 100, 86_400_000);
+        node.repeat(new Periodic.OnLeader("log-expiry", Duration.ofMillis(expiryMillis), FormatLevel.ROLE_STATE,
+                new LogExpiry(logs, configured.names(), accounts.service(), node.clock())::run));
+
+        if (node.place().hasRole(MemberFacts.EDGE)) {
+            AccountKeyCache cache = accounts.newCache();
+            node.spawn(accounts.feed(node.place().id(), cache), "account-keys");
+            CloudAccounts all = new CloudAccounts(configured, cache, accounts.service(), services.blobs()::findImmutable);
+            node.provide(AccountKeys.class, all);
+            node.provide(AccountOperations.class, all);
+            node.provide(KnownOwners.class, new KnownOwners(all::keys, node.require(FabricService.class)::deployment));
+            node.health(storeServes -> CompletableFuture.completedStage(
+                    all.areKnown() ? List.of() : List.of("this node does not know the storage accounts yet")));
+            node.routes(routes -> {
+                new AccountRoutes(all, new AccountBlobSettings(services.blobs(), all, node.formatLevel())).addTo(routes);
+                new LinkRoutes(all, node.clock()).addTo(routes);
+            });
+        }
+    }
+}

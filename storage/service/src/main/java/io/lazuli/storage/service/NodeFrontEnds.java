@@ -1,0 +1,64 @@
+package io.lazuli.storage.service;
+
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.security.AccountKeys;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Port;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.Steps;
+import io.lazuli.service.StopStage;
+import io.lazuli.storage.partition.Partitions;
+import io.lazuli.storage.protocol.analytics.AnalyticsLogs;
+import io.lazuli.storage.protocol.analytics.LogContainers;
+import io.lazuli.storage.protocol.blob.BlobFrontEnd;
+import io.lazuli.storage.protocol.blob.RemoteSources;
+import io.lazuli.storage.protocol.http.HttpEdge;
+import io.lazuli.storage.protocol.http.HttpEdgeSettings;
+import io.lazuli.storage.protocol.http.RequestListener;
+import io.lazuli.storage.protocol.queue.QueueFrontEnd;
+import io.lazuli.storage.protocol.table.TableFrontEnd;
+import io.vertx.core.Vertx;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+
+/** The ports at which an edge node speaks Azure's storage protocol. Each {@link RequestListener} that is provided sees all. */
+public final class NodeFrontEnds implements Service {
+
+    private static final Port BLOB = Port.http("blob", 10_000);
+    private static final Port QUEUE = Port.http("queue", 10_001);
+    private static final Port TABLE = Port.http("table", 10_002);
+    private static final long BIND_TIMEOUT_MILLIS = 10_000;
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("front-ends").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT).listeningOn(BLOB, QUEUE, TABLE);
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        AccountKeys accounts = node.require(AccountKeys.class);
+        Clock clock = node.clock();
+        AnalyticsLogs analytics = node.own(new AnalyticsLogs(node.config(), node.require(LogContainers.class), accounts, clock));
+        node.onStop(StopStage.FLUSH, analytics::stop);
+        node.provide(RequestListener.class, analytics);
+
+        RequestListener[] listeners = node.all(RequestListener.class).toArray(RequestListener[]::new);
+        Partitions.Services services = node.require(Partitions.Services.class);
+        Vertx vertx = node.require(Vertx.class);
+        HttpEdgeSettings edge = HttpEdgeSettings.of(node.config());
+        String host = node.place().bindHost();
+        listen(node, BLOB, port -> BlobFrontEnd.start(
+                vertx, edge, host, port, services.blobs(), accounts, node.require(RemoteSources.class), clock, listeners));
+        listen(node, QUEUE, port -> QueueFrontEnd.start(vertx, edge, host, port, services.queues(), accounts, clock, listeners));
+        listen(node, TABLE, port -> TableFrontEnd.start(vertx, edge, host, port, services.tables(), accounts, clock, listeners));
+    }
+
+    private static void listen(ServiceContext node, Port port, IntFunction<CompletionStage<HttpEdge>> start) {
+        int number = port.number(node.config());
+        HttpEdge edge = Steps.await(start.apply(number), BIND_TIMEOUT_MILLIS, "the " + port.name() + " service at port "
+                + number);
+        node.onStop(StopStage.UNBIND, edge::stop);
+    }
+}

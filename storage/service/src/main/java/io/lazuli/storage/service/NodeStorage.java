@@ -1,0 +1,132 @@
+package io.lazuli.storage.service;
+
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.PeerRoutes;
+import io.lazuli.security.ConfiguredAccounts;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
+import io.lazuli.service.RowKind;
+import io.lazuli.service.RowKind.Lifetime;
+import io.lazuli.service.Salvage;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.usage.Meter;
+import io.lazuli.storage.chunk.node.ChunkNode;
+import io.lazuli.storage.chunk.node.ChunkSettings;
+import io.lazuli.storage.chunk.node.Chunks;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.partition.PartitionSettings;
+import io.lazuli.storage.partition.Partitions;
+import io.lazuli.storage.partition.blob.service.MissingChunks;
+import io.lazuli.storage.partition.directory.DirectoryKind;
+import io.lazuli.storage.partition.directory.DirectoryRepair;
+import io.lazuli.storage.partition.directory.queues.AccountRepair;
+import io.lazuli.storage.partition.repair.Repair;
+import io.lazuli.storage.protocol.blob.CopySourceSettings;
+import io.lazuli.storage.protocol.blob.RemoteSources;
+import io.lazuli.storage.service.backup.ContainerTransfer;
+import io.lazuli.storage.service.backup.QueueTransfer;
+import io.lazuli.storage.service.backup.TableTransfer;
+import io.lazuli.storage.service.manage.AccountOperations;
+import io.lazuli.storage.service.manage.AccountQueues;
+import io.lazuli.storage.service.manage.CloudPartitions;
+import io.lazuli.storage.service.manage.StoredAccountData;
+import io.lazuli.storage.service.manage.StoredChunks;
+import io.lazuli.storage.service.routes.PartitionRoutes;
+import io.lazuli.storage.service.routes.QueueRoutes;
+import io.lazuli.storage.store.LeaderBoard;
+import io.lazuli.storage.store.recovery.RecoveredStore;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Queues, tables and blobs. Every node can call them, and their partitions live on the storage nodes. */
+public final class NodeStorage implements Service {
+
+    private static final Duration ABANDONED_IMPORTS_INTERVAL = Duration.ofHours(1);
+    private static final Meter[] METERS = {Meter.STORAGE, Meter.TRANSACTIONS, Meter.INGRESS, Meter.EGRESS};
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("storage")
+                .storing(
+                        ofAccount(PartitionKind.ACCOUNT, ItemKind.QUEUE),
+                        ofAccount(PartitionKind.QUEUE, ItemKind.QUEUE),
+                        ofAccount(PartitionKind.TABLE_DIRECTORY, ItemKind.TABLE),
+                        ofAccount(PartitionKind.TABLE_RANGE, ItemKind.TABLE),
+                        ofAccount(PartitionKind.CONTAINER_DIRECTORY, ItemKind.CONTAINER),
+                        ofAccount(PartitionKind.BLOB_RANGE, ItemKind.CONTAINER))
+                .backingUp(ItemKind.QUEUE, ItemKind.TABLE, ItemKind.CONTAINER)
+                .metering("blob", METERS).metering("queue", METERS).metering("table", METERS);
+    }
+
+    private static RowKind ofAccount(PartitionKind partitions, ItemKind item) {
+        return RowKind.backedUp(partitions, "", Lifetime.ACCOUNT, item);
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        LeaderBoard leaders = node.stores().leaderBoard();
+        Chunks chunks = Chunks.start(node.system(), ChunkSettings.of(node.config()), node.place().cloudName(), node.place().id(),
+                leaders, node.all(ChunkNode.class).stream().findAny(), node.require(PeerRoutes.class), node.clock());
+        node.closeBeforeActors(chunks);
+        CopySourceSettings copying = CopySourceSettings.of(node.config());
+        RemoteSources copySources = new RemoteSources(
+                node.require(Vertx.class), node.place().development() ? copying.fromAnywhere() : copying, node.clock());
+        node.own(copySources);
+        PartitionSettings settings = PartitionSettings.of(node.config());
+        Partitions.Services services =
+                Partitions.start(node.system(), node.rows(), leaders, chunks.store(), copySources, settings, node.clock());
+        services.blobUpkeep().start(chunks.upkeep());
+        node.provide(Partitions.Services.class, services);
+        node.provide(RemoteSources.class, copySources);
+
+        node.backup(ItemKind.QUEUE, new QueueTransfer(services.queueImport()));
+        node.backup(ItemKind.TABLE, new TableTransfer(services.tableImport()));
+        node.backup(ItemKind.CONTAINER, new ContainerTransfer(
+                services.containerImport(), node.stores(), chunks.store(), settings, node.blocking(), node.clock()));
+        node.repeat(new Periodic.OnLeader("abandoned-imports", ABANDONED_IMPORTS_INTERVAL, FormatLevel.BACKUPS,
+                () -> List.of(services.tableImport(), services.containerImport())
+                        .forEach(imports -> imports.abortAbandoned(node.clock().settledMillis()))));
+        node.onAccountPurge(new StoredAccountData(services)::purge);
+
+        String home = node.require(ConfiguredAccounts.class).home().account();
+        node.health(storeServes -> storeServes.thenCompose(serves -> serves
+                ? Hooks.HealthCheck.probe("queues", services.queues().listQueues(home, "", "", 1, false))
+                : CompletableFuture.completedStage(List.of())));
+        node.routes(routes -> {
+            AccountOperations accounts = node.require(AccountOperations.class);
+            new QueueRoutes(new AccountQueues(services.queues(), home), accounts).addTo(routes);
+            new PartitionRoutes(new CloudPartitions(services, node.rows(), accounts, leaders, node.clock()),
+                    new StoredChunks(chunks.upkeep())).addTo(routes);
+        });
+    }
+
+    @Override
+    public void recover(Salvage salvage) {
+        RecoveredStore store = salvage.store();
+        Consumer<Repair> report = repair -> report(repair, salvage.findings());
+        AccountRepair.run(store, report);
+        DirectoryRepair.run(store, DirectoryKind.TABLES, salvage.nowMillis(), report, table -> { });
+        DirectoryRepair.run(store, DirectoryKind.CONTAINERS, salvage.nowMillis(), report, container -> container.ranges().forEach(
+                range -> MissingChunks.find(store, range, salvage.hasChunk(), (blob, missing) ->
+                        salvage.findings().blob(container.account() + "/" + container.entry().name() + "/" + blob, missing))));
+    }
+
+    private static void report(Repair repair, Salvage.Findings findings) {
+        String where = repair.groups().stream().map(String::valueOf).collect(Collectors.joining(", ", " (group ", ")"));
+        findings.item(repair.noun() + " " + repair.account() + "/" + repair.name() + ": " + switch (repair.outcome()) {
+            case EMPTY -> "its content is lost; it will be empty";
+            case INCOMPLETE -> "a part of its content is lost; the rest will be served";
+            case REJOINED -> "was being changed or moved; the newest rows that are left will be served";
+            case ADOPTED -> "was found without its name, and gets this one";
+            case DAMAGED -> "damaged; some of it may be missing, be older, or be back after its deletion";
+        } + (repair.groups().isEmpty() ? "" : where));
+        repair.keys().forEach(keys -> findings.detail("keys " + keys));
+    }
+}
