@@ -1,9 +1,7 @@
 package io.lazuli.node;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
-import io.lazuli.kernel.FormatLevel;
-import io.lazuli.kernel.FormatRange;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -11,10 +9,18 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatRange;
+import java.util.List;
+import java.util.Timer;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +31,12 @@ class ArchitectureTest {
     private static final String NODE = "io.lazuli.node..";
     private static final String STORAGE = "io.lazuli.storage..";
     private static final String CLIENT = "io.lazuli.storage.client..";
+    private static final String SERVICE = "io.lazuli.service..";
+    private static final String STORAGE_SERVICE = "io.lazuli.storage.service..";
+    private static final String BACKUP_SERVICE = "io.lazuli.backup.service..";
+    /** What every service may import. */
+    private static final List<String> BASE =
+            List.of(SERVICE, "io.lazuli.api..", "io.lazuli.kernel..", "io.lazuli.storage.model..", "io.lazuli.storage.store..");
 
     private static JavaClasses ours;
 
@@ -70,14 +82,49 @@ class ArchitectureTest {
     }
 
     @Test
-    void backupKnowsNoPartOfACloud() {
-        check(importsOnlyOurs(
-                "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.kernel.files..", "io.lazuli.kernel.pacing..", CLIENT));
+    void backupKnowsNoPartOfACloudAndItsServiceNoOtherService() {
+        check(noClasses().that(resideInAPackage("io.lazuli.backup..").and(not(resideInAPackage(BACKUP_SERVICE))))
+                .should().dependOnClassesThat(oursExcept(
+                        "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.kernel.files..", "io.lazuli.kernel.pacing..", CLIENT)));
+        check(importsOnlyTheBase(BACKUP_SERVICE, "io.lazuli.backup.."));
+        check(noClasses().that(not(resideInAnyPackage(BACKUP_SERVICE, NODE)))
+                .should().dependOnClassesThat().resideInAPackage(BACKUP_SERVICE));
     }
 
     @Test
-    void meterNeedsOnlyTheKernel() {
-        check(importsOnlyOurs("io.lazuli.meter..", "io.lazuli.kernel.."));
+    void apiStandsAlone() {
+        check(importsOnlyOurs("io.lazuli.api.."));
+    }
+
+    @Test
+    void whatServicesShareKnowsNoService() {
+        check(importsOnlyTheBase(SERVICE, "io.lazuli.storage.journal..", "io.lazuli.storage.chunk.."));
+    }
+
+    @Test
+    void clusterAndAdminKnowNoOtherService() {
+        check(importsOnlyTheBase("io.lazuli.cluster.."));
+        check(importsOnlyTheBase("io.lazuli.admin..", "io.lazuli.security..", "io.lazuli.console.."));
+    }
+
+    @Test
+    void noServiceDependsOnBeingMonitored() {
+        check(noClasses().that(not(resideInAnyPackage("io.lazuli.monitor..", NODE))).should().dependOnClassesThat()
+                .resideInAnyPackage("io.lazuli.monitor..", "io.micrometer..", "io.opentelemetry.."));
+    }
+
+    @Test
+    void servicesRepeatTheirWorkByTheOneMechanism() {
+        check(noClasses().that().resideInAnyPackage(NODE, SERVICE, STORAGE_SERVICE, BACKUP_SERVICE, "io.lazuli.cluster..",
+                        "io.lazuli.entity..", "io.lazuli.meter..", "io.lazuli.monitor..", "io.lazuli.fabric..")
+                .should().dependOnClassesThat().belongToAnyOf(ScheduledExecutorService.class, Timer.class));
+    }
+
+    @Test
+    void billsAndBudgetsNeedNoOtherService() {
+        for (String rules : List.of("io.lazuli.meter.bill..", "io.lazuli.meter.budget..", "io.lazuli.meter.price..")) {
+            check(importsOnlyOurs(rules, "io.lazuli.meter..", "io.lazuli.kernel..", SERVICE));
+        }
     }
 
     @Test
@@ -86,8 +133,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void storageImportsOfTheRuntimeOnlyKernelAndSecurity() {
-        check(importsOnlyOurs(STORAGE, "io.lazuli.kernel..", "io.lazuli.security.."));
+    void storageBelowItsServiceImportsOfTheRuntimeOnlyKernelAndSecurity() {
+        check(noClasses().that(resideInAPackage(STORAGE).and(not(resideInAPackage(STORAGE_SERVICE))))
+                .should().dependOnClassesThat(oursExcept(STORAGE, "io.lazuli.kernel..", "io.lazuli.security..")
+                        .or(resideInAPackage(STORAGE_SERVICE))));
     }
 
     @Test
@@ -115,22 +164,17 @@ class ArchitectureTest {
     }
 
     @Test
-    void runtimeImportsNoStorageExceptNode() {
+    void hostsGatewaysAndTheFabricsDecisionsKnowNoStorage() {
         check(noClasses()
-                .that(resideInAPackage(OURS).and(not(resideInAnyPackage(STORAGE, NODE))))
+                .that(resideInAnyPackage("io.lazuli.host..", "io.lazuli.gateway..", "io.lazuli.fabric..").and(not(resideInAnyPackage(
+                        "io.lazuli.fabric.service..", "io.lazuli.fabric.state..", "io.lazuli.fabric.packages..",
+                        "io.lazuli.fabric.backup.."))))
                 .should().dependOnClassesThat(resideInAPackage(STORAGE).and(not(resideInAPackage(CLIENT)))));
     }
 
     @Test
     void nobodyImportsTheNode() {
         check(nobodyImports(NODE));
-    }
-
-    @Test
-    void journalIsImportedByTheNodeAlone() {
-        check(noClasses()
-                .that(not(resideInAnyPackage("io.lazuli.storage.journal..", NODE)))
-                .should().dependOnClassesThat().resideInAPackage("io.lazuli.storage.journal.."));
     }
 
     @Test
@@ -159,7 +203,7 @@ class ArchitectureTest {
         check(noClasses()
                 .that(not(resideInAnyPackage(
                         "io.lazuli.storage.protocol..", "io.lazuli.admin..", "io.lazuli.gateway..", "io.lazuli.console..",
-                        "io.lazuli.storage.store.raft..", NODE)))
+                        "io.lazuli.storage.store.raft..", "io.lazuli.monitor.metrics..", STORAGE_SERVICE, NODE)))
                 .should().dependOnClassesThat().resideInAPackage("io.vertx.."));
     }
 
@@ -195,6 +239,14 @@ class ArchitectureTest {
     private static ArchRule importsOnlyOurs(String importer, String... imported) {
         return noClasses().that().resideInAPackage(importer).should()
                 .dependOnClassesThat(resideInAPackage(OURS).and(not(resideInAPackage(importer))).and(not(resideInAnyPackage(imported))));
+    }
+
+    private static ArchRule importsOnlyTheBase(String importer, String... more) {
+        return importsOnlyOurs(importer, Stream.concat(BASE.stream(), Stream.of(more)).toArray(String[]::new));
+    }
+
+    private static DescribedPredicate<JavaClass> oursExcept(String... allowed) {
+        return resideInAPackage(OURS).and(not(resideInAnyPackage(allowed)));
     }
 
     private static ArchRule nobodyImports(String imported) {

@@ -27,7 +27,7 @@ public record Descriptor(String name, Stage stage, Optional<String> nodeRole, Li
         JOIN
     }
 
-    /** The meters that count one resource, which is a word of bills such as {@code queue}. */
+    /** The meters that count one resource, which is a word of bills such as {@code queue}; {@code role} stands for any role. */
     public record Metered(String resource, Set<Meter> meters) {}
 
     /** A service of the first stage that runs on all nodes and declares nothing. */

@@ -45,7 +45,7 @@ public final class NodeRoles implements Service {
 
     @Override
     public Descriptor describe() {
-        return Descriptor.named("roles").onlyOn(MemberFacts.COMPUTE).metering("ROLE", Meter.INSTANCES);
+        return Descriptor.named("roles").onlyOn(MemberFacts.COMPUTE).metering("role", Meter.INSTANCES);
     }
 
     @Override

@@ -32,7 +32,7 @@ public enum PriceUnit {
         this.meters = List.of(meters);
     }
 
-    static List<PriceUnit> of(Meter meter) {
+    public static List<PriceUnit> of(Meter meter) {
         return Arrays.stream(values()).filter(unit -> unit.meters.contains(meter)).toList();
     }
 

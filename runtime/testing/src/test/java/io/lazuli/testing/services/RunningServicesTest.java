@@ -1,0 +1,144 @@
+package io.lazuli.testing.services;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.kernel.Blocking;
+import io.lazuli.node.Services;
+import io.lazuli.service.RowKind;
+import io.lazuli.service.RowKind.Lifetime;
+import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.partition.Partitions;
+import io.lazuli.storage.store.ReadPoint;
+import io.lazuli.storage.store.RowRange;
+import io.lazuli.storage.store.RowStore;
+import io.lazuli.storage.store.StoreLimits;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.TestCloud;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the services of a real node store, held against what they declare. The node has the {@link ToyService} too. */
+class RunningServicesTest {
+
+    /** In all names and contents that must go with their owner. */
+    private static final String DOOMED = "doomed";
+    private static final String DOOMED_ACCOUNT = "leaving";
+
+    private static final ToyService TOY = new ToyService();
+    private static final List<RowKind> KINDS = Stream.concat(Services.all().stream(), Stream.of(TOY))
+            .flatMap(service -> service.describe().rows().stream()).toList();
+
+    @AutoClose
+    private static TestCloud cloud;
+
+    @BeforeAll
+    static void start() {
+        cloud = TestCloud.startWith(() -> List.of(TOY), 1, "lazuli.store.max-groups = 1");
+    }
+
+    @Test
+    void aServiceInOneFileIsServedScheduledBackedUpAndRestored(@TempDir Path backups) {
+        cloud.command("account", "create", "toys");
+        setMotto("toys", "onwards");
+        assertTrue(cloud.http("node-1", "GET", "/api/v1/openapi.json", "").body().contains("/mottos/{account}"));
+        Await.until("the periodic task has counted it",
+                () -> cloud.http("node-1", "GET", "/metrics", "").body().matches("(?s).*\nlazuli_mottos [1-9].*"));
+
+        cloud.command("backup", backups.toString(), "--account", "toys");
+        assertEquals(1, cloud.command("backup", "list", backups.toString(), "--json").json().findPath("totals")
+                .path(ToyService.ITEM.name()).path("items").asInt());
+        cloud.command("backup", "verify", backups.toString());
+        setMotto("toys", "backwards");
+        cloud.command("restore", backups.toString(), "--account", "toys", "--as", "copy");
+
+        assertEquals(Optional.of("onwards"), ToyService.read(rows(), "copy"));
+        requireDeclared(partitions());
+    }
+
+    @Test
+    void allThatIsStoredIsDeclaredAndGoesWithItsOwner(@TempDir Path files) throws IOException {
+        Set<PartitionId> ranges = fillAccount(Files.writeString(files.resolve("blob"), DOOMED));
+        cloud.command("deploy", "cart", "--name", "shop");
+        cloud.command("ask", "shop/cart/" + DOOMED, "{\"type\": \"Add\", \"item\": \"doomed\", \"count\": 1, \"id\": \"a\"}");
+        cloud.command("tag", "deployment/shop", "team=blue");
+        cloud.command("budget", "set", "all", "1000");
+        Await.until("the meter and the recorder of events have written", () -> partitions().stream().map(PartitionId::name)
+                .toList().containsAll(List.of("counters", "stored-bytes", "usage-of-node-1", "lazuli-events|log")));
+        Set<PartitionId> before = partitions();
+        before.addAll(ranges);
+        requireDeclared(before);
+        // Packages are blobs from format level 5 on.
+        assertEquals(
+                KINDS.stream().filter(kind -> kind.lifetime() != Lifetime.CLOUD && kind.partitions() != PartitionKind.PACKAGE)
+                        .collect(Collectors.toSet()),
+                kindsWithDoomedRows(before));
+
+        cloud.command("rm", "shop");
+        cloud.command("account", "delete", DOOMED_ACCOUNT);
+
+        Await.until(() -> "these are gone: " + kindsWithDoomedRows(before), Await.PATIENCE,
+                () -> kindsWithDoomedRows(before).isEmpty());
+        requireDeclared(partitions());
+    }
+
+    /** Returns the ranges of its table and its container, which the store does not list. */
+    private static Set<PartitionId> fillAccount(Path blob) {
+        cloud.command("account", "create", DOOMED_ACCOUNT);
+        cloud.command("account", "quota", DOOMED_ACCOUNT, "--bytes", "1GB");
+        cloud.command("queue", "create", DOOMED, "--account", DOOMED_ACCOUNT);
+        cloud.command("queue", "put", DOOMED, DOOMED, "--account", DOOMED_ACCOUNT);
+        cloud.command("blob", "put", blob.toString(), DOOMED + "/" + DOOMED, "--account", DOOMED_ACCOUNT);
+        setMotto(DOOMED_ACCOUNT, DOOMED);
+        Partitions.Services storage = TOY.node().require(Partitions.Services.class);
+        Blocking.await(storage.tables().createTable(DOOMED_ACCOUNT, DOOMED));
+        return Stream.of(storage.tables().ranges(DOOMED_ACCOUNT, DOOMED), storage.containerRanges().of(DOOMED_ACCOUNT, DOOMED))
+                .flatMap(ranges -> Blocking.await(ranges).stream()).map(range -> PartitionId.parse(range.partition()))
+                .collect(Collectors.toSet());
+    }
+
+    private static void setMotto(String account, String text) {
+        assertEquals(200, cloud.http("node-1", "PUT", "/api/v1/mottos/" + account + "?text=" + text, "").statusCode());
+    }
+
+    private static void requireDeclared(Set<PartitionId> partitions) {
+        assertEquals(List.of(), partitions.stream().filter(one -> KINDS.stream().noneMatch(kind -> kind.covers(one))).toList());
+    }
+
+    private static Set<RowKind> kindsWithDoomedRows(Set<PartitionId> partitions) {
+        return KINDS.stream().filter(kind -> kind.lifetime() != Lifetime.CLOUD)
+                .filter(kind -> partitions.stream().filter(kind::covers).anyMatch(RunningServicesTest::hasDoomedRows))
+                .collect(Collectors.toSet());
+    }
+
+    /** Any row of the account's ranges counts, and elsewhere a row that has one of the two words. */
+    private static boolean hasDoomedRows(PartitionId partition) {
+        RowRange all = RowRange.ascending(new byte[0], null, 1_000);
+        return Blocking.await(rows().scan(partition, all, ReadPoint.latest())).rows().stream()
+                .flatMap(row -> Stream.of(row.key(), row.value())).map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
+                .anyMatch(text -> partition.kind().isRange() || text.contains(DOOMED) || text.equals(DOOMED_ACCOUNT));
+    }
+
+    private static Set<PartitionId> partitions() {
+        return Stream.of(PartitionKind.values()).filter(kind -> !kind.isRange())
+                .flatMap(kind -> Blocking.await(rows().partitions(0, kind, "", StoreLimits.MAX_PAGE_PARTITIONS)).stream())
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static RowStore rows() {
+        return TOY.node().rows();
+    }
+}

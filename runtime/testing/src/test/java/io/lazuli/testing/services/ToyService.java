@@ -1,0 +1,130 @@
+package io.lazuli.testing.services;
+
+import io.lazuli.api.Empty;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.InPath;
+import io.lazuli.api.InQuery;
+import io.lazuli.api.Permission;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.backup.TransferJson;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.RowKind;
+import io.lazuli.service.RowKind.Lifetime;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.backup.FrozenRows;
+import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.periodic.Periodic;
+import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.ReadPoint;
+import io.lazuli.storage.store.RowBatch;
+import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.RowStore;
+import io.lazuli.storage.store.StoreLimits;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** A service that lives in this one file: each storage account may have a motto. */
+final class ToyService implements Service {
+
+    static final ItemKind ITEM = ItemKind.of("ACCOUNT_MOTTO");
+    private static final RowKind ROWS = RowKind.backedUp(PartitionKind.MAP, "motto of ", Lifetime.ACCOUNT, ITEM);
+    private static final byte[] KEY = {'m'};
+    private static final Endpoint<Change, Empty> SET =
+            Endpoint.put("/mottos/{account}", Permission.OPERATE, Change.class, Empty.class, "Sets the motto of an account");
+
+    /** The request of the only route. */
+    public record Change(@InPath String account, @InQuery String text) {}
+
+    /** As the periodic task has counted them last. */
+    private volatile int mottos;
+    private volatile ServiceContext node;
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("mottos").storing(ROWS).backingUp(ITEM);
+    }
+
+    @Override
+    public void start(ServiceContext context) {
+        node = context;
+        node.routes(routes -> routes.serve(SET, change -> set(change.account(), change.text()).thenApply(Empty::after)));
+        node.repeat(new Periodic.OnLeader("count-mottos", Duration.ofMillis(100), FormatLevel.FIRST, this::count));
+        node.metrics("mottos", samples -> samples.gauge("lazuli.mottos", "Accounts with a motto", mottos));
+        node.backup(ITEM, new Transfer());
+        node.onAccountPurge(account -> commit(account, new RowOp.Delete(KEY)));
+    }
+
+    /** For tests, which look at the node as a service does. */
+    ServiceContext node() {
+        return node;
+    }
+
+    /** Blocks. */
+    static Optional<String> read(RowStore rows, String account) {
+        return Blocking.await(rows.get(ROWS.partition(0, account), KEY, ReadPoint.latest()))
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    private CompletionStage<Void> set(String account, String text) {
+        return commit(account, new RowOp.Put(KEY, text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private CompletionStage<Void> commit(String account, RowOp change) {
+        PartitionId partition = ROWS.partition(0, account);
+        return node.rows().claim(partition)
+                .thenCompose(claim -> node.rows().commit(new RowBatch(partition, claim.epoch(), List.of(change))))
+                .thenAccept(at -> { });
+    }
+
+    private void count() {
+        mottos = (int) Blocking.await(node.rows().partitions(0, PartitionKind.MAP, "", StoreLimits.MAX_PAGE_PARTITIONS))
+                .stream().filter(ROWS::covers).count();
+    }
+
+    /** A motto is small, so its item holds it and has no entries. */
+    private final class Transfer implements ItemTransfer {
+
+        @Override
+        public Page<Item> items(FrozenRows rows, String account, String cursor) {
+            return Page.last(ToyService.read(rows.store(), account).stream().map(text -> new Item(
+                    ITEM, account, "motto", TransferJson.object().put("text", text), TransferJson.object(), "")).toList());
+        }
+
+        @Override
+        public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
+            return Page.last(List.of());
+        }
+
+        @Override
+        public boolean exists(Item item) {
+            return ToyService.read(node.rows(), item.account()).isPresent();
+        }
+
+        @Override
+        public String begin(Item item, RestoreOptions options) {
+            return item.account();
+        }
+
+        @Override
+        public void write(String handle, List<Entry> entries) {}
+
+        @Override
+        public void finish(String handle, Item item, RestoreOptions options) {
+            Blocking.await(set(item.account(), item.properties().path("text").asText()));
+        }
+
+        @Override
+        public void abort(String handle) {}
+    }
+}
