@@ -31,8 +31,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Nodes come, stop and return while somebody writes: every commit succeeds, in order, and nothing acknowledged is missing. */
+@Execution(ExecutionMode.CONCURRENT)
 class CloudFaultsTest {
 
     private static final int IN_FLIGHT = 16;
@@ -302,7 +305,7 @@ class CloudFaultsTest {
         Writer(TestCloud.Node node) throws Exception {
             store = node.stores.rowStore();
             claim = await(store.claim(partition));
-            submitted = CompletableFuture.supplyAsync(this::write);
+            submitted = CompletableFuture.supplyAsync(this::write, work -> Thread.ofPlatform().daemon().start(work));
         }
 
         private int write() {

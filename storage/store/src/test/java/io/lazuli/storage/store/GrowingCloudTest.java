@@ -23,8 +23,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Replicas move to nodes that join, with real Raft. */
+@Execution(ExecutionMode.CONCURRENT)
 class GrowingCloudTest {
 
     private static final int GROUPS = 3;

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -49,7 +50,10 @@ public final class TestCloud implements AutoCloseable {
     private static final int MAX_NODES = 9;
     /** Nothing is given up because the machine is slow. */
     private static final String PATIENT = "lazuli.store.request-timeout = 60 s\n";
+    private static final AtomicInteger CLOUDS = new AtomicInteger();
 
+    /** Of its own, because another cloud may get the cluster port of a node that has stopped. */
+    private final String name = "test-" + CLOUDS.incrementAndGet();
     private final Path root;
     private final StoreSettings settings;
     private final Config raftConfig;
@@ -101,7 +105,7 @@ public final class TestCloud implements AutoCloseable {
     }
 
     public Node startStorage(int number) throws IOException {
-        return start(number, 0, true);
+        return start(number, RaftPorts.unused(), true);
     }
 
     /** Returns when all nodes know it: one whose only acquaintance stops before that is told of no leader, because it is no member. */
@@ -114,10 +118,10 @@ public final class TestCloud implements AutoCloseable {
 
     /** Starts a node again in its directory and at its Raft port. */
     public Node restart(int number, int raftPort) throws IOException {
-        // A real node comes back at its address, which ends its former membership. Left over, two of those lose the majority.
+        // A real node comes back at its address, which ends its former membership also where that was learnt late.
         Address former = stopped.remove(new NodeId("node-" + number));
         if (former != null) {
-            nodes.forEach(node -> Cluster.get(node.system).manager().tell(new Down(former)));
+            giveUp(former);
         }
         return start(number, raftPort, true);
     }
@@ -135,10 +139,16 @@ public final class TestCloud implements AutoCloseable {
         return leader.get();
     }
 
+    /** The others give it up at once, as real nodes do when its ports close. Nobody is given up for being slow. */
     public void stop(Node node) {
         nodes.remove(node);
         stopped.put(node.id, node.system.address());
         node.close();
+        giveUp(node.system.address());
+    }
+
+    private void giveUp(Address member) {
+        nodes.forEach(node -> Cluster.get(node.system).manager().tell(new Down(member)));
     }
 
     public Path directory(int number) {
@@ -216,12 +226,11 @@ public final class TestCloud implements AutoCloseable {
                   cluster.jmx.enabled = off
                   cluster.gossip-interval = 200 ms
                   cluster.leader-actions-interval = 200 ms
-                  cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"
                   coordinated-shutdown.run-by-actor-system-terminate = off
                 }""")
                 .withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(roles))
                 .withFallback(ConfigFactory.load());
-        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "test",
+        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), name,
                 ActorSystemSetup.create(BootstrapSetup.create(config), FormatLevels.setup(level)));
         Optional<StoreNode> replicas = storeNode;
         Stores stores = Stores.start(system, settings, replicas, () -> replicas.map(TestCloud::allBytes).orElse(Map.of()));

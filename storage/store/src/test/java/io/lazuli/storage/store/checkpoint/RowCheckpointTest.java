@@ -30,8 +30,11 @@ import org.apache.pekko.cluster.typed.Down;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Checkpoints of a cloud of three storage nodes and one without replicas. */
+@Execution(ExecutionMode.CONCURRENT)
 class RowCheckpointTest {
 
     private static final List<Integer> GROUPS = List.of(0, 1, 2);

@@ -14,6 +14,7 @@ import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.Claim;
+import io.lazuli.storage.store.FaultPlan;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
@@ -52,17 +53,25 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.rocksdb.WriteBatch;
 
 /** Files of real replicas are damaged. {@code -Dlazuli.seed} repeats a run. */
+@Execution(ExecutionMode.CONCURRENT)
 class DamageTest {
 
     private static final PartitionId PARTITION = new PartitionId(0, PartitionKind.QUEUE, "damaged");
     private static final String ONE_GROUP = "lazuli.store.max-groups = 1\n";
     private static final int VALUE_BYTES = 1000;
+    /** One file of each part of a replica, and each damage once. */
+    private static final Map<String, Damage> SHORT_PLAN = Map.of(
+            "group-N/raft/log/N.log", Damage.TRUNCATE,
+            "group-N/raft/meta/raft_meta", Damage.DELETE,
+            "group-N/raft/snapshot/snapshot_N/seal", Damage.ZERO,
+            "group-N/rows/rows-N/N.sst", Damage.CHANGE);
 
     private enum Damage {
         CHANGE, TRUNCATE, ZERO, DELETE
@@ -70,16 +79,10 @@ class DamageTest {
 
     @TempDir
     Path root;
-    private final long seed = Long.getLong("lazuli.seed", System.nanoTime());
-    private final Random random = new Random(seed);
+    private final Random random = new Random(FaultPlan.seed(DamageTest.class));
     private final List<byte[]> acknowledged = new ArrayList<>();
     private final Map<Integer, Integer> ports = new TreeMap<>();
     private TestCloud cloud;
-
-    @BeforeEach
-    void printSeed() {
-        System.out.println("DamageTest: -Dlazuli.seed=" + seed);
-    }
 
     @AfterEach
     void close() {
@@ -165,11 +168,12 @@ class DamageTest {
         start(3, "lazuli.store.scrub.interval = 1s");
         writeAroundSnapshots();
         List<String> kinds = new ArrayList<>(kinds(cloud.directory(3)).keySet());
+        assertTrue(kinds.containsAll(SHORT_PLAN.keySet()), kinds.toString());
         Collections.shuffle(kinds, random);
         // The long form takes each kind with each damage.
-        boolean all = System.getProperty("lazuli.fault.long") != null;
-        for (String kind : all ? kinds : kinds.subList(0, 4)) {
-            for (Damage damage : all ? List.of(Damage.values()) : List.of(Damage.values()[random.nextInt(4)])) {
+        boolean all = FaultPlan.isLong();
+        for (String kind : all ? kinds : kinds.stream().filter(SHORT_PLAN::containsKey).toList()) {
+            for (Damage damage : all ? List.of(Damage.values()) : List.of(SHORT_PLAN.get(kind))) {
                 writeAroundSnapshots();
                 cloud.stop(node(3));
                 Path file = kinds(cloud.directory(3)).get(kind);

@@ -4,6 +4,7 @@ import static io.lazuli.storage.store.raft.RaftCluster.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.storage.store.FaultPlan;
 import io.lazuli.storage.store.raft.RaftCluster.Replica;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
+@Execution(ExecutionMode.CONCURRENT)
 class LinearizabilityTest {
 
     private enum Outcome { ACKNOWLEDGED, REFUSED, UNKNOWN }
@@ -34,9 +38,7 @@ class LinearizabilityTest {
     /** Failure modes come and go while entries stream in; afterwards each entry's answer must match what was applied. */
     @Test
     void whatIsAcknowledgedIsAppliedOnceAndWhatIsRefusedNever() throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(FaultPlan.seed(LinearizabilityTest.class));
         try (RaftCluster cluster = new RaftCluster(directory, "election-timeout = 300ms").startTogether(3)) {
             cluster.leader();
             Map<String, Outcome> outcomes = new ConcurrentHashMap<>();

@@ -218,7 +218,7 @@ public final class RaftCluster implements AutoCloseable {
         }
 
         private void startHost() throws IOException {
-            host = RaftPorts.start(settings(port, overrides));
+            host = RaftPorts.start(settings(port == 0 ? RaftPorts.unused() : port, overrides));
             port = Integer.parseInt(host.self().address().split(":")[1]);
         }
 
