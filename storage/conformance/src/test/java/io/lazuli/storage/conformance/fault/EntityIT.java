@@ -1,9 +1,11 @@
 package io.lazuli.storage.conformance.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.conformance.cloud.Clouds;
+import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.state.TestPackage;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
@@ -22,15 +24,20 @@ import org.junit.jupiter.api.io.TempDir;
 class EntityIT {
 
     private static final int REQUESTS_PER_SECOND = Integer.getInteger("lazuli.fault.entityRequestsPerSecond", 10);
-    private static final TestPackage PACKAGE = TestPackage.of("""
+    /**
+     * No request may fail in a planned change, but on a busy machine a role host starts more slowly than a request waits. So the
+     * short form has role hosts only for the faults.
+     */
+    private static final String ISOLATION_IN_PLANNED_CHANGES = LongForm.choose("node", "service");
+    private static final String SERVICE = """
             name = shop
             roles.ledger {
-              kind = entity, class = "%1$s", instances = 3, settings.version = 1
+              kind = entity, class = "%1$s", instances = 3, settings.version = 1, isolation = %2$s
               http = [Append, Read], state = Read, queue = ledgers, max-live = 10
             }
             roles.greeter { kind = actor, class = "%1$s$Greeter", instances = 2, isolation = node }
             roles.sender { kind = worker, class = "%1$s$Sender", instances = 0, isolation = node }
-            """.formatted(LedgerRole.class.getName()), LedgerRole.class);
+            """;
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final LedgerTraffic traffic = new LedgerTraffic();
@@ -43,11 +50,16 @@ class EntityIT {
             cloud = started;
             cloud.keepLogs();
             ledgers = cloud.gatewayEndpoint("node-3") + "/.lazuli/roles/shop/ledger/ledger/";
-            cloud.command("deploy", PACKAGE.without(LedgerRole.Novelty.class).write(files.resolve("one.jar")));
+            TestPackage planned = shop(ISOLATION_IN_PLANNED_CHANGES);
+            cloud.command("deploy", planned.without(LedgerRole.Novelty.class).write(files.resolve("one.jar")));
             reachInEveryWay();
             moveWithoutLossOrDisorder();
-            updateBeyondReturn(PACKAGE.write(files.resolve("two.jar")));
+            updateBeyondReturn(planned.write(files.resolve("two.jar")));
+            if (!LongForm.isOn()) {
+                cloud.command("deploy", shop("service").write(files.resolve("hosted.jar")));
+            }
             long roleHost = roleHostWithKeys(Clouds.OLDEST);
+            assertNotEquals(ProcessHandle.current().pid(), roleHost);
             observe("kill -9 of a role host", false, () -> ProcessHandle.of(roleHost).orElseThrow().destroyForcibly());
             roleHostWithKeys(Clouds.OLDEST);
             cloud.command("ask", "shop/ledger/reminded", "{\"type\": \"Later\", \"id\": 5, \"seconds\": 3}");
@@ -56,6 +68,10 @@ class EntityIT {
             traffic.verify(key -> read("" + key));
             cloud.deleteLogs();
         }
+    }
+
+    private static TestPackage shop(String isolation) {
+        return TestPackage.of(SERVICE.formatted(LedgerRole.class.getName(), isolation), LedgerRole.class);
     }
 
     private void reachInEveryWay() {
@@ -104,7 +120,7 @@ class EntityIT {
     private long roleHostWithKeys(String node) {
         Await.until(node + " holds a key", () -> {
             IntStream.range(0, LedgerTraffic.KEYS / 2).forEach(key -> read("" + key));
-            return cloud.command("entities", "shop/ledger", "--json").json().findValuesAsText("node").contains(node);
+            return cloud.admin().get("/deployments/shop/entities/ledger").findValuesAsText("node").contains(node);
         });
         return cloud.command("ps", "shop", "--json").json().findParents("role").stream()
                 .filter(one -> one.path("role").asText().equals("ledger") && one.path("node").asText().equals(node))

@@ -68,7 +68,7 @@ class EntityTrialIT {
     private static final String SERVICE = """
             name = shop
             roles.ledger {
-              kind = entity, class = "%1$s", instances = %2$d, settings.version = 1
+              kind = entity, class = "%1$s", instances = %2$d, settings.version = 1, isolation = %6$s
               http = [Append, Count, Read], max-live = 20000, memory = 256 MiB
             }
             roles.sleepy {
@@ -101,7 +101,7 @@ class EntityTrialIT {
         cloud.awaitWhole();
         cloud.command("deploy", TestPackage.of(
                 SERVICE.formatted(LedgerRole.class.getName(), NODES, steps.contains("sleep") ? 1 : 0, LedgerLoad.class.getName(),
-                        PROCESSES ? 1 : 0),
+                        PROCESSES ? 1 : 0, PROCESSES ? "service" : "node"),
                 LedgerRole.class, LedgerLoad.class).write(files.resolve("shop.jar")));
         for (String step : steps) {
             print("%s", step);
