@@ -42,7 +42,7 @@ import io.lazuli.storage.partition.blob.NewContent;
 import io.lazuli.storage.partition.blob.OutsideSources;
 import io.lazuli.storage.partition.blob.SourceKind;
 import io.lazuli.storage.partition.blob.service.BlobUpkeep;
-import io.lazuli.storage.partition.blob.service.MemoryChunks;
+import io.lazuli.storage.partition.blob.service.MemoryChunkStore;
 import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.properties.AccessTier;
 import io.lazuli.storage.partition.properties.BlobKind;
@@ -98,7 +98,7 @@ class BlobUpkeepTest {
     private static BlobService blobs;
     private static RangeImport imports;
     private static ActorRef<BlobUpkeep.Command> upkeep;
-    private static final MemoryChunks CHUNKS = new MemoryChunks();
+    private static final MemoryChunkStore CHUNKS = new MemoryChunkStore();
     /** When the run with a nonce was named, or it was certain that it never would be. */
     private static final Map<Long, Long> SETTLED_MILLIS = new ConcurrentHashMap<>();
     private static final AtomicLong SWEEPS = new AtomicLong();
@@ -136,7 +136,7 @@ class BlobUpkeepTest {
                     continue;
                 }
                 long nonce = settled.getKey();
-                MemoryChunks.Stored stored = CHUNKS.runs.get(nonce);
+                MemoryChunkStore.Stored stored = CHUNKS.runs.get(nonce);
                 ChunkRun run = stored == null ? null : stored.run();
                 if (run != null && !named.mayContain(run.group(), run.createdMillis(), run.nonce())) {
                     CHUNKS.runs.remove(nonce);
@@ -538,7 +538,7 @@ class BlobUpkeepTest {
     }
 
     private static byte[] read(OpenBlob opened) {
-        return MemoryChunks.bytesOf(opened.download(0, opened.state().lengthBytes()));
+        return MemoryChunkStore.bytesOf(opened.download(0, opened.state().lengthBytes()));
     }
 
     private static <T> T now(CompletionStage<T> stage) {

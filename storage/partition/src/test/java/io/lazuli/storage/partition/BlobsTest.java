@@ -38,7 +38,7 @@ import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState.PublicAccess;
 import io.lazuli.storage.partition.blob.NewContent;
 import io.lazuli.storage.partition.blob.TagExpressions;
-import io.lazuli.storage.partition.blob.service.MemoryChunks;
+import io.lazuli.storage.partition.blob.service.MemoryChunkStore;
 import io.lazuli.storage.store.MemoryRowStore;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -71,7 +71,7 @@ class BlobsTest {
     private static ActorTestKit kit;
     private static TestProbe<Object> waiting;
     private static MemoryRowStore store;
-    private static MemoryChunks chunks;
+    private static MemoryChunkStore chunks;
     private static BlobService blobs;
     /** As another node's: with routes of its own. */
     private static BlobService elsewhere;
@@ -88,7 +88,7 @@ class BlobsTest {
         kit = cluster.kit;
         waiting = kit.createTestProbe();
         store = new MemoryRowStore();
-        chunks = new MemoryChunks();
+        chunks = new MemoryChunkStore();
         blobs = cluster.services(store, chunks, Clock.system()).blobs();
         elsewhere = cluster.services(store, chunks, Clock.system()).blobs();
         later = cluster.services(store, chunks, new Clock() {
@@ -175,7 +175,7 @@ class BlobsTest {
         now(elsewhere.commitBlocks(ACCOUNT, "segments", "b", DRAFT, choices, BlobConditions.NONE, AccountRules.NONE));
         assertArrayEquals(content, read(elsewhere, "segments", new BlobTarget("b")));
         OpenBlob opened = now(elsewhere.open(ACCOUNT, "segments", new BlobTarget("b"))).orElseThrow();
-        assertArrayEquals(Arrays.copyOfRange(content, 6_003, 8_000), MemoryChunks.bytesOf(opened.download(6_003, 8_000 - 6_003)));
+        assertArrayEquals(Arrays.copyOfRange(content, 6_003, 8_000), MemoryChunkStore.bytesOf(opened.download(6_003, 8_000 - 6_003)));
         assertEquals(1_200, now(elsewhere.blocks(ACCOUNT, "segments", new BlobTarget("b"))).committed().size());
     }
 
@@ -458,7 +458,7 @@ class BlobsTest {
 
     private static byte[] read(BlobService service, String container, BlobTarget target) {
         OpenBlob opened = now(service.open(ACCOUNT, container, target)).orElseThrow();
-        return MemoryChunks.bytesOf(opened.download(0, opened.state().lengthBytes()));
+        return MemoryChunkStore.bytesOf(opened.download(0, opened.state().lengthBytes()));
     }
 
     private static byte[] concat(byte[]... parts) {

@@ -28,7 +28,7 @@ import io.lazuli.storage.partition.blob.BlockRef;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.LeaseState;
 import io.lazuli.storage.partition.blob.NewContent;
-import io.lazuli.storage.partition.blob.service.MemoryChunks;
+import io.lazuli.storage.partition.blob.service.MemoryChunkStore;
 import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.format.Ticks;
 import io.lazuli.storage.partition.properties.BlobKind;
@@ -67,7 +67,7 @@ class ContainerImportTest {
     /** Later than any clock of a test. */
     private static final long TICKS = Ticks.ofEpochMillis(7_000_000_000_000L);
     private static final MemoryRowStore STORE = new MemoryRowStore();
-    private static final MemoryChunks CHUNKS = new MemoryChunks();
+    private static final MemoryChunkStore CHUNKS = new MemoryChunkStore();
     /** What a sweep keeps, if a test waits for it. */
     private static final SynchronousQueue<NamedRuns> SWEEPS = new SynchronousQueue<>();
 
@@ -123,7 +123,7 @@ class ContainerImportTest {
                 Role.CURRENT, state("b", new BlobContent.Blocks(TICKS, 3, 1, List.of(), List.of(0L))))), 0);
         imports.finish(staged, container("half"), 0, false);
         BlobService.OpenBlob open = now(blobs.open(ACCOUNT, "half", new BlobTarget("b"))).orElseThrow();
-        assertArrayEquals(new byte[] {1, 2, 3}, MemoryChunks.bytesOf(open.download(0, 3)));
+        assertArrayEquals(new byte[] {1, 2, 3}, MemoryChunkStore.bytesOf(open.download(0, 3)));
     }
 
     @Test

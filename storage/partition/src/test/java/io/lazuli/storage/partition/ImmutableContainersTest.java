@@ -23,7 +23,7 @@ import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.ContainerState.PublicAccess;
 import io.lazuli.storage.partition.blob.ImmutabilityPolicy;
 import io.lazuli.storage.partition.blob.NewContent;
-import io.lazuli.storage.partition.blob.service.MemoryChunks;
+import io.lazuli.storage.partition.blob.service.MemoryChunkStore;
 import io.lazuli.storage.store.MemoryRowStore;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ class ImmutableContainersTest {
         OneNodeCluster cluster = new OneNodeCluster("");
         kit = cluster.kit;
         MemoryRowStore store = new MemoryRowStore();
-        MemoryChunks chunks = new MemoryChunks();
+        MemoryChunkStore chunks = new MemoryChunkStore();
         blobs = cluster.services(store, chunks, Clock.system()).blobs();
         elsewhere = cluster.services(store, chunks, Clock.system()).blobs();
     }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
-import io.lazuli.storage.partition.blob.service.MemoryChunks;
+import io.lazuli.storage.partition.blob.service.MemoryChunkStore;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.partition.queue.QueueService.MessageDraft;
 import io.lazuli.storage.partition.queue.QueueService.QueueMessage;
@@ -44,8 +44,8 @@ class PartitionsTest {
         kit = cluster.kit;
         store = new MemoryRowStore();
         clock = new ManualClock(1_000_000);
-        queues = cluster.services(store, new MemoryChunks(), clock).queues();
-        elsewhere = cluster.services(store, new MemoryChunks(), clock).queues();
+        queues = cluster.services(store, new MemoryChunkStore(), clock).queues();
+        elsewhere = cluster.services(store, new MemoryChunkStore(), clock).queues();
     }
 
     @AfterAll

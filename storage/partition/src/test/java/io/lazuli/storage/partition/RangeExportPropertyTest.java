@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.storage.model.PartitionId;
-import io.lazuli.storage.partition.blob.service.MemoryChunks;
+import io.lazuli.storage.partition.blob.service.MemoryChunkStore;
 import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.range.RangeRows;
 import io.lazuli.storage.partition.table.EdmValue;
@@ -85,7 +85,7 @@ class RangeExportPropertyTest {
                 """);
         try {
             cluster.leaders.lead(2, Cluster.get(cluster.kit.system()).selfMember().address());
-            tables = cluster.services(store, new MemoryChunks(), Clock.system()).tables();
+            tables = cluster.services(store, new MemoryChunkStore(), Clock.system()).tables();
             // The second table of an account begins in group 1.
             now(tables.createTable(ACCOUNT, "first"));
             now(tables.deleteTable(ACCOUNT, "first"));

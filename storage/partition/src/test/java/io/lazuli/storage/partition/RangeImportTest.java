@@ -17,7 +17,7 @@ import io.lazuli.storage.partition.blob.BlobHeaders;
 import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState;
-import io.lazuli.storage.partition.blob.service.MemoryChunks;
+import io.lazuli.storage.partition.blob.service.MemoryChunkStore;
 import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.directory.RangeRow;
 import io.lazuli.storage.partition.directory.TableDirectoryReader;
@@ -73,7 +73,7 @@ class RangeImportTest {
                 lazuli.partition.table-directory { check-interval = 20ms, split-bytes = 64 KiB, merge-after = 1 h,
                   min-restart-backoff = 10ms, max-restart-backoff = 20ms }
                 """);
-        MemoryChunks chunks = new MemoryChunks();
+        MemoryChunkStore chunks = new MemoryChunkStore();
         here = cluster.services(STORE, chunks, Clock.system());
         there = cluster.services(STORE, chunks, Clock.system());
     }

@@ -10,7 +10,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
-import io.lazuli.storage.partition.blob.service.MemoryChunks;
+import io.lazuli.storage.partition.blob.service.MemoryChunkStore;
 import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.partition.table.EdmValue;
@@ -63,8 +63,8 @@ class TablesTest {
         kit = cluster.kit;
         waiting = kit.createTestProbe();
         MemoryRowStore store = new MemoryRowStore();
-        tables = cluster.services(store, new MemoryChunks(), Clock.system()).tables();
-        elsewhere = cluster.services(store, new MemoryChunks(), Clock.system()).tables();
+        tables = cluster.services(store, new MemoryChunkStore(), Clock.system()).tables();
+        elsewhere = cluster.services(store, new MemoryChunkStore(), Clock.system()).tables();
     }
 
     @AfterAll

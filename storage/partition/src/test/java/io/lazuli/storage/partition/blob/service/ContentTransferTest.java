@@ -66,7 +66,7 @@ class ContentTransferTest {
         for (int i = 0; i < 60; i++) {
             byte[] content = new byte[i < sizes.length ? sizes[i] : random.nextInt(3) == 0 ? random.nextInt(4 * CHUNK) : random.nextInt(200_000)];
             random.nextBytes(content);
-            MemoryChunks chunks = random.nextBoolean() ? new MemoryChunks() : new MemoryChunks(THREADS, new Random(random.nextLong()));
+            MemoryChunkStore chunks = random.nextBoolean() ? new MemoryChunkStore() : new MemoryChunkStore(THREADS, new Random(random.nextLong()));
             boolean inlineAllowed = random.nextBoolean();
             boolean md5Wanted = random.nextBoolean();
             ContentUpload upload = new ContentUpload(chunks, 1, random.nextBoolean() ? content.length : -1, inlineAllowed, md5Wanted, THREADS);
@@ -97,7 +97,7 @@ class ContentTransferTest {
     void contentOfManyPiecesOfEverySortIsReadInOrderFromAnyPlace() {
         long seed = System.nanoTime();
         Random random = new Random(seed);
-        MemoryChunks chunks = new MemoryChunks(THREADS, random);
+        MemoryChunkStore chunks = new MemoryChunkStore(THREADS, random);
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
         List<ContentPiece> pieces = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
@@ -133,7 +133,7 @@ class ContentTransferTest {
         Random random = new Random(seed);
         for (int i = 0; i < 100; i++) {
             byte[] content = new byte[random.nextInt(4 * CHUNK)];
-            MemoryChunks chunks = new MemoryChunks(random.nextBoolean() ? Runnable::run : counted, new Random(random.nextLong()));
+            MemoryChunkStore chunks = new MemoryChunkStore(random.nextBoolean() ? Runnable::run : counted, new Random(random.nextLong()));
             chunks.failures = 1 + random.nextInt(8);
             ContentUpload upload = new ContentUpload(chunks, 0, -1, random.nextBoolean(), random.nextBoolean(), counted);
             try {
@@ -152,12 +152,12 @@ class ContentTransferTest {
 
     @Test
     void contentThatIsShorterThanItsRowsSayIsAnErrorAndNotAShortAnswer() {
-        MemoryChunks chunks = new MemoryChunks();
+        MemoryChunkStore chunks = new MemoryChunkStore();
         ContentUpload upload = new ContentUpload(chunks, 0, -1, false, true, THREADS);
         writeAll(upload, new byte[1000], new Random(1));
         ChunkRun run = ((NewContent.Stored) now(upload.end()).content()).run();
         ContentPiece piece = new ContentPiece.Stored(run, 0, 1000);
-        chunks.runs.computeIfPresent(run.nonce(), (nonce, stored) -> new MemoryChunks.Stored(stored.run(), new byte[999]));
+        chunks.runs.computeIfPresent(run.nonce(), (nonce, stored) -> new MemoryChunkStore.Stored(stored.run(), new byte[999]));
         assertThrows(RuntimeException.class, () -> read(chunks, pieces(List.of(piece)), 0, 1000));
         CompletionException tooFar = assertThrows(CompletionException.class, () -> read(chunks, pieces(List.of()), 0, 1000));
         assertEquals(StorageErrorCode.INTERNAL_ERROR, assertInstanceOf(StorageException.class, tooFar.getCause()).error());
@@ -165,7 +165,7 @@ class ContentTransferTest {
 
     @Test
     void closingEarlyGivesBackWhatWasReadAhead() {
-        MemoryChunks chunks = new MemoryChunks();
+        MemoryChunkStore chunks = new MemoryChunkStore();
         ContentUpload upload = new ContentUpload(chunks, 0, -1, false, true, THREADS);
         writeAll(upload, new byte[5 * CHUNK], new Random(1));
         ContentPiece piece = piece(now(upload.end()).content());
@@ -207,8 +207,8 @@ class ContentTransferTest {
         };
     }
 
-    private static byte[] read(MemoryChunks chunks, ContentSource source, long offset, long length) {
-        return MemoryChunks.bytesOf(new ContentDownload(chunks, source, offset, length));
+    private static byte[] read(MemoryChunkStore chunks, ContentSource source, long offset, long length) {
+        return MemoryChunkStore.bytesOf(new ContentDownload(chunks, source, offset, length));
     }
 
     private static void writeAll(ContentUpload upload, byte[] content, Random random) {

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /** A chunk store in memory that answers at once or, with an executor, later; counts the buffers that are not given back. */
-public final class MemoryChunks implements ChunkStore {
+public final class MemoryChunkStore implements ChunkStore {
 
     public final Map<Long, Stored> runs = new ConcurrentHashMap<>();
     public final AtomicInteger buffersOut = new AtomicInteger();
@@ -35,11 +35,11 @@ public final class MemoryChunks implements ChunkStore {
 
     public record Stored(ChunkRun run, byte[] bytes) {}
 
-    public MemoryChunks() {
+    public MemoryChunkStore() {
         this(Runnable::run, new Random(1));
     }
 
-    public MemoryChunks(Executor executor, Random random) {
+    public MemoryChunkStore(Executor executor, Random random) {
         this.executor = executor;
         this.random = random;
     }
