@@ -76,7 +76,7 @@ class JournalReplayTest {
     @Test
     void hundredThousandEventsAreNeverInMemoryTogether() throws Exception {
         fill("long", EVENTS);
-        int readsBefore = rows.reads();
+        int scansBefore = rows.scans();
         CompletableFuture<long[]> result = new CompletableFuture<>();
         ActorRef receiver = Nodes.spawn(node, Props.create(Receiver.class, () -> new Receiver(rows, result)));
         journal().tell(new ReplayMessages(1, Long.MAX_VALUE, Long.MAX_VALUE, "long", receiver), ActorRef.noSender());
@@ -84,13 +84,13 @@ class JournalReplayTest {
         assertEquals(EVENTS, seen[0]);
         assertEquals(EVENTS, seen[1]);
         assertTrue(seen[2] <= 2 * PAGE_ROWS + 1, "at most two pages and the last event, not " + seen[2]);
-        assertEquals(1 + EVENTS / PAGE_ROWS, rows.reads() - readsBefore, "the last event, and the pages");
+        assertEquals(1 + EVENTS / PAGE_ROWS, rows.scans() - scansBefore, "the last event, and the pages");
     }
 
     @Test
     void replayEndsWhenItsActorHasEnded() throws Exception {
         fill("orphan", 10 * PAGE_ROWS);
-        int readsBefore = rows.reads();
+        int scansBefore = rows.scans();
         ActorRef receiver = Nodes.spawn(node, Props.create(Receiver.class, () -> new Receiver(rows, new CompletableFuture<>())));
         receiver.tell(PoisonPill.getInstance(), ActorRef.noSender());
         CompletableFuture<Throwable> failed = new CompletableFuture<>();
@@ -98,7 +98,7 @@ class JournalReplayTest {
                 Nodes.spawn(node, Props.create(Listener.class, () -> new Listener(failed))), ReplayMessages.class);
         journal().tell(new ReplayMessages(1, Long.MAX_VALUE, Long.MAX_VALUE, "orphan", receiver), ActorRef.noSender());
         failed.get(60, TimeUnit.SECONDS);
-        int pages = rows.reads() - readsBefore;
+        int pages = rows.scans() - scansBefore;
         assertTrue(pages <= 4, "pages read for nobody: " + pages);
     }
 

@@ -45,6 +45,7 @@ public class MemoryRowStore implements RowStore, AutoCloseable {
     private long index;
     private int confirmations;
     private int reads;
+    private int scans;
     private long rowsScanned;
     private Predicate<RowBatch> refused = batch -> false;
     private RuntimeException refusal;
@@ -149,6 +150,10 @@ public class MemoryRowStore implements RowStore, AutoCloseable {
 
     public synchronized int reads() {
         return reads;
+    }
+
+    public synchronized int scans() {
+        return scans;
     }
 
     public synchronized long rowsScanned() {
@@ -260,6 +265,7 @@ public class MemoryRowStore implements RowStore, AutoCloseable {
         return call(() -> holdReads, () -> {
             reads++;
             checkApplied(at);
+            scans++;
             NavigableMap<byte[], byte[]> tail = spaceOf(partition).tailMap(range.fromInclusive(), true);
             NavigableMap<byte[], byte[]> part = range.toExclusive() == null ? tail : tail.headMap(range.toExclusive(), false);
             List<Row> page = new ArrayList<>();
