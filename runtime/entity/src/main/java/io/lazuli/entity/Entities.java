@@ -29,7 +29,7 @@ import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 
-/** Wires entities into a node, and serves the links of its roles. To be made on every node. See {@code ENTITIES.md}. */
+/** Wires entities into a node, and serves the links of its roles. To be made on every node. See {@code DESIGN.md}. */
 public final class Entities implements NodeServices {
 
     private final RoleState state;

@@ -2,7 +2,7 @@ package io.lazuli.fabric.account;
 
 import java.util.concurrent.CompletionStage;
 
-/** What storage keeps of an account; the node module provides it. */
+/** What the services keep of an account. */
 @FunctionalInterface
 public interface AccountData {
 

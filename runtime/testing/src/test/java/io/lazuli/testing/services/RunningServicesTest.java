@@ -10,6 +10,9 @@ import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.partition.Partitions;
+import io.lazuli.storage.partition.table.EntityKey;
+import io.lazuli.storage.partition.table.EntityProperties;
+import io.lazuli.storage.partition.table.EntityWrite;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.RowStore;
@@ -22,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -105,6 +109,9 @@ class RunningServicesTest {
         setMotto(DOOMED_ACCOUNT, DOOMED);
         Partitions.Services storage = TOY.node().require(Partitions.Services.class);
         Blocking.await(storage.tables().createTable(DOOMED_ACCOUNT, DOOMED));
+        Blocking.await(storage.tables().write(DOOMED_ACCOUNT, DOOMED, List.of(new EntityWrite(
+                EntityWrite.Kind.INSERT, new EntityKey(DOOMED, ""), EntityProperties.encode(Map.of()),
+                EntityWrite.ANY_VERSION))));
         return Stream.of(storage.tables().ranges(DOOMED_ACCOUNT, DOOMED), storage.containerRanges().of(DOOMED_ACCOUNT, DOOMED))
                 .flatMap(ranges -> Blocking.await(ranges).stream()).map(range -> PartitionId.parse(range.partition()))
                 .collect(Collectors.toSet());
@@ -124,12 +131,13 @@ class RunningServicesTest {
                 .collect(Collectors.toSet());
     }
 
-    /** Any row of the account's ranges counts, and elsewhere a row that has one of the two words. */
+    /** A directory also keeps the answers of its last calls, whose keys begin with {@code a}. Later calls overwrite them. */
     private static boolean hasDoomedRows(PartitionId partition) {
         RowRange all = RowRange.ascending(new byte[0], null, 1_000);
         return Blocking.await(rows().scan(partition, all, ReadPoint.latest())).rows().stream()
+                .filter(row -> partition.kind() != PartitionKind.CONTAINER_DIRECTORY || row.key()[0] != 'a')
                 .flatMap(row -> Stream.of(row.key(), row.value())).map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
-                .anyMatch(text -> partition.kind().isRange() || text.contains(DOOMED) || text.equals(DOOMED_ACCOUNT));
+                .anyMatch(text -> text.contains(DOOMED) || text.equals(DOOMED_ACCOUNT));
     }
 
     private static Set<PartitionId> partitions() {
