@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
 /**
  * A small file system of a test's own, in memory. Needs the right to mount; where that is missing, the test is skipped.
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 final class SmallDisk implements AutoCloseable {
 
     private static final int BLOCK_BYTES = 4 << 10;
+    private static final int MAX_FILL_ATTEMPTS = 20;
 
     private final Path root;
 
@@ -37,16 +39,21 @@ final class SmallDisk implements AutoCloseable {
         return root;
     }
 
-    /** As another program does that takes all that is left. */
+    /** As another program does that takes all that is left, also what a node gives back in the same moment. */
     void fillUp() throws IOException {
         byte[] block = new byte[BLOCK_BYTES];
-        try (OutputStream out = Files.newOutputStream(other())) {
-            while (true) {
-                out.write(block);
-            }
-        } catch (IOException full) {
-            if (Files.getFileStore(root).getUsableSpace() > BLOCK_BYTES) {
-                throw full;
+        for (int attempt = 1; ; attempt++) {
+            try (OutputStream out = Files.newOutputStream(other(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+                while (true) {
+                    out.write(block);
+                }
+            } catch (IOException full) {
+                if (Files.getFileStore(root).getUsableSpace() <= BLOCK_BYTES) {
+                    return;
+                }
+                if (attempt == MAX_FILL_ATTEMPTS) {
+                    throw full;
+                }
             }
         }
     }
