@@ -80,7 +80,7 @@ public final class NodeAdmin implements Service {
     /** Gives way to every configured port: Vert.x would share that between two servers, and the gateway could not bind it. */
     private static int consolePort(Config config) {
         int port = ConsolePort.of(ADMIN.number(config));
-        boolean configured = config.getObject("lazuli.ports").values().stream()
+        boolean configured = config.getObject("lazuli.ports").withoutKey("console").values().stream()
                 .anyMatch(value -> String.valueOf(value.unwrapped()).equals(Integer.toString(port)));
         return configured || !new SettingsReader(config).bool("lazuli.admin.second-port") ? 0 : port;
     }

@@ -12,6 +12,7 @@ class SecondPortTest {
     @Test
     void onlyThePortThatBrowsersRefuseGetsOne() {
         assertEquals(10_081, consolePort("ports.admin = 10080"));
+        assertEquals(10_081, consolePort("ports.console = 10081"));
         assertEquals(0, consolePort("ports.admin = 10180"));
     }
 
@@ -28,7 +29,7 @@ class SecondPortTest {
     }
 
     private static int consolePort(String keys) {
-        return NodeAdmin.CONSOLE.number(ConfigFactory.parseString("lazuli { ports.admin = 10080, " + keys + " }")
+        return NodeAdmin.CONSOLE.number(ConfigFactory.parseString("lazuli { " + keys + " }")
                 .withFallback(ConfigFactory.defaultReference()));
     }
 }

@@ -28,7 +28,7 @@ import org.apache.pekko.actor.typed.receptionist.ServiceKey;
  */
 public final class Roster extends AbstractBehavior<Roster.Command> {
 
-    static final ServiceKey<Command> SERVICE_KEY = ReleasedKeys.of("io.lazuli.cluster.Roster$Command", "roster");
+    public static final ServiceKey<Command> SERVICE_KEY = ReleasedKeys.of("io.lazuli.node.Roster$Command", "roster");
     private static final int MAX_NODES = 1_000;
     private static final Duration INTRODUCE_AGAIN = Duration.ofSeconds(10);
 

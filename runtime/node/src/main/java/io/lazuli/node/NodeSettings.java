@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a node is, read once at its start; each key is documented in this module's {@code reference.conf}.
+ * What a node is, read once at its start; each key is documented in the {@code reference.conf} of {@code runtime/service}.
  *
  * @param configuredId the id that the configuration asks for, empty to keep or make one
  * @param host where others reach this node

@@ -41,7 +41,7 @@ import org.apache.pekko.cluster.typed.Cluster;
  */
 public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
 
-    static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "gateway");
+    public static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "gateway");
 
     /** Lost messages are repeated so often, and ports that are taken are tried again. */
     private static final Duration TICK = Duration.ofSeconds(1);

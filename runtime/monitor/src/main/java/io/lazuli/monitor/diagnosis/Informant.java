@@ -35,8 +35,8 @@ public final class Informant {
 
     private Informant() {}
 
-    static ServiceKey<Command> keyOf(String node) {
-        return ReleasedKeys.of("io.lazuli.monitor.diagnosis.Informant$Command", "informant-" + node);
+    public static ServiceKey<Command> keyOf(String node) {
+        return ReleasedKeys.of("io.lazuli.node.diagnosis.Informant$Command", "informant-" + node);
     }
 
     public static Behavior<Command> create(String node, NodeReport report) {

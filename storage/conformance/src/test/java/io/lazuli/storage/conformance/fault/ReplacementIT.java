@@ -1,5 +1,6 @@
 package io.lazuli.storage.conformance.fault;
 
+import io.lazuli.testing.Await;
 import static io.lazuli.storage.conformance.fault.LeaderLossIT.HEADERS;
 import static io.lazuli.storage.conformance.fault.LeaderLossIT.NAME;
 import static io.lazuli.storage.conformance.fault.LeaderLossIT.PATH;
@@ -107,6 +108,14 @@ class ReplacementIT {
         balancer.await(node, true, CHECKS);
         String classPath = ProcessHandle.of(cloud.pid(node)).flatMap(process -> process.info().commandLine()).orElseThrow();
         assertTrue(classPath.contains("runtime/node/target/lazuli/lib"), classPath);
+        cloud.nodeIds().forEach(asking -> cloud.nodeIds().forEach(asked -> awaitKnown(asking, asked)));
+    }
+
+    /** Whatever their versions, one node has the other's present card and reaches its informant. */
+    private void awaitKnown(String asking, String asked) {
+        Await.until(asking + " knows " + asked, () -> cloud.admin(asking).get("/status").path("nodes").valueStream()
+                .anyMatch(node -> node.path("id").asText().equals(asked) && node.path("pid").asLong() == cloud.pid(asked)));
+        assertTrue(cloud.admin(asking).get("/diagnosis/" + asked + "/load").isObject());
     }
 
     private List<Operation> operations() {
