@@ -2,10 +2,13 @@ package io.lazuli.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.typesafe.config.Config;
+import io.lazuli.cluster.joining.JoinCheck;
 import io.lazuli.kernel.FormatLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.Invalid;
+import org.apache.pekko.cluster.Valid;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -109,6 +114,10 @@ class TestCloudTest {
             other.formatLevel("node-1").learn(highest + 1);
             assertEquals(highest + 1, other.formatLevel("node-1").current());
             cloud.nodeIds().forEach(node -> assertEquals(highest, cloud.formatLevel(node).current()));
+
+            Config newcomer = cloud.system("node-2").settings().config();
+            assertEquals(Valid.getInstance(), new JoinCheck().check(newcomer, cloud.system("node-1").settings().config()));
+            assertInstanceOf(Invalid.class, new JoinCheck().check(newcomer, other.system("node-1").settings().config()));
         }
     }
 }
