@@ -60,17 +60,15 @@ final class FutureVersion {
         return distribution.resolve("bin/lazuli");
     }
 
-    /**
-     * Without the archives for fast starts, which do not fit; a file in their place keeps the launcher from recording
-     * new ones.
-     */
+    /** Without the archives for fast starts, which do not fit. Its launcher finds no place for new ones, which cost too much. */
     private static void copy(Path source, Path target) throws IOException {
         try (Stream<Path> files = Files.walk(source)) {
             for (Path file : files.filter(each -> !each.startsWith(source.resolve("archives"))).toList()) {
                 Files.copy(file, target.resolve(source.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
-        Files.createFile(target.resolve("archives"));
+        Path launcher = target.resolve("bin/lazuli");
+        Files.writeString(launcher, Files.readString(launcher).replaceFirst("\n", "\nLAZULI_CACHE=/dev/null\n"));
     }
 
     /** @param replacements each text that the source must have, and what is there instead */
