@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -44,6 +45,8 @@ class CloudFaultsTest {
     Path root;
 
     private TestCloud cloud;
+    @RegisterExtension
+    final CloudReport report = new CloudReport(() -> cloud);
 
     @AfterEach
     void stop() {

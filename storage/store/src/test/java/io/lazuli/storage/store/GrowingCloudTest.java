@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -36,6 +37,8 @@ class GrowingCloudTest {
     Path root;
 
     private TestCloud cloud;
+    @RegisterExtension
+    final CloudReport report = new CloudReport(() -> cloud);
 
     @BeforeEach
     void startThreeNodes() throws Exception {

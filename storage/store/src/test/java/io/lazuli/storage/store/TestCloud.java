@@ -20,6 +20,9 @@ import io.lazuli.storage.store.wiring.Stores;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +62,7 @@ public final class TestCloud implements AutoCloseable {
     private final Config raftConfig;
     private final List<Node> nodes = new ArrayList<>();
     private final Map<NodeId, Address> stopped = new HashMap<>();
+    private final List<String> history = new ArrayList<>();
     /** One for all nodes, which do not watch the level here. */
     public final FormatLevel level = new FormatLevel();
     private FormatRange announced = FormatLevel.UNDERSTOOD;
@@ -83,13 +87,17 @@ public final class TestCloud implements AutoCloseable {
             return storeNode.orElseThrow();
         }
 
+        /**
+         * In the order of a real node. Actors that outlive the replicas would announce an empty disk, and after some seconds the
+         * leaders would remove this node from their voters.
+         */
         @Override
         public void close() {
             stores.close();
-            storeNode.ifPresent(StoreNode::close);
-            raft.ifPresent(RaftHost::close);
             system.terminate();
             system.getWhenTerminated().toCompletableFuture().join();
+            storeNode.ifPresent(StoreNode::close);
+            raft.ifPresent(RaftHost::close);
         }
     }
 
@@ -143,8 +151,19 @@ public final class TestCloud implements AutoCloseable {
     public void stop(Node node) {
         nodes.remove(node);
         stopped.put(node.id, node.system.address());
+        note(node.id + " is stopping");
         node.close();
         giveUp(node.system.address());
+        note(node.id + " has stopped");
+    }
+
+    /** When nodes started and stopped. */
+    List<String> history() {
+        return history;
+    }
+
+    private void note(String event) {
+        history.add(LocalTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS) + " " + name + ": " + event);
     }
 
     private void giveUp(Address member) {
@@ -222,10 +241,14 @@ public final class TestCloud implements AutoCloseable {
                     canonical { hostname = "127.0.0.1", port = 0 }
                     large-message-destinations = ["/system/lazuli-store-gate"]
                     advanced { maximum-frame-size = 4 MiB, maximum-large-frame-size = 9 MiB, large-buffer-pool-size = 2 }
+                    # Members that have stopped never confirm the flush.
+                    advanced.shutdown-flush-timeout = 20 ms
                   }
                   cluster.jmx.enabled = off
                   cluster.gossip-interval = 200 ms
                   cluster.leader-actions-interval = 200 ms
+                  # A node that has not joined itself yet ignores those that join it.
+                  cluster.retry-unsuccessful-join-after = 1 s
                   coordinated-shutdown.run-by-actor-system-terminate = off
                 }""")
                 .withValue("pekko.cluster.roles", ConfigValueFactory.fromIterable(roles))
@@ -240,6 +263,7 @@ public final class TestCloud implements AutoCloseable {
                 ? cluster.selfMember().address()
                 : Cluster.get(nodes.getFirst().system).selfMember().address()));
         nodes.add(node);
+        note(id + " has started at " + system.address() + raft.map(host -> " and " + host.self()).orElse(""));
         return node;
     }
 }

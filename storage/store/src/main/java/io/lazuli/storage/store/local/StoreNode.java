@@ -172,7 +172,11 @@ public final class StoreNode implements AutoCloseable {
         return CompletableFuture.allOf(transfers);
     }
 
-    /** Closes all replicas. The {@link RaftGroup}s' host is closed afterwards by whoever started it. */
+    /**
+     * Closes all replicas. Call it after the actor system has ended. Actors that still run would announce an empty disk, and
+     * the leaders would remove this node from their voters.
+     * The {@link RaftGroup}s' host is closed afterwards by whoever started it.
+     */
     @Override
     public void close() {
         diskHealth.close();

@@ -13,6 +13,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.CheckpointGoneException;
+import io.lazuli.storage.store.CloudReport;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowCheckpoint;
@@ -29,6 +30,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Down;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -44,6 +46,8 @@ class RowCheckpointTest {
     Path root;
 
     private TestCloud cloud;
+    @RegisterExtension
+    final CloudReport report = new CloudReport(() -> cloud);
     private TestCloud.Node compute;
 
     @AfterEach

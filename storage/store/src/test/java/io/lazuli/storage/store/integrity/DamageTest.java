@@ -14,6 +14,7 @@ import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.Claim;
+import io.lazuli.storage.store.CloudReport;
 import io.lazuli.storage.store.FaultPlan;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
@@ -51,9 +52,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -83,6 +86,8 @@ class DamageTest {
     private final List<byte[]> acknowledged = new ArrayList<>();
     private final Map<Integer, Integer> ports = new TreeMap<>();
     private TestCloud cloud;
+    @RegisterExtension
+    final CloudReport report = new CloudReport(() -> cloud);
 
     @AfterEach
     void close() {
@@ -324,7 +329,7 @@ class DamageTest {
     @Test
     void aLargeReplicaCatchesUpUnderSteadyWrites() throws Exception {
         start(2, "lazuli.store.raft { snapshot-after-log = 64 KiB, max-snapshot-per-second = 1 MiB }");
-        Claim claim = node(1).stores.rowStore().claim(PARTITION).toCompletableFuture().join();
+        Claim claim = await(node(1).stores.rowStore().claim(PARTITION));
         while (acknowledged.size() < 5000) {
             commit(node(1), claim, 500);
         }
@@ -374,7 +379,7 @@ class DamageTest {
     }
 
     private void write(TestCloud.Node through, int rows) {
-        Claim claim = through.stores.rowStore().claim(PARTITION).toCompletableFuture().join();
+        Claim claim = await(through.stores.rowStore().claim(PARTITION));
         for (int i = 0; i < rows; i++) {
             commit(through, claim, 1);
         }
@@ -388,11 +393,20 @@ class DamageTest {
             ops.add(new RowOp.Put(key(acknowledged.size()), value));
             acknowledged.add(value);
         }
-        through.stores.rowStore().commit(new RowBatch(PARTITION, claim.epoch(), ops)).toCompletableFuture().join();
+        await(through.stores.rowStore().commit(new RowBatch(PARTITION, claim.epoch(), ops)));
+    }
+
+    /** The stack of a failure shows the step of the test, which that of the store's own exception does not. */
+    private static <T> T await(CompletionStage<T> call) {
+        try {
+            return call.toCompletableFuture().join();
+        } catch (CompletionException e) {
+            throw new CompletionException(e.getCause());
+        }
     }
 
     private static Optional<byte[]> read(TestCloud.Node through, int number) {
-        return through.stores.rowStore().get(PARTITION, key(number), ReadPoint.latest()).toCompletableFuture().join();
+        return await(through.stores.rowStore().get(PARTITION, key(number), ReadPoint.latest()));
     }
 
     private static byte[] key(int number) {
@@ -401,8 +415,8 @@ class DamageTest {
 
     /** It is a voter with all acknowledged rows, all its files verify, and nothing waits for a repair. */
     private void awaitSound(StoreNode node, String trial) {
-        long index = cloud.leaderOf(0).stores.rowStore().claim(new PartitionId(0, PartitionKind.QUEUE, "probe"))
-                .toCompletableFuture().join().at().index();
+        long index = await(cloud.leaderOf(0).stores.rowStore().claim(new PartitionId(0, PartitionKind.QUEUE, "probe")))
+                .at().index();
         awaitThat(trial + " is sound", () -> node.replica(0).filter(replica -> {
             try {
                 replica.machine().database().verify(bytes -> { });
