@@ -1,6 +1,7 @@
 package io.lazuli.fabric.packages;
 
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.store.FencedException;
@@ -24,7 +25,7 @@ final class StorageCalls {
     /** Longer than the storage's own time limits. */
     private static final long CALL_TIMEOUT_SECONDS = 60;
     private static final int MAX_ATTEMPTS = 4;
-    private static final long RETRY_PAUSE_MILLIS = 200;
+    private static final Backoff BACKOFF = Backoff.linear(200, 1_000);
 
     private StorageCalls() {}
 
@@ -59,7 +60,7 @@ final class StorageCalls {
         return CompletableFuture.supplyAsync(() -> {
             for (int attempt = 0; ; attempt++) {
                 try {
-                    Thread.sleep(attempt * RETRY_PAUSE_MILLIS);
+                    Thread.sleep(BACKOFF.delayMillis(attempt));
                     return work.call();
                 } catch (Exception e) {
                     if (attempt + 1 == MAX_ATTEMPTS || !isTransient(e)) {
