@@ -192,7 +192,9 @@ final class BlobCopyCases {
         String container = "copies-from-here";
         other.send("PUT", "/" + container + "?restype=container");
         other.send("PUT", "/" + container + "/blob", Map.of("x-ms-blob-type", "BlockBlob"), "from elsewhere").is(201);
-        String url = other.endpoint() + "/" + container + "/blob";
+        // A node takes a source for its own cloud's only at its own port, and the other account may be named at another node.
+        String url = other.endpoint().toString().replace(":" + other.endpoint().getPort(), ":" + f.raw().endpoint().getPort())
+                + "/" + container + "/blob";
         String expiry = Instant.now().plus(1, ChronoUnit.HOURS).truncatedTo(ChronoUnit.SECONDS).toString();
         return signed ? url + "?" + BlobSas.ofBlob(expiry, container, "blob", "r").token(f.other().account(), SigningKey.ofBase64(f.other().key())) : url;
     }
