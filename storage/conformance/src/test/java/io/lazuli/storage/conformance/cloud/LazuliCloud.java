@@ -214,7 +214,13 @@ public final class LazuliCloud implements Cloud {
 
     private static void killAll(List<ProcessHandle> processes) {
         processes.forEach(ProcessHandle::destroyForcibly);
-        Await.until(processes + " have ended", () -> processes.stream().noneMatch(Processes::isRunning));
+        Await.until(processes + " have ended", () -> processes.stream().allMatch(LazuliCloud::isGone));
+    }
+
+    /** A process counts as ended with its first thread, but its ports take connections until its last one has ended. */
+    private static boolean isGone(ProcessHandle process) {
+        String[] threads = Path.of("/proc", Long.toString(process.pid()), "task").toFile().list();
+        return !process.isAlive() || (!Processes.isRunning(process) && (threads == null || threads.length <= 1));
     }
 
     /** SIGTERM. */
@@ -222,7 +228,7 @@ public final class LazuliCloud implements Cloud {
     public void stop(String nodeId) {
         ProcessHandle process = process(nodeId);
         process.destroy();
-        Await.until(nodeId + " has ended", () -> !Processes.isRunning(process));
+        Await.until(nodeId + " has ended", () -> isGone(process));
     }
 
     /** SIGSTOP: the process stands still, its connections stay open. */

@@ -13,7 +13,7 @@ public enum SharedCloud {
     EVERYDAY("-Dlazuli.billing.check-interval=1s -Dlazuli.analytics.flush-interval=1s"),
 
     /** Ranges split early, and nodes look after their bytes of blobs all the time. Orders from 11 on. */
-    MENDING("-Dlazuli.partition.table-directory.split-bytes=" + LongForm.choose(131_072, 524_288)
+    MENDING("-Dlazuli.partition.table-directory.split-bytes=" + LongForm.choose(262_144, 524_288)
             + " -Dlazuli.partition.table.report-interval=1s"
             + " -Dlazuli.chunk.replication.compare-interval=2s -Dlazuli.chunk.replication.settle=2s"
             + " -Dlazuli.chunk.local.scrub-interval=2s -Dlazuli.chunk.local.scrub-per-second=256MiB"

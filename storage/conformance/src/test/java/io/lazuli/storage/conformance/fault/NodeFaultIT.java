@@ -69,7 +69,7 @@ class NodeFaultIT {
             for (String node : nodes.subList(0, PAUSES)) {
                 suffer("SIGSTOP for " + PAUSE_SECONDS + " s", false, cloud, node, traffics, NodeFaultIT::standStill);
             }
-            awaitService(traffics);
+            Traffic.awaitService(traffics);
             Await.until("a range has split", table::hasSplit);
             traffics.forEach(Traffic::askToStop);
             List<String> problems = new ArrayList<>();
@@ -94,10 +94,10 @@ class NodeFaultIT {
     private static void suffer(String name, boolean damaging, LazuliCloud cloud, String node, List<Traffic> traffics, Fault fault)
             throws InterruptedException, IOException {
         String leads = cloud.groupsLedBy(node);
-        awaitService(traffics);
+        Traffic.awaitService(traffics);
         traffics.forEach(Traffic::forgetGaps);
         fault.happen(cloud, node);
-        awaitService(traffics);
+        Traffic.awaitService(traffics);
         System.out.printf("%s of %s, which led groups %s: longest time without service %.1f s%n", name, node, leads,
                 traffics.stream().mapToDouble(Traffic::longestGapSeconds).max().orElse(0));
         // On a small machine, clients that go on writing make the healing take many times as long.
@@ -116,12 +116,6 @@ class NodeFaultIT {
             LockSupport.parkNanos(Duration.ofSeconds(PAUSE_SECONDS).toNanos());
         } finally {
             cloud.resume(pid);
-        }
-    }
-
-    private static void awaitService(List<Traffic> traffics) throws InterruptedException {
-        for (Traffic traffic : traffics) {
-            traffic.awaitService();
         }
     }
 }

@@ -15,11 +15,6 @@ final class ServiceGap {
         notifyAll();
     }
 
-    /** Returns when {@code count} more operations have succeeded. @throws AssertionError after {@code timeoutMillis} */
-    synchronized void awaitSuccesses(long count, long timeoutMillis) throws InterruptedException {
-        awaitTotal(successes + count, timeoutMillis);
-    }
-
     /** How many operations have succeeded. */
     synchronized long successes() {
         return successes;

@@ -81,23 +81,17 @@ abstract class Traffic {
         return threads.stream().anyMatch(Thread::isAlive);
     }
 
-    /** Returns when every kind of operation has succeeded some more times. @throws AssertionError if that takes too long */
-    final void awaitService() throws InterruptedException {
-        for (ServiceGap gap : gaps) {
-            gap.awaitSuccesses(steadyOperations, serviceTimeoutMillis);
-        }
-    }
-
-    /** Returns when the clients of all these have succeeded often enough. They are all counted from now on. */
-    static void awaitService(List<? extends Traffic> all) throws InterruptedException {
-        Map<ServiceGap, Long> before = new HashMap<>();
-        for (Traffic traffic : all) {
-            traffic.gaps.forEach(gap -> before.put(gap, gap.successes()));
-        }
-        for (Traffic traffic : all) {
-            for (ServiceGap gap : traffic.gaps) {
-                gap.awaitTotal(before.get(gap) + traffic.steadyOperations, traffic.serviceTimeoutMillis);
-            }
+    /**
+     * Returns when every kind of operation of these clients has succeeded some more times.
+     *
+     * @throws AssertionError if that takes too long
+     */
+    static void awaitService(List<? extends Traffic> traffics) throws InterruptedException {
+        record Goal(ServiceGap gap, long successes, long timeoutMillis) {}
+        List<Goal> goals = traffics.stream().flatMap((Traffic traffic) -> traffic.gaps.stream()
+                .map(gap -> new Goal(gap, gap.successes() + traffic.steadyOperations, traffic.serviceTimeoutMillis))).toList();
+        for (Goal goal : goals) {
+            goal.gap().awaitTotal(goal.successes(), goal.timeoutMillis());
         }
     }
 

@@ -51,7 +51,7 @@ class UpgradeIT {
             long seed = LongForm.seed();
             traffics.add(new BlobTraffic(cloud, "upgrade", 1, BLOB_SIZES, MAX_BLOB_BYTES, seed, BLOB_TRY_TIMEOUT));
             traffics.forEach(Traffic::start);
-            awaitService(traffics);
+            Traffic.awaitService(traffics);
             cloud.use(future);
             for (String node : cloud.nodeIds()) {
                 assertEquals(Collections.nCopies(NODES, NOW), levels(cloud), "the last node is not replaced yet");
@@ -59,7 +59,7 @@ class UpgradeIT {
                 cloud.awaitWhole(WHOLE_TIMEOUT_MILLIS);
             }
             await("the level has risen", () -> levels(cloud).equals(Collections.nCopies(NODES, FutureVersion.LEVEL)));
-            awaitService(traffics);
+            Traffic.awaitService(traffics);
             assertEquals(List.of(), problems(traffics));
             thisVersionIsRefused(cloud);
             cloud.use(future);
@@ -103,12 +103,6 @@ class UpgradeIT {
         while (!condition.call()) {
             assertTrue(System.nanoTime() - beganNanos < TIMEOUT_NANOS, () -> "waited too long until " + what);
             Processes.pause();
-        }
-    }
-
-    private static void awaitService(List<Traffic> traffics) throws InterruptedException {
-        for (Traffic traffic : traffics) {
-            traffic.awaitService();
         }
     }
 
