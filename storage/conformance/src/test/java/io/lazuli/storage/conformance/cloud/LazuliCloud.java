@@ -11,8 +11,6 @@ import io.lazuli.testing.CommandLine;
 import io.lazuli.testing.Output;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Socket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -198,18 +196,6 @@ public final class LazuliCloud implements Cloud {
     @Override
     public void kill(String nodeId) {
         killAll(List.of(process(nodeId)));
-        // A process counts as ended while its last threads still hold its ports.
-        URI admin = URI.create(adminEndpoint(nodeId));
-        Await.until("the port of " + nodeId + " is closed", () -> refuses(admin));
-    }
-
-    private static boolean refuses(URI server) {
-        try {
-            new Socket(server.getHost(), server.getPort()).close();
-            return false;
-        } catch (IOException refused) {
-            return true;
-        }
     }
 
     private static void killAll(List<ProcessHandle> processes) {
