@@ -1,5 +1,6 @@
 package io.lazuli.storage.chunk.local;
 
+import io.lazuli.storage.store.files.RocksLibrary;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.rocksdb.BlockBasedTableConfig;
@@ -43,7 +44,7 @@ final class IndexDatabase implements AutoCloseable {
     private static final long MAX_MANIFEST_BYTES = 16 << 10;
 
     static {
-        RocksDB.loadLibrary();
+        RocksLibrary.load();
     }
 
     private final LRUCache cache;

@@ -18,7 +18,6 @@ public final class Launcher {
     private static final int FEW_NODES = 4;
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(20);
     private static Path built;
-    private static Path scratch;
 
     private Launcher() {}
 
@@ -60,16 +59,9 @@ public final class Launcher {
                 + (nodes > FEW_NODES || LongForm.isOn() ? "" : " -Dlazuli.cluster.acceptable-pause=3s");
     }
 
-    /**
-     * The variables that give nodes these options of their JVM. Their temporary files go into a directory that is deleted with
-     * this JVM, since each node that is killed leaves its copy of RocksDB's library there.
-     */
-    static synchronized Map<String, String> nodeEnvironment(String options) {
-        if (scratch == null) {
-            scratch = temporaryDirectory("lazuli-node-scratch");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(scratch), "delete-node-scratch"));
-        }
-        return Map.of("LAZULI_NODE_OPTS", "-Djava.io.tmpdir=" + scratch + " " + options);
+    /** The variables that give nodes these options of their JVM. */
+    static Map<String, String> nodeEnvironment(String options) {
+        return Map.of("LAZULI_NODE_OPTS", options);
     }
 
     /** @param environment added to the variables of this process */

@@ -1,14 +1,15 @@
 package io.lazuli.storage.conformance.state;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.lazuli.storage.conformance.cloud.Clouds;
+import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.testing.Await;
-import io.lazuli.testing.Cloud;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -23,7 +24,7 @@ class PersistenceIT {
             roles.trusted { kind = actor, class = "%1$s", settings.id = "deployment|one", isolation = node }
             """.formatted(CountingActor.class.getName()), CountingActor.class);
 
-    private Cloud cloud;
+    private LazuliCloud cloud;
     private int round;
 
     @Test
@@ -31,11 +32,13 @@ class PersistenceIT {
         String plain = PACKAGE.write(files.resolve("plain.jar"));
         String jackson =
                 PACKAGE.withLibraries(JsonCreator.class, JsonParser.class, ObjectMapper.class).write(files.resolve("own.jar"));
-        try (Cloud started = Clouds.start(1)) {
+        Path temporary = Files.createDirectory(files.resolve("temporary"));
+        try (LazuliCloud started = LazuliCloud.start(1, "-Djava.io.tmpdir=" + temporary)) {
             cloud = started;
             cloud.keepLogs();
             deploy(plain, "one", 1);
             cloud.kill("node-1");
+            assertEquals(List.of(), List.of(temporary.toFile().list()), "what a killed node leaves in the temporary directory");
             cloud.up();
             awaitStarts("one", 2);
             assertTrue(cloud.command("rm", "one", "--keep-state").text().contains("is kept"));

@@ -2,12 +2,12 @@ package io.lazuli.storage.store.raft;
 
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
+import io.lazuli.storage.store.files.RocksLibrary;
 import io.lazuli.storage.store.raft.transport.LogRoom;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
-import org.rocksdb.RocksDB;
 
 /**
  * What the consensus library keeps once per process: set before its classes load, by the first {@link RaftHost}, and kept
@@ -27,7 +27,7 @@ final class JRaftProcess {
         if (prepared) {
             return;
         }
-        RocksDB.loadLibrary();
+        RocksLibrary.load();
         threads();
         logStorage(settings, room);
         prepared = true;

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import io.lazuli.kernel.files.DamagedFileException;
+import io.lazuli.storage.store.files.RocksLibrary;
 import io.lazuli.storage.store.files.StoredFiles;
 import io.lazuli.storage.store.raft.StoredLog.Position;
 import java.io.IOException;
@@ -43,7 +44,7 @@ record LogScan(long firstIndex, Position last, long termOfWanted) {
     private static final int MAX_OPEN_FILES = 64;
 
     static {
-        RocksDB.loadLibrary();
+        RocksLibrary.load();
     }
 
     /** @throws DamagedFileException if something cannot be read, or entries are missing before the last one */

@@ -1,5 +1,6 @@
 package io.lazuli.storage.store.recovery;
 
+import io.lazuli.storage.store.files.RocksLibrary;
 import io.lazuli.storage.store.rows.RowStateMachine;
 import io.lazuli.storage.store.salvage.KeyRange;
 import io.lazuli.storage.store.salvage.SalvagedDatabase;
@@ -23,7 +24,7 @@ public record SurvivingRows(Path database, long index, boolean sound, double sou
     private static final int MAX_OPEN_FILES = 64;
 
     static {
-        RocksDB.loadLibrary();
+        RocksLibrary.load();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.lazuli.storage.store.rows;
 
 import io.lazuli.storage.store.StoreSettings;
+import io.lazuli.storage.store.files.RocksLibrary;
 import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -61,7 +62,7 @@ public final class RocksResources implements AutoCloseable {
 
     /** @param reserveBytes what is left free of the disk, 0 if that is not looked after */
     public RocksResources(StoreSettings settings, long reserveBytes) {
-        RocksDB.loadLibrary();
+        RocksLibrary.load();
         long memtableBytes = reserveBytes == 0 ? MAX_MEMTABLE_BYTES
                 : Math.clamp(reserveBytes / MEMTABLES_PER_RESERVE, MIN_MEMTABLE_BYTES, MAX_MEMTABLE_BYTES);
         // Memtables are charged to the cache, so that one number bounds both; it must hold them and the blocks.

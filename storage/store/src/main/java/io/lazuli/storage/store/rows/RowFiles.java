@@ -2,6 +2,7 @@ package io.lazuli.storage.store.rows;
 
 import io.lazuli.kernel.files.DamagedFileException;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.storage.store.files.RocksLibrary;
 import io.lazuli.storage.store.files.StoredFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ final class RowFiles {
     private static final long CACHE_BYTES = 1L << 20;
 
     static {
-        RocksDB.loadLibrary();
+        RocksLibrary.load();
     }
 
     private RowFiles() {}
