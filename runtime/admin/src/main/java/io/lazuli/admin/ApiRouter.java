@@ -44,6 +44,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
 
     /** The key under which a route keeps its {@link Permission}. */
     static final String PERMISSION = "permission";
+    static final String MALFORMED = "the request is malformed; check how its path and query are encoded";
 
     /** The parts of the server that answer by themselves. None of them counts for {@code max-requests}. */
     record Parts(MetricsEndpoint metrics, StorageProxy storage, LiveStreams live) {}
@@ -150,8 +151,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
                 .collect(Collectors.groupingBy(Endpoint::path, LinkedHashMap::new, Collectors.toList()))
                 .forEach(this::refuseOtherMethods);
         route(null, Permission.READ);
-        router.errorHandler(400, context -> answers.fail(
-                context, ApiException.invalid("the request is malformed; check how its path and query are encoded")));
+        router.errorHandler(400, context -> answers.fail(context, ApiException.invalid(MALFORMED)));
         router.errorHandler(404, context -> answers.fail(context, ApiException.nothingAt(context.request().path())));
         router.errorHandler(413, context -> answers.fail(context, new ApiException(413, "RequestBodyTooLarge",
                 "the request body is too large: at most " + settings.maxBodyBytes() + " bytes are allowed")));

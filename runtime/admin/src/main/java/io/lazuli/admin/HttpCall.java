@@ -4,11 +4,13 @@ import io.lazuli.admin.access.ConsoleOrigin;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.admin.upload.PackageUploads;
 import io.lazuli.admin.upload.RequestStream;
+import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
 import io.lazuli.api.RawRequest;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.security.StorageService;
 import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.HttpException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
@@ -28,7 +30,11 @@ record HttpCall(RoutingContext context, long timeoutMillis, PackageUploads uploa
 
     @Override
     public List<String> queryValues(String name) {
-        return context.queryParam(name);
+        try {
+            return context.queryParam(name);
+        } catch (HttpException e) {
+            throw ApiException.invalid(ApiRouter.MALFORMED);
+        }
     }
 
     @Override
