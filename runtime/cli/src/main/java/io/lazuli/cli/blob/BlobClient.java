@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /**
  * Speaks the blob service of a cloud through its edge nodes, and words its failures for people. What may pass is tried again at
@@ -127,7 +128,8 @@ final class BlobClient {
 
     /** Begins a copy within the service; its state: {@code success} or {@code pending}. */
     String copy(BlobAddress from, BlobAddress to) {
-        return stateOfCopy(call(to, BlobCalls.copy(url(from) + "?" + token, to.path())));
+        // A node takes a source at another node's address for a foreign one, which it may refuse.
+        return stateOfCopy(require(send(to, endpoint -> BlobCalls.copy(endpoint + from.path() + "?" + token, to.path())), to));
     }
 
     String copyState(BlobAddress blob) {
@@ -149,9 +151,13 @@ final class BlobClient {
     }
 
     private StorageAnswer send(BlobAddress address, StorageRequest request) {
+        return send(address, endpoint -> request);
+    }
+
+    private StorageAnswer send(BlobAddress address, Function<String, StorageRequest> requestAt) {
         String failure;
         try {
-            StorageAnswer answer = service.send(request, REQUEST_TIMEOUT, RETRIES);
+            StorageAnswer answer = service.send(requestAt, REQUEST_TIMEOUT, RETRIES);
             if (!answer.isFaultOfService()) {
                 givenUpRequests.set(0);
                 return answer;

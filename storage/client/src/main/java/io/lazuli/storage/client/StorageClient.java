@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -65,13 +66,26 @@ public final class StorageClient implements AutoCloseable {
     public Optional<StorageAnswer> send(
             StorageRequest request, Duration timeout, Retries retries, CompletableFuture<?> givenUp)
             throws IOException, InterruptedException {
+        return tryInTurn(endpoint -> request, timeout, retries, givenUp);
+    }
+
+    /** As the first, for a request that names the endpoint to which it goes, as a copy within the service does. */
+    public StorageAnswer send(Function<String, StorageRequest> requestAt, Duration timeout, Retries retries)
+            throws IOException, InterruptedException {
+        return tryInTurn(requestAt, timeout, retries, new CompletableFuture<>()).orElseThrow();
+    }
+
+    private Optional<StorageAnswer> tryInTurn(
+            Function<String, StorageRequest> requestAt, Duration timeout, Retries retries, CompletableFuture<?> givenUp)
+            throws IOException, InterruptedException {
         long firstNanos = System.nanoTime();
         int endpoint = preferred;
         for (int tries = 1; !givenUp.isDone(); tries++) {
             boolean last = !retries.allowsAnother(tries, Duration.ofNanos(System.nanoTime() - firstNanos));
             int next = (endpoint + 1) % endpoints.size();
+            String url = endpoints.get(endpoint);
             try {
-                Optional<StorageAnswer> answer = exchange(signed(endpoints.get(endpoint), request, timeout), timeout, givenUp);
+                Optional<StorageAnswer> answer = exchange(signed(url, requestAt.apply(url), timeout), timeout, givenUp);
                 if (last || answer.filter(retries.repeated().or(credential::learnsFrom)).isEmpty()) {
                     return answer;
                 }

@@ -57,6 +57,14 @@ class StorageClientTest {
     }
 
     @Test
+    void eachTryCanNameItsOwnEndpoint() throws Exception {
+        try (StorageClient client = client(url("503"), url("200"))) {
+            client.send(endpoint -> StorageRequest.of("GET", "/a?at=" + endpoint), TIMEOUT, THREE_TRIES);
+        }
+        assertEquals(List.of("/503/a?at=" + url("503") + "&sig=x", "/200/a?at=" + url("200") + "&sig=x"), requests);
+    }
+
+    @Test
     void theLastAnswerIsReturnedWhenTheTriesAreUsedUp() throws Exception {
         try (StorageClient client = client(url("503"))) {
             assertEquals(503, client.send(StorageRequest.of("GET", "/a"), TIMEOUT, THREE_TRIES).status());
