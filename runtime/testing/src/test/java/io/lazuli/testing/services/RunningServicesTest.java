@@ -55,12 +55,14 @@ class RunningServicesTest {
     }
 
     @Test
-    void aServiceInOneFileIsServedScheduledBackedUpAndRestored(@TempDir Path backups) {
+    void aServiceInOneFileIsServedScheduledMeteredBackedUpAndRestored(@TempDir Path backups) {
         cloud.command("account", "create", "toys");
         setMotto("toys", "onwards");
         assertTrue(cloud.http("node-1", "GET", "/api/v1/openapi.json", "").body().contains("/mottos/{account}"));
         Await.until("the periodic task has counted it",
                 () -> cloud.http("node-1", "GET", "/metrics", "").body().matches("(?s).*\nlazuli_mottos [1-9].*"));
+        Await.until("the change is on the bill", () -> cloud.command("usage", "--for", "account/toys", "--json").json()
+                .findValuesAsText("resource").contains(ToyService.RESOURCE));
 
         cloud.command("backup", backups.toString(), "--account", "toys");
         assertEquals(1, cloud.command("backup", "list", backups.toString(), "--json").json().findPath("totals")
@@ -75,7 +77,8 @@ class RunningServicesTest {
 
     @Test
     void allThatIsStoredIsDeclaredAndGoesWithItsOwner(@TempDir Path files) throws IOException {
-        Set<PartitionId> ranges = fillAccount(Files.writeString(files.resolve("blob"), DOOMED));
+        Path blob = Files.writeString(files.resolve("blob"), DOOMED);
+        Set<PartitionId> ranges = fillAccount(blob);
         cloud.command("deploy", "cart", "--name", "shop");
         cloud.command("ask", "shop/cart/" + DOOMED, "{\"type\": \"Add\", \"item\": \"doomed\", \"count\": 1, \"id\": \"a\"}");
         cloud.command("tag", "deployment/shop", "team=blue");
@@ -97,6 +100,11 @@ class RunningServicesTest {
         Await.until(() -> "these are gone: " + kindsWithDoomedRows(before), Await.PATIENCE,
                 () -> kindsWithDoomedRows(before).isEmpty());
         requireDeclared(partitions());
+
+        Await.until("the name is free", () -> cloud.run("account", "create", DOOMED_ACCOUNT).status() == 0);
+        cloud.command("blob", "put", blob.toString(), "fresh/one", "--account", DOOMED_ACCOUNT);
+        cloud.command("blob", "get", "fresh/one", files.resolve("back").toString(), "--account", DOOMED_ACCOUNT);
+        assertEquals(DOOMED, Files.readString(files.resolve("back")));
     }
 
     /** Returns the ranges of its table and its container, which the store does not list. */
@@ -131,11 +139,9 @@ class RunningServicesTest {
                 .collect(Collectors.toSet());
     }
 
-    /** A directory also keeps the answers of its last calls, whose keys begin with {@code a}. Later calls overwrite them. */
     private static boolean hasDoomedRows(PartitionId partition) {
         RowRange all = RowRange.ascending(new byte[0], null, 1_000);
         return Blocking.await(rows().scan(partition, all, ReadPoint.latest())).rows().stream()
-                .filter(row -> partition.kind() != PartitionKind.CONTAINER_DIRECTORY || row.key()[0] != 'a')
                 .flatMap(row -> Stream.of(row.key(), row.value())).map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
                 .anyMatch(text -> text.contains(DOOMED) || text.equals(DOOMED_ACCOUNT));
     }

@@ -21,6 +21,10 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.usage.Meter;
+import io.lazuli.service.usage.Owner;
+import io.lazuli.service.usage.UsageKey;
+import io.lazuli.service.usage.UsageSink;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.ReadPoint;
@@ -38,6 +42,7 @@ import java.util.concurrent.CompletionStage;
 final class ToyService implements Service {
 
     static final ItemKind ITEM = ItemKind.of("ACCOUNT_MOTTO");
+    static final String RESOURCE = "motto";
     private static final RowKind ROWS = RowKind.backedUp(PartitionKind.MAP, "motto of ", Lifetime.ACCOUNT, ITEM);
     private static final byte[] KEY = {'m'};
     private static final Endpoint<Change, Empty> SET =
@@ -52,13 +57,16 @@ final class ToyService implements Service {
 
     @Override
     public Descriptor describe() {
-        return Descriptor.named("mottos").storing(ROWS).backingUp(ITEM);
+        return Descriptor.named("mottos").storing(ROWS).backingUp(ITEM).metering(RESOURCE, Meter.TRANSACTIONS);
     }
 
     @Override
     public void start(ServiceContext context) {
         node = context;
-        node.routes(routes -> routes.serve(SET, change -> set(change.account(), change.text()).thenApply(Empty::after)));
+        UsageSink usage = node.require(UsageSink.class);
+        node.routes(routes -> routes.serve(SET, change -> set(change.account(), change.text())
+                .thenRun(() -> usage.add(new UsageKey(Owner.account(change.account()), Meter.TRANSACTIONS, RESOURCE, "write"), 1))
+                .thenApply(Empty::after)));
         node.repeat(new Periodic.OnLeader("count-mottos", Duration.ofMillis(100), FormatLevel.FIRST, this::count));
         node.metrics("mottos", samples -> samples.gauge("lazuli.mottos", "Accounts with a motto", mottos));
         node.backup(ITEM, new Transfer());

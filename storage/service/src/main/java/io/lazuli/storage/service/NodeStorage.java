@@ -22,6 +22,7 @@ import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.partition.blob.service.MissingChunks;
 import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.directory.DirectoryRepair;
+import io.lazuli.storage.partition.directory.DirectoryRows;
 import io.lazuli.storage.partition.directory.queues.AccountRepair;
 import io.lazuli.storage.partition.repair.Repair;
 import io.lazuli.storage.protocol.blob.CopySourceSettings;
@@ -94,6 +95,8 @@ public final class NodeStorage implements Service {
                 () -> List.of(services.tableImport(), services.containerImport())
                         .forEach(imports -> imports.abortAbandoned(node.clock().settledMillis()))));
         node.onAccountPurge(new StoredAccountData(services)::purge);
+        // These answers hold the names and the metadata of containers.
+        node.onAccountPurge(account -> DirectoryRows.deleteAnswers(node.rows(), DirectoryKind.CONTAINERS.directoryOf(account)));
 
         String home = node.require(ConfiguredAccounts.class).home().account();
         node.health(storeServes -> storeServes.thenCompose(serves -> serves

@@ -1,11 +1,19 @@
 package io.lazuli.storage.partition.directory;
 
+import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.RowScanner;
 import io.lazuli.storage.model.RowWriter;
 import io.lazuli.storage.partition.writer.CallRows;
+import io.lazuli.storage.store.ReadPoint;
+import io.lazuli.storage.store.RowBatch;
+import io.lazuli.storage.store.RowRange;
+import io.lazuli.storage.store.RowStore;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * The rows that all directories of an account have, besides their entries. Durable format: golden-file tests hold it; values begin with
@@ -26,6 +34,19 @@ public final class DirectoryRows {
     private static final byte WORK = 'w';
 
     private DirectoryRows() {}
+
+    /**
+     * Deletes the answers of a directory's last calls. Only for an account that nobody can call any more: a call that is repeated
+     * afterwards is done anew. The directory's actor is fenced by this, and opens again at its next request. So that it
+     * drops no work, this fails with an {@link IllegalStateException} while an entry is unfinished.
+     */
+    public static CompletionStage<Void> deleteAnswers(RowStore store, PartitionId directory) {
+        return store.scan(directory, RowRange.ascending(workBegin(), workEnd(), 1), ReadPoint.latest())
+                .thenCompose(work -> work.rows().isEmpty() ? store.claim(directory)
+                        : CompletableFuture.failedStage(new IllegalStateException(directory + " is still deleting")))
+                .thenCompose(claim -> store.commit(new RowBatch(directory, claim.epoch(), List.of(CALLS.removal()))))
+                .thenAccept(at -> { });
+    }
 
     public static byte[] counterKey() {
         return new byte[] {'n'};

@@ -114,6 +114,19 @@ class ContainerDirectoryTest extends DirectoryTest {
     }
 
     @Test
+    void answersOfCallsAreDeletedOnlyWhenNoDeletionIsUnderWay() {
+        made("pictures");
+        directory.tell(new TableDirectoryRequest.ChangeContainer(ENTITY, "pictures", delete(0, null), probe.ref(), 7));
+        RangeRequest destroy = ranges.expectMessageClass(RangeRequest.Destroy.class);
+        assertTrue(DirectoryRows.deleteAnswers(store, ID).handle((done, failure) -> failure != null).toCompletableFuture().join());
+        destroy.replyTo().tell(DONE);
+        state(probe.receiveMessage());
+        assertEquals(1, rowsOf('a').size());
+        DirectoryRows.deleteAnswers(store, ID).toCompletableFuture().join();
+        assertEquals(List.of(), rowsOf('a'));
+    }
+
+    @Test
     void nameIsTakenUntilAllOfADeletedContainerIsGone() {
         made("pictures");
         directory.tell(change("pictures", delete(0, null)));
