@@ -61,12 +61,13 @@ final class Node {
         closeRest.run();
     }
 
-    /** Ends an actor system that is still running, for a start that failed on the way. */
-    void leaveAndAwait() throws Exception {
+    /** Ends an actor system that is still running, for a start that failed on the way. Returns whether it has ended in time. */
+    boolean leaveAndAwait() {
         if (!terminated().isDone()) {
             leave();
         }
-        terminated().get(END_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        return terminated().handle((done, failure) -> true)
+                .completeOnTimeout(false, END_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).join();
     }
 
     private CompletableFuture<Done> terminated() {

@@ -100,7 +100,7 @@ final class NodeStart {
         Node node = new Node(system, this::closeStarted);
         life = Optional.of(node);
         JoinCheck.joins(system);
-        started.push(node::leaveAndAwait);
+        started.push(() -> endActors(node));
         surroundings.onActorSystem().accept(system);
 
         Optional<StoreNode> store = replicas.map(Replicas::store);
@@ -164,6 +164,14 @@ final class NodeStart {
                 new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false)));
         started.push(() -> vertx.close().await(VERTX_CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
         return vertx;
+    }
+
+    /** Actors that still run would take a closed replica for a damaged one. To leave it open equals a crash, which is safe. */
+    private void endActors(Node node) {
+        if (!node.leaveAndAwait()) {
+            LOG.warn("the node's actors do not end, so its stores stay open until the process ends");
+            started.clear();
+        }
     }
 
     private void closeStarted() {

@@ -98,10 +98,6 @@ public final class NodeDirectory implements AutoCloseable {
         return root.resolve("chunks");
     }
 
-    public Path host() {
-        return root.resolve("host");
-    }
-
     /** Whether a person has left the file {@code form}. Unlike an argument in a service file, it is lost with the disk. */
     public boolean hasOrderToForm() {
         return Files.exists(root.resolve("form"));
