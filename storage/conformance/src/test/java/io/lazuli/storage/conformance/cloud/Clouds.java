@@ -18,12 +18,6 @@ public final class Clouds {
         return LongForm.isOn() ? LazuliCloud.start(nodes, options(settings)) : TestCloud.start(nodes, settings);
     }
 
-    /** The same with an admin token. */
-    public static Cloud startWithToken(int nodes, String token) {
-        return LongForm.isOn() ? LazuliCloud.startWithToken(nodes, token, "")
-                : TestCloud.start(nodes, "lazuli.admin.token=" + token);
-    }
-
     private static String options(String... settings) {
         return Stream.of(settings).map(setting -> "-D" + setting).collect(Collectors.joining(" "));
     }

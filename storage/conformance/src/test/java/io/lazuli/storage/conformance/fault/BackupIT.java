@@ -10,28 +10,24 @@ import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.BlobServiceClientBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Report;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Request;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
-import io.lazuli.testing.TestCloud;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A backup under constant load, the loss of everything, and a restore into a new cloud. In the long form nodes and
- * commands are processes, and the properties {@code lazuli.backup-test.*} make a measurement of it; {@code kills} needs three
- * nodes, and data for some seconds.
+ * A backup under constant load, the loss of everything, and a restore into a new cloud. The properties
+ * {@code lazuli.backup-test.*} make a measurement of it; {@code kills} needs three nodes, and data for some seconds.
  */
 class BackupIT {
 
@@ -41,7 +37,6 @@ class BackupIT {
     private static final int QUIET_SECONDS = setting("quietSeconds", 1);
     private static final boolean KILLS = Boolean.getBoolean("lazuli.backup-test.kills");
     private static final String OPTIONS = System.getProperty("lazuli.backup-test.nodeOptions", "");
-    private static final boolean PROCESSES = LongForm.isOn() || KILLS;
     private static final long BLOB_BYTES = setting("blobBytes", 3_000_000);
     private static final int BLOBS = setting("blobs", 3);
     private static final Map<String, String> SECRET = Map.of("LAZULI_BACKUP_PASSPHRASE", "Grüße aus dem Keller");
@@ -59,14 +54,14 @@ class BackupIT {
     @Test
     void allThatWasAcknowledgedBeforeABackupIsInTheNewCloud() throws Exception {
         Before before;
-        try (Cloud cloud = start(NODES)) {
+        try (LazuliCloud cloud = LazuliCloud.start(NODES, OPTIONS)) {
             cloud.keepLogs();
             before = fillAndBackUp(cloud);
             printMemory(cloud);
             cloud.nodeIds().forEach(cloud::kill);
             cloud.deleteLogs();
         }
-        try (Cloud cloud = start(NEW_NODES)) {
+        try (LazuliCloud cloud = LazuliCloud.start(NEW_NODES, OPTIONS)) {
             cloud.keepLogs();
             run(cloud, "backup", "verify", backups.toString());
             runWithKills(cloud, "restore");
@@ -85,11 +80,7 @@ class BackupIT {
         }
     }
 
-    private static Cloud start(int nodes) {
-        return PROCESSES ? LazuliCloud.start(nodes, OPTIONS) : TestCloud.start(nodes);
-    }
-
-    private Before fillAndBackUp(Cloud cloud) throws Exception {
+    private Before fillAndBackUp(LazuliCloud cloud) throws Exception {
         cloud.command("account", "create", "shop");
         cloud.command("deploy", "cart");
         cloud.command("ask", "cart/cart/42", ADD);
@@ -144,9 +135,6 @@ class BackupIT {
     }
 
     private static JsonNode run(Cloud cloud, String... arguments) throws IOException, InterruptedException {
-        if (!PROCESSES) {
-            return cloud.command(SECRET, Stream.concat(Stream.of(arguments), Stream.of("--json")).toArray(String[]::new)).json();
-        }
         try (WatchedCommand command = new WatchedCommand(cloud, SECRET, arguments)) {
             return command.result();
         }
@@ -193,11 +181,9 @@ class BackupIT {
                 : "p50 " + millis[millis.length / 2] + " ms, p99 " + millis[(int) (millis.length * 0.99)] + " ms";
     }
 
-    private static void printMemory(Cloud cloud) {
-        if (cloud instanceof LazuliCloud processes) {
-            System.out.println("peak resident memory of the nodes in MiB: "
-                    + cloud.nodeIds().stream().map(node -> WatchedCommand.peakKibibytes(processes.pid(node)) / 1024).toList());
-        }
+    private static void printMemory(LazuliCloud cloud) {
+        System.out.println("peak resident memory of the nodes in MiB: "
+                + cloud.nodeIds().stream().map(node -> WatchedCommand.peakKibibytes(cloud.pid(node)) / 1024).toList());
     }
 
     private static TableServiceClient tables(Cloud cloud) {

@@ -1,6 +1,6 @@
 package io.lazuli.storage.conformance.web;
 
-import io.lazuli.storage.conformance.cloud.Clouds;
+import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.testing.Cloud;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +24,7 @@ class ConsoleIT {
     @BeforeAll
     static void start() {
         chromium = Chromium.launch();
-        cloud = Clouds.startWithToken(Integer.getInteger("lazuli.console.nodes", 3), ConsoleTests.TOKEN);
+        cloud = LazuliCloud.startWithToken(Integer.getInteger("lazuli.console.nodes", 3), ConsoleTests.TOKEN, "");
         ConsoleTests.use(chromium, cloud);
     }
 
