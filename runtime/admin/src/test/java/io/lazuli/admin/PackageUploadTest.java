@@ -84,15 +84,33 @@ class PackageUploadTest extends AdminTest {
     @Test
     void anUploadThatBreaksOffLeavesNothingBehind() throws Exception {
         try (Socket socket = new Socket("127.0.0.1", api.port())) {
-            socket.getOutputStream().write(("PUT /api/v1/deployments/words HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 90000\r\n\r\n"
-                    + "x".repeat(1_000)).getBytes(StandardCharsets.US_ASCII));
+            beginUpload(socket);
             awaitUploads(1);
         }
         awaitUploads(0);
         assertEquals(List.of(), cloud.calls);
+        awaitFreePlace();
+    }
+
+    @Test
+    void aClientThatLeavesBeforeItsFileIsOpenFreesItsPlace() throws Exception {
+        for (int round = 0; round < 20; round++) {
+            try (Socket socket = new Socket("127.0.0.1", api.port())) {
+                beginUpload(socket);
+            }
+            awaitFreePlace();
+        }
+    }
+
+    private static void beginUpload(Socket socket) throws IOException {
+        socket.getOutputStream().write(("PUT /api/v1/deployments/words HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 90000\r\n\r\n"
+                + "x".repeat(1_000)).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** A file is gone a moment before its place among the uploads is free. */
+    private void awaitFreePlace() throws Exception {
         int status = 503;
         while (status == 503) {
-            // The file is gone a moment before its place among the uploads is free.
             status = send("PUT", "/deployments/words", BodyPublishers.ofByteArray(new byte[100])).statusCode();
         }
         assertEquals(201, status);

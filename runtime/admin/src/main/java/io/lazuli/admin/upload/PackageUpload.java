@@ -34,11 +34,15 @@ final class PackageUpload {
     /** Completes with the new file's path, which the caller removes; after a failure there is none. */
     static Future<String> receive(Vertx vertx, HttpServerRequest request, String directory, long maxBytes, long timeoutMillis) {
         request.pause();
+        PackageUpload upload = new PackageUpload(vertx, request, maxBytes);
+        // The client may leave while the file is being opened.
+        request.exceptionHandler(failure ->
+                upload.fail(new ApiException(400, "UploadBrokeOff", "the upload was interrupted: " + failure.getMessage())));
         return vertx.fileSystem().createTempFile(directory, "lazuli-upload-", ".jar", (String) null)
                 .onFailure(failure -> request.resume())
                 .compose(path -> vertx.fileSystem()
                         .open(path, new OpenOptions().setWrite(true).setTruncateExisting(true))
-                        .compose(file -> new PackageUpload(vertx, request, maxBytes).into(file, timeoutMillis))
+                        .compose(file -> upload.into(file, timeoutMillis))
                         .map(path)
                         .recover(failure -> vertx.fileSystem().delete(path).transform(deleted -> Future.failedFuture(failure))));
     }
@@ -48,7 +52,6 @@ final class PackageUpload {
         timer = vertx.setTimer(timeoutMillis, fired -> fail(new ApiException(
                 408, "RequestTimeout", "the upload took more than " + timeoutMillis / 1000 + " s; try again")));
         file.exceptionHandler(this::fail);
-        request.exceptionHandler(failure -> fail(new ApiException(400, "UploadBrokeOff", "the upload was interrupted: " + failure.getMessage())));
         request.handler(this::received);
         request.endHandler(end -> {
             if (!failed) {
