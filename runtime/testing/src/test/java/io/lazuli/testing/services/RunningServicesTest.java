@@ -51,7 +51,8 @@ class RunningServicesTest {
 
     @BeforeAll
     static void start() {
-        cloud = TestCloud.startWith(() -> List.of(TOY), 1, "lazuli.store.max-groups = 1");
+        // A new cloud deletes no account's data for the time of one lease.
+        cloud = TestCloud.startWith(() -> List.of(TOY), 1, "lazuli.store.max-groups = 1", "lazuli.fabric.accounts.lease = 15s");
     }
 
     @Test
