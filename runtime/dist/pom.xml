@@ -63,6 +63,12 @@
       <id>long</id>
       <activation><property><name>lazuli.fault.long</name></property></activation>
       <properties><lazuli.packages.skip>false</lazuli.packages.skip></properties>
+      <dependencies>
+        <!-- Makes these tests wait for those of whole clouds, some of which measure. -->
+        <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-conformance</artifactId><version>${project.version}</version>
+          <type>pom</type><scope>provided</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      </dependencies>
     </profile>
   </profiles>
 </project>
