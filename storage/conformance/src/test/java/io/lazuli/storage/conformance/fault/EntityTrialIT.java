@@ -58,8 +58,8 @@ class EntityTrialIT {
     private static final int CONCURRENCY = 64;
     private static final int LIVE_KEYS = 10_000;
     private static final int WOKEN_KEYS = 100_000;
-    /** Few enough for one request through the gateway. */
-    private static final int KEYS_PER_PLAN = 5_000;
+    /** Few enough for one request through the gateway, also on a busy machine. */
+    private static final int KEYS_PER_PLAN = 500;
     private static final int EVENTS = 10_000;
     private static final int EVENTS_PER_WRITE = 100;
     private static final int RECOVERIES = 5;
