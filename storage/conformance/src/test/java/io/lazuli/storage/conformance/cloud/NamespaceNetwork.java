@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Each node in a network namespace of its own, joined with the others and the clients by a bridge. A node that is cut off is
@@ -121,12 +122,15 @@ public final class NamespaceNetwork implements NodeNetwork {
     /** The processes in the namespaces must have ended. */
     @Override
     public void close() {
-        namespaces.forEach(namespace -> SystemCommands.tryTo("ip", "netns", "delete", namespace));
-        namespaces.clear();
-        for (String name : List.of(bridge, nowhere)) {
+        // A deleted namespace keeps its links while its sockets linger, and the next test would find this network in use.
+        List<String> links = new ArrayList<>(List.of(bridge, nowhere));
+        IntStream.rangeClosed(1, nodes).mapToObj(this::plug).forEach(links::add);
+        for (String name : links) {
             if (Files.exists(Path.of("/proc/sys/net/ipv4/conf", name))) {
                 SystemCommands.tryTo("ip", "link", "delete", name);
             }
         }
+        namespaces.forEach(namespace -> SystemCommands.tryTo("ip", "netns", "delete", namespace));
+        namespaces.clear();
     }
 }
