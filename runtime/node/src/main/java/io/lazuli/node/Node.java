@@ -1,6 +1,7 @@
 package io.lazuli.node;
 
 import io.lazuli.cluster.directory.NodeFormats;
+import io.lazuli.service.Steps;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -66,7 +67,7 @@ final class Node {
         if (!terminated().isDone()) {
             leave();
         }
-        return terminated().handle((done, failure) -> true)
+        return Steps.logged(terminated()).thenApply(done -> true).toCompletableFuture()
                 .completeOnTimeout(false, END_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).join();
     }
 
