@@ -14,6 +14,11 @@
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-node</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-cart</artifactId></dependency>
+    <!-- The peer of the entities: plain Pekko on PostgreSQL. -->
+    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence-jdbc_${scala.binary.version}</artifactId><version>1.1.1</version></dependency>
+    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-serialization-jackson_${scala.binary.version}</artifactId></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId></dependency>
   </dependencies>

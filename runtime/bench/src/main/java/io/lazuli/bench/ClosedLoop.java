@@ -21,6 +21,16 @@ final class ClosedLoop {
 
         /** @param path of the client's endpoint, which is the account */
         byte[] next(HttpConnection connection, String path);
+
+        /** Those of one client, if a request depends on the one before. */
+        default Requests ofOneClient() {
+            return this;
+        }
+
+        /** Whether the next request has to be sent although the time is over. */
+        default boolean isHalfDone() {
+            return false;
+        }
     }
 
     /** @param clientCores how many cores this process took. Near the number of all cores, it is the client that is measured */
@@ -40,7 +50,8 @@ final class ClosedLoop {
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < clients; i++) {
             URI endpoint = endpoints.get(i % endpoints.size());
-            threads.add(Thread.ofPlatform().start(() -> loop.drive(requests, endpoint, startNanos + time.toNanos())));
+            Requests own = requests.ofOneClient();
+            threads.add(Thread.ofPlatform().start(() -> loop.drive(own, endpoint, startNanos + time.toNanos())));
         }
         for (Thread thread : threads) {
             thread.join();
@@ -54,7 +65,7 @@ final class ClosedLoop {
 
     private void drive(Requests requests, URI endpoint, long deadlineNanos) {
         try (HttpConnection connection = new HttpConnection(endpoint)) {
-            while (System.nanoTime() - deadlineNanos < 0) {
+            while (System.nanoTime() - deadlineNanos < 0 || requests.isHalfDone()) {
                 send(connection, requests.next(connection, endpoint.getPath()));
             }
         } catch (IOException e) {

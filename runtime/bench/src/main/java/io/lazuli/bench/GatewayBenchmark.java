@@ -5,12 +5,8 @@ import io.lazuli.gateway.GatewaySettings;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,9 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,8 +30,6 @@ import picocli.CommandLine.Option;
 @Command(name = "gateway-benchmark", mixinStandardHelpOptions = true, sortOptions = false, showDefaultValues = true)
 public final class GatewayBenchmark implements Callable<Integer> {
 
-    private static final long START_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
-    private static final long START_POLL_MILLIS = 100;
     private static final Pattern WRK_RESULT = Pattern.compile("(?s)(\\d+) requests in.*Requests/sec:\\s*([\\d.]+)");
     private static final String NGINX = """
             daemon off; worker_processes %d; pid %s.pid; error_log stderr;
@@ -101,7 +93,7 @@ public final class GatewayBenchmark implements Callable<Integer> {
     @Option(names = "--threads", description = "Event loops of the gateway, and workers of nginx.")
     private int threads = GatewaySettings.of(ConfigFactory.load()).eventLoops();
 
-    private final List<Process> processes = new CopyOnWriteArrayList<>();
+    private Servers servers;
     private Path directory;
 
     public static void main(String[] args) {
@@ -111,21 +103,23 @@ public final class GatewayBenchmark implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         directory = Files.createTempDirectory("gateway-benchmark");
+        servers = new Servers(directory);
         Runtime.getRuntime().addShutdownHook(new Thread(this::cleanUp));
         // The workers of an nginx that root starts run as another user.
         directory.toFile().setExecutable(true, false);
         for (int size : sizes) {
             Files.write(directory.resolve("" + size), new byte[size]).toFile().setReadable(true, false);
         }
-        int originPort = freePort();
+        int originPort = Servers.freePort();
         start("origin", originPort, nginx("origin", 1, ORIGIN.formatted(originPort)));
-        int nginxPort = freePort();
+        int nginxPort = Servers.freePort();
         Server nginx = start("nginx", nginxPort, nginx("proxy", threads, PROXY.formatted(originPort, nginxPort)));
-        int gatewayPort = freePort();
+        int gatewayPort = Servers.freePort();
         Server gateway = start("gateway", gatewayPort, GatewayProcess.command(gatewayPort, originPort, threads, directory));
         for (int size : sizes) {
             compare(nginx, gateway, size);
         }
+        servers.close();
         return 0;
     }
 
@@ -165,13 +159,10 @@ public final class GatewayBenchmark implements Callable<Integer> {
 
     private Throughput wrk(Server server, int size, int forSeconds) throws IOException, InterruptedException {
         long cpuBefore = server.cpuNanos();
-        Process wrk = new ProcessBuilder(
-                "wrk", "-t1", "-c" + connections, "-d" + forSeconds, "--timeout=30", "" + server.url(size))
-                .redirectErrorStream(true).start();
-        processes.add(wrk);
-        String output = new String(wrk.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = servers.run(
+                "wrk", List.of("wrk", "-t1", "-c" + connections, "-d" + forSeconds, "--timeout=30", "" + server.url(size)));
         Matcher result = WRK_RESULT.matcher(output);
-        if (wrk.waitFor() != 0 || !result.find() || output.contains("Non-2xx") || output.contains("Socket errors")) {
+        if (!result.find() || output.contains("Non-2xx") || output.contains("Socket errors")) {
             throw new IOException("requests through " + server.name() + " failed:\n" + output);
         }
         double cpuMicros = (server.cpuNanos() - cpuBefore) / 1e3;
@@ -190,29 +181,11 @@ public final class GatewayBenchmark implements Callable<Integer> {
     }
 
     private Server start(String name, int port, List<String> command) throws IOException, InterruptedException {
-        Path log = directory.resolve(name + ".out");
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        processes.add(process);
-        for (long since = System.nanoTime(); process.isAlive() && System.nanoTime() - since < START_TIMEOUT_NANOS; ) {
-            try {
-                new Socket(GatewayProcess.LOOPBACK, port).close();
-                return new Server(name, process, port);
-            } catch (ConnectException notYet) {
-                Thread.sleep(START_POLL_MILLIS);
-            }
-        }
-        throw new IOException(name + " did not start:\n" + Files.readString(log));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(GatewayProcess.LOOPBACK))) {
-            return socket.getLocalPort();
-        }
+        return new Server(name, servers.start(name, port, command), port);
     }
 
     private void cleanUp() {
-        processes.forEach(Process::destroy);
-        processes.forEach(process -> process.onExit().join());
+        servers.close();
         try {
             DurableFiles.deleteTree(directory);
         } catch (IOException e) {

@@ -27,12 +27,19 @@ final class GatewayProcess {
 
     private GatewayProcess() {}
 
-    static List<String> command(int port, int originPort, int eventLoops, Path logDirectory) {
+    /** Starts a JVM like that of a node, with this class path. More options and the main class are to be added. */
+    static List<String> java() {
         List<String> command = new ArrayList<>(NODE_OPTIONS);
         command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        return command;
+    }
+
+    static List<String> command(int port, int originPort, int eventLoops, Path logDirectory) {
+        List<String> command = java();
         command.addAll(List.of(
                 "-Dlazuli.gateway.event-loops=" + eventLoops, "-Dlazuli.log.dir=" + logDirectory,
-                "-cp", System.getProperty("java.class.path"), GatewayProcess.class.getName(), "" + port, "" + originPort));
+                GatewayProcess.class.getName(), "" + port, "" + originPort));
         return command;
     }
 

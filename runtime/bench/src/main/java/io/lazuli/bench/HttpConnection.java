@@ -20,6 +20,7 @@ final class HttpConnection implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final int READ_TIMEOUT_MILLIS = 60_000;
     private static final int MAX_LINE_BYTES = 16 * 1024;
+    private static final String MESSAGE_COUNT = "x-ms-approximate-messages-count:";
 
     private final InetSocketAddress address;
     private final String head;
@@ -29,10 +30,13 @@ final class HttpConnection implements AutoCloseable {
     private InputStream in;
     private int status;
     private long bodyBytes;
+    private long messageCount;
 
     /** @param endpoint with the account as its path */
     HttpConnection(URI endpoint) {
-        address = new InetSocketAddress(endpoint.getHost(), endpoint.getPort());
+        // Not every resolver knows the names below localhost.
+        String host = endpoint.getHost().endsWith(".localhost") ? GatewayProcess.LOOPBACK : endpoint.getHost();
+        address = new InetSocketAddress(host, endpoint.getPort());
         head = "HTTP/1.1\r\nHost: " + endpoint.getAuthority() + "\r\nx-ms-version: 2021-12-02\r\nAccept: application/json;odata=nometadata\r\n";
     }
 
@@ -46,7 +50,7 @@ final class HttpConnection implements AutoCloseable {
         return all;
     }
 
-    /** Sends the request, reads the answer and returns its status; the body is skipped. */
+    /** Sends the request, reads the answer and returns its status. */
     int exchange(byte[] request) throws IOException {
         boolean done = false;
         try {
@@ -69,6 +73,16 @@ final class HttpConnection implements AutoCloseable {
         return bodyBytes;
     }
 
+    /** Of the last answer, which must have had at most 64 KiB. */
+    String body() {
+        return new String(sink, 0, (int) bodyBytes, StandardCharsets.UTF_8);
+    }
+
+    /** From the last answer that has told the length of a queue. */
+    long messageCount() {
+        return messageCount;
+    }
+
     private void connect() throws IOException {
         socket = new Socket();
         socket.setTcpNoDelay(true);
@@ -89,6 +103,8 @@ final class HttpConnection implements AutoCloseable {
                 length = Long.parseLong(header.substring(15).trim());
             } else if (lower.startsWith("transfer-encoding:") && lower.endsWith("chunked")) {
                 chunked = true;
+            } else if (lower.startsWith(MESSAGE_COUNT)) {
+                messageCount = Long.parseLong(header.substring(MESSAGE_COUNT.length()).trim());
             } else if (lower.equals("connection: close")) {
                 last = true;
             }
@@ -110,7 +126,8 @@ final class HttpConnection implements AutoCloseable {
 
     private void skip(long bytes) throws IOException {
         for (long left = bytes; left > 0; ) {
-            int read = in.read(sink, 0, (int) Math.min(left, sink.length));
+            int at = (int) ((bodyBytes + bytes - left) % sink.length);
+            int read = in.read(sink, at, (int) Math.min(left, sink.length - at));
             if (read < 0) {
                 throw new EOFException("the answer was cut off");
             }

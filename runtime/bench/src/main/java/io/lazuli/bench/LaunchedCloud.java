@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 final class LaunchedCloud {
 
     private static final int FIRST_PORT = 10_000;
+    private static final int FIRST_GATEWAY_PORT = 10_088;
     private static final int PORTS_PER_NODE = 100;
     private static final long COMMAND_TIMEOUT_MINUTES = 5;
 
@@ -48,6 +49,13 @@ final class LaunchedCloud {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
+    /** Stops the cloud, and returns how long {@code lazuli down} took. */
+    synchronized Duration down() throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        lazuli("down");
+        return Duration.ofNanos(System.nanoTime() - startNanos);
+    }
+
     /** Stops the cloud and deletes its data, if it has any. */
     synchronized void remove() throws IOException, InterruptedException {
         if (Files.exists(data.resolve("node-1"))) {
@@ -68,6 +76,20 @@ final class LaunchedCloud {
                 .mapToObj(port -> URI.create("http://127.0.0.1:" + port + "/" + ConfiguredAccounts.DEVELOPMENT_ACCOUNT)).toList();
     }
 
+    /** One for each node. */
+    List<URI> gateways(String site, String path) {
+        return IntStream.range(0, nodes).map(node -> FIRST_GATEWAY_PORT + portOffset + node * PORTS_PER_NODE)
+                .mapToObj(port -> URI.create("http://" + site + ".localhost:" + port + path)).toList();
+    }
+
+    int nodes() {
+        return nodes;
+    }
+
+    Path sample(String name) {
+        return distribution.resolve("samples/" + name + ".jar");
+    }
+
     /** The CPU time that all nodes have used since they started. */
     long cpuNanos() throws IOException {
         long sum = 0;
@@ -78,7 +100,8 @@ final class LaunchedCloud {
         return sum;
     }
 
-    private void lazuli(String... arguments) throws IOException, InterruptedException {
+    /** Runs a command of the distribution on this cloud. */
+    void lazuli(String... arguments) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of(distribution.resolve("bin/lazuli").toString()));
         line.addAll(List.of(arguments));
         line.add("--data=" + data);

@@ -25,8 +25,8 @@ enum Workload implements ClosedLoop.Requests {
     /** Of entities and of blobs: so many are there to be read. */
     private static final int STORED = 500;
     private static final int PARTITION_KEYS = 16;
-    private static final String SAS = "?" + AccountSas
-            .until(Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS).toString(), "bqt", "sco", "rwlac")
+    static final String SAS = "?" + AccountSas
+            .until(Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS).toString(), "bqt", "sco", "rwdlacp")
             .token(ConfiguredAccounts.DEVELOPMENT_ACCOUNT, SigningKey.ofBase64(ConfiguredAccounts.DEVELOPMENT_KEY));
     private static final String JSON = "Content-Type: application/json\r\nPrefer: return-no-content\r\n";
     private static final String MESSAGE = "<QueueMessage><MessageText>" + "m".repeat(1 << 10) + "</MessageText></QueueMessage>";

@@ -1,0 +1,249 @@
+package io.lazuli.bench;
+
+import io.lazuli.bench.role.Asker;
+import io.lazuli.kernel.files.DurableFiles;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures entities and the rest of the hot path beside storage and other products, and prints a table. Run by hand. */
+@Command(name = "speed", mixinStandardHelpOptions = true, sortOptions = false, showDefaultValues = true)
+public final class SpeedBenchmark implements Callable<Integer> {
+
+    private static final String TABLE_READS = "table reads";
+    private static final String QUEUE_PUTS = "queue puts";
+    private static final String ASKER = "roles.cart.instances = %d%nroles.asker { kind = web, class = %s }%n";
+    private static final String BLOB = "b".repeat(1 << 20);
+    private static final int BLOB_NAMES = 1_000;
+    /** Blobs fill the disk quickly, and little Java code moves them. */
+    private static final Duration BLOB_WARM_UP = Duration.ofSeconds(9);
+    private static final double SECOND_MILLIS = 1e3;
+
+    enum Part { START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY }
+
+    @Option(names = "--distribution", required = true, description = "The distribution to measure.")
+    private Path distribution;
+
+    @Option(names = "--beside", description = "Another distribution, with which up and down are compared.")
+    private Optional<Path> beside;
+
+    @Option(names = "--postgres", description = "The directory of PostgreSQL's programs, for the peer of the entities.")
+    private Optional<Path> postgres;
+
+    @Option(names = "--azurite", description = "The program azurite-blob, with which blobs are compared.")
+    private Optional<Path> azurite;
+
+    @Option(names = "--parts", split = ",", description = "What to measure. GATEWAY needs nginx and wrk.")
+    private Set<Part> parts = EnumSet.allOf(Part.class);
+
+    @Option(names = "--nodes", split = ",", defaultValue = "1,3", description = "The sizes of the clouds.")
+    private List<Integer> sizes;
+
+    @Option(names = "--connections", defaultValue = "64", description = "Each has one request under way.")
+    private int connections;
+
+    @Option(names = "--rounds", defaultValue = "3", description = "How often each figure is measured. The median counts.")
+    private int roundCount;
+
+    @Option(names = "--seconds", defaultValue = "3", description = "Of one measurement.")
+    private int seconds;
+
+    @Option(names = "--warm-up-seconds", defaultValue = "60", description = "For each node of a cloud with entities.")
+    private int warmUpSeconds;
+
+    @Option(names = "--port-offset", defaultValue = "5000", description = "Of the clouds.")
+    private int portOffset;
+
+    @Option(names = "--data", defaultValue = "${sys:java.io.tmpdir}",
+            description = "A directory on the disk to measure. The run needs about 20 GB there, and deletes them.")
+    private Path data;
+
+    private final SpeedTable table = new SpeedTable();
+    private final List<LaunchedCloud> clouds = new CopyOnWriteArrayList<>();
+    private final Map<Integer, ClosedLoop.Result> putsByNodes = new HashMap<>();
+    private Rounds rounds;
+    private Path directory;
+    private Servers servers;
+
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new SpeedBenchmark()).setCaseInsensitiveEnumValuesAllowed(true).execute(args));
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException, ExecutionException {
+        if (Stream.concat(sizes.stream(), Stream.of(connections, roundCount, seconds, warmUpSeconds)).anyMatch(one -> one < 1)) {
+            System.err.println("nodes, connections, rounds and seconds must be at least 1");
+            return CommandLine.ExitCode.USAGE;
+        }
+        rounds = new Rounds(Duration.ofSeconds(warmUpSeconds), roundCount, Duration.ofSeconds(seconds));
+        directory = Files.createTempDirectory(data.toAbsolutePath(), "speed");
+        servers = new Servers(directory);
+        // Nodes outlive the process that started them, also after Ctrl-C.
+        Runtime.getRuntime().addShutdownHook(new Thread(this::cleanUp));
+        for (int nodes : sizes) {
+            if (parts.contains(Part.START)) {
+                measureStarts(nodes);
+            }
+            Map<String, ClosedLoop.Result> peer = parts.contains(Part.PEER) && postgres.isPresent() ? peer(nodes) : Map.of();
+            if (Stream.of(Part.ENTITIES, Part.QUEUE_ROLE, Part.BLOBS, Part.SWAP).anyMatch(parts::contains)) {
+                measureCloud(cloud(distribution, nodes), peer);
+            }
+        }
+        System.out.println(table + "\n");
+        return parts.contains(Part.GATEWAY) ? new CommandLine(new GatewayBenchmark()).execute("--warm-up", "25") : 0;
+    }
+
+    private LaunchedCloud cloud(Path of, int nodes) {
+        clouds.add(new LaunchedCloud(of.toAbsolutePath(), directory.resolve("cloud-" + clouds.size()), nodes, portOffset));
+        return clouds.getLast();
+    }
+
+    /** The first start of an installation does not count: it records the archives for fast starts. */
+    private void measureStarts(int nodes) throws IOException, InterruptedException {
+        List<Path> sides = Stream.concat(Stream.of(distribution), beside.stream()).toList();
+        Map<String, List<Duration>> times = new HashMap<>();
+        for (int round = nodes == sizes.getFirst() ? 0 : 1; round <= roundCount; round++) {
+            for (Path side : round % 2 == 0 ? sides : sides.reversed()) {
+                LaunchedCloud cloud = cloud(side, nodes);
+                Duration up = cloud.up();
+                Duration down = cloud.down();
+                System.err.println(side + ": up took " + up.toMillis() + " ms, down " + down.toMillis() + " ms");
+                if (round > 0) {
+                    times.computeIfAbsent("up" + side, first -> new ArrayList<>()).add(up);
+                    times.computeIfAbsent("down" + side, first -> new ArrayList<>()).add(down);
+                }
+                cloud.remove();
+            }
+        }
+        for (String command : List.of("up", "down")) {
+            double own = medianSeconds(times.get(command + distribution));
+            table.seconds("`lazuli " + command + "`", nodes, own, beside.map(
+                    other -> SpeedTable.ratio(own, medianSeconds(times.get(command + other)), "the other version")).orElse(""));
+        }
+    }
+
+    private static double medianSeconds(List<Duration> times) {
+        return times.stream().sorted().toList().get(times.size() / 2).toMillis() / SECOND_MILLIS;
+    }
+
+    private Map<String, ClosedLoop.Result> peer(int nodes) throws IOException, InterruptedException {
+        List<URI> carts = new PekkoPeer(postgres.orElseThrow().toAbsolutePath(), directory, servers).start(nodes);
+        Map<String, Rounds.Load> loads = new LinkedHashMap<>();
+        for (CartLoad load : CartLoad.values()) {
+            loads.put(load.title, closedLoop(load, carts));
+        }
+        Map<String, ClosedLoop.Result> results = rounds.withWarmUp(rounds.warmUp().multipliedBy(nodes)).medians(loads);
+        results.forEach((title, result) -> table.rate("Pekko on PostgreSQL: " + title, nodes, result));
+        servers.close();
+        return results;
+    }
+
+    private void measureCloud(LaunchedCloud cloud, Map<String, ClosedLoop.Result> peer)
+            throws IOException, InterruptedException, ExecutionException {
+        cloud.up();
+        for (Workload workload : Workload.values()) {
+            workload.prepare(cloud.endpoints(workload.service).getFirst());
+        }
+        if (parts.contains(Part.ENTITIES)) {
+            measureEntities(cloud, peer);
+        }
+        Duration shortWarmUp = rounds.warmUp().dividedBy(3);
+        if (parts.contains(Part.QUEUE_ROLE) && cloud.nodes() == sizes.getFirst()) {
+            new QueueRoleLoad(cloud, connections).measure(rounds.withWarmUp(shortWarmUp), directory, table);
+        }
+        if (parts.contains(Part.SWAP) && cloud.nodes() == sizes.getLast()) {
+            table.seconds("longest wait in a `swap` at 400/s", cloud.nodes(), SwapLoad.longestWaitSeconds(cloud, shortWarmUp));
+        }
+        if (parts.contains(Part.BLOBS)) {
+            measureBlobs(cloud);
+        }
+        cloud.remove();
+    }
+
+    private void measureEntities(LaunchedCloud cloud, Map<String, ClosedLoop.Result> peer)
+            throws IOException, InterruptedException {
+        int nodes = cloud.nodes();
+        Path jar = RolePackages.extended(
+                cloud.sample("cart"), Asker.class, ASKER.formatted(nodes, Asker.class.getName()), directory.resolve("cart.jar"));
+        cloud.lazuli("deploy", jar.toString(), "--name", "shop");
+        Map<String, Rounds.Load> loads = new LinkedHashMap<>();
+        loads.put(TABLE_READS, closedLoop(Workload.TABLE_READ, cloud.endpoints(Workload.Service.TABLE)));
+        loads.put(QUEUE_PUTS, closedLoop(Workload.QUEUE_PUT, cloud.endpoints(Workload.Service.QUEUE)));
+        URI asker = cloud.gateways("asker-shop", "").getFirst();
+        for (CartLoad load : CartLoad.values()) {
+            loads.put(load.title, closedLoop(load, cloud.gateways("shop", "/cart")));
+            loads.put(load.title + ", from a role", time -> load.fromRole(asker, connections, time));
+        }
+        Map<String, ClosedLoop.Result> results = rounds.withWarmUp(rounds.warmUp().multipliedBy(nodes)).medians(loads);
+        ClosedLoop.Result puts = results.get(QUEUE_PUTS);
+        putsByNodes.put(nodes, puts);
+        table.rate(TABLE_READS, nodes, results.get(TABLE_READS));
+        table.rate(QUEUE_PUTS, nodes, puts,
+                nodes > 1 && putsByNodes.containsKey(1) ? SpeedTable.ratio(puts, putsByNodes.get(1), "one node") : "");
+        for (CartLoad load : CartLoad.values()) {
+            String base = load == CartLoad.READS ? TABLE_READS : QUEUE_PUTS;
+            for (String title : List.of(load.title, load.title + ", from a role")) {
+                ClosedLoop.Result result = results.get(title);
+                table.rate("entity " + title, nodes, result, Stream.concat(
+                        Stream.of(SpeedTable.ratio(result, results.get(base), base)),
+                        Stream.ofNullable(peer.get(title)).map(other -> SpeedTable.ratio(result, other, "the peer")))
+                        .toArray(String[]::new));
+            }
+        }
+        cloud.lazuli("stop", "shop");
+    }
+
+    private void measureBlobs(LaunchedCloud cloud) throws IOException, InterruptedException {
+        ClosedLoop.Requests puts = (connection, path) -> connection.request(
+                "PUT", path + "/bench/" + ThreadLocalRandom.current().nextInt(BLOB_NAMES) + Workload.SAS,
+                "x-ms-blob-type: BlockBlob\r\n", BLOB);
+        Map<String, Rounds.Load> loads = new LinkedHashMap<>();
+        loads.put("blobs", closedLoop(puts, cloud.endpoints(Workload.Service.BLOB)));
+        if (azurite.isPresent()) {
+            int port = Servers.freePort();
+            servers.start("azurite", port, List.of(azurite.get().toAbsolutePath().toString(), "--disableTelemetry", "--silent",
+                    "--blobHost", GatewayProcess.LOOPBACK, "--blobPort", "" + port, "--location", "azurite-" + cloud.nodes()));
+            URI endpoint = URI.create("http://" + GatewayProcess.LOOPBACK + ":" + port + "/devstoreaccount1");
+            Workload.BLOB_WRITE.prepare(endpoint);
+            loads.put("Azurite", closedLoop(puts, List.of(endpoint)));
+        }
+        Map<String, ClosedLoop.Result> results = rounds.withWarmUp(BLOB_WARM_UP.multipliedBy(loads.size())).medians(loads);
+        table.rate("blob puts of 1 MiB", cloud.nodes(), results.get("blobs"),
+                azurite.isPresent() ? SpeedTable.ratio(results.get("blobs"), results.get("Azurite"), "Azurite") : "");
+        servers.close();
+    }
+
+    private Rounds.Load closedLoop(ClosedLoop.Requests requests, List<URI> endpoints) {
+        return time -> ClosedLoop.run(requests, endpoints, connections, time);
+    }
+
+    private void cleanUp() {
+        try {
+            servers.close();
+            for (LaunchedCloud cloud : clouds) {
+                cloud.end();
+            }
+            DurableFiles.deleteTree(directory);
+        } catch (IOException | InterruptedException e) {
+            System.err.println("nodes may still run in " + directory + ": " + e);
+        }
+    }
+}
