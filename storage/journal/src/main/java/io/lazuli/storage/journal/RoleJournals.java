@@ -69,6 +69,13 @@ public final class RoleJournals {
         return claim(locator, () -> settle(locator, fresh(deployment, shard)));
     }
 
+    /** For reading a shard beside its holder. Empty if it was never claimed. Stores nothing. */
+    public CompletionStage<Optional<UnclaimedRows>> findShard(String deployment, String shard) {
+        return store.get(JournalLocation.ofShard(deployment, shard), JournalLocation.KEY, ReadPoint.latest()).thenApplyAsync(
+                row -> row.map(value -> new UnclaimedRows(store, JournalLocation.decode(value).partition(), needs.executor())),
+                needs.executor());
+    }
+
     /** The journal in these rows. */
     public CompletionStage<RoleJournal> open(ClaimedRows rows) {
         return RoleJournal.open(rows, settings);
