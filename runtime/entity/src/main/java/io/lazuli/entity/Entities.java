@@ -52,7 +52,7 @@ public final class Entities implements NodeServices {
         this.calls = new EntityCalls(system.systemActorOf(
                 Behaviors.supervise(ShardRouter.create(region::tell, shard -> isReachable(cluster, shard), clock))
                         .onFailure(SupervisorStrategy.resume()), "entity-router", Props.empty()), clock);
-        this.operations = new ManagedEntities(system, updates, calls, region);
+        this.operations = new ManagedEntities(system, updates, calls, region, new StoredKeys(state.journals()));
     }
 
     /** For the management API. */

@@ -1,5 +1,6 @@
 package io.lazuli.entity;
 
+import io.lazuli.fabric.state.StoredKey;
 import io.lazuli.host.CallableRole;
 import io.lazuli.support.link.Reply;
 import java.util.Comparator;
@@ -36,4 +37,7 @@ public interface EntityOperations {
 
     /** Wakes no key. @param key empty for all */
     CompletionStage<Listing> list(CallableRole role, String key);
+
+    /** The reminders and the last events of a key, which is not woken. */
+    CompletionStage<StoredKey> stored(CallableRole role, String key, long beforeSequenceNr, int maxEvents);
 }

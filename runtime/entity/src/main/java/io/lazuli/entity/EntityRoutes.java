@@ -7,13 +7,17 @@ import io.lazuli.api.Routes;
 import io.lazuli.api.entity.EntityApi;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.RoleKind;
+import io.lazuli.kernel.Failures;
+import io.lazuli.storage.store.StoreUnavailableException;
+import io.lazuli.support.entity.EntityLimits;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** Commands to entities and actors, and the list of live keys. */
+/** Commands to entities and actors, the list of live keys, and what a key has stored. */
 public record EntityRoutes(EntityOperations entities) {
 
     private static final long STATE_TIMEOUT_MILLIS = 5_000;
@@ -22,6 +26,7 @@ public record EntityRoutes(EntityOperations entities) {
     public void addTo(Routes routes) {
         routes.serve(EntityApi.LIST, this::list);
         routes.serve(EntityApi.ASK, this::ask);
+        routes.serve(EntityApi.STORED, this::stored);
     }
 
     /** Ends before the request does, whose time-out is a 503 that clients repeat. */
@@ -43,11 +48,33 @@ public record EntityRoutes(EntityOperations entities) {
     }
 
     private CompletionStage<EntityApi.Keys> list(EntityApi.ListKeys request) {
-        return entities.role(request.name(), request.role()).thenCompose(role -> {
+        return entityRole(request.name(), request.role()).thenCompose(role -> entities.list(role, request.key()).thenCompose(
+                listing -> request.state() ? withState(listing, role, request.key())
+                        : CompletableFuture.completedFuture(keys(listing, null, null))));
+    }
+
+    private CompletionStage<EntityApi.Stored> stored(EntityApi.ReadStored request) {
+        try {
+            EntityLimits.key(request.key());
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid(e.getMessage());
+        }
+        long beforeSequenceNr = Objects.requireNonNullElse(request.before(), Long.MAX_VALUE);
+        return entityRole(request.name(), request.role())
+                .thenCompose(role -> entities.stored(role, request.key(), beforeSequenceNr, request.events()))
+                .thenApply(StoredKeyReply::of).exceptionally(failure -> {
+                    throw Failures.cause(failure) instanceof StoreUnavailableException away
+                            ? ApiException.busy("the store cannot be read now: " + away.getMessage())
+                            : Failures.unchecked(failure);
+                });
+    }
+
+    private CompletionStage<CallableRole> entityRole(String deployment, String name) {
+        return entities.role(deployment, name).thenApply(role -> {
             if (role.kind() != RoleKind.ENTITY) {
                 throw ApiException.invalid("'" + role.role() + "' is an actor role; 'lazuli ps' shows its instances");
             }
-            return entities.list(role, request.key()).thenCompose(listing -> withState(listing, role, request.key()));
+            return role;
         });
     }
 

@@ -4,6 +4,7 @@ import io.lazuli.entity.EntityOperations.LiveKey;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.fabric.state.StoredKey;
 import io.lazuli.host.CallableRole;
 import io.lazuli.kernel.Asking;
 import io.lazuli.support.link.EntityRequest;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Entities for the management API. It asks the deployment for its roles, since a node without instances is told none. */
-record ManagedEntities(ActorSystem<?> system, UpdateService updates, EntityCalls calls, ShardRegion region)
+record ManagedEntities(ActorSystem<?> system, UpdateService updates, EntityCalls calls, ShardRegion region, StoredKeys storedKeys)
         implements EntityOperations {
 
     private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(3);
@@ -46,6 +47,11 @@ record ManagedEntities(ActorSystem<?> system, UpdateService updates, EntityCalls
                     all.stream().flatMap(part -> part.keys().stream()).sorted(LiveKey.MOST_NOTABLE_FIRST).limit(MAX_LISTED)
                             .toList());
         });
+    }
+
+    @Override
+    public CompletionStage<StoredKey> stored(CallableRole role, String key, long beforeSequenceNr, int maxEvents) {
+        return storedKeys.read(role.deployment(), role.role(), key, beforeSequenceNr, maxEvents);
     }
 
     private CompletableFuture<Listing> describe(ShardId id, String key) {

@@ -21,11 +21,18 @@ public final class EntityApi {
     public static final Endpoint<Ask, Answered> ASK = Endpoint.post(
             "/deployments/{name}/entities/{role}", Permission.OPERATE, Ask.class, Answered.class,
             "Sends a command to an entity or an actor, once").revealing(Reveals.DATA);
+    public static final Endpoint<ReadStored, Stored> STORED = Endpoint.get(
+            "/deployments/{name}/entities/{role}/stored", Permission.READ, ReadStored.class, Stored.class,
+            "Shows the reminders and the last events of a key, without waking it").revealing(Reveals.DATA);
+
+    /** Of one answer. */
+    public static final int MAX_EVENTS = 100;
 
     private EntityApi() {}
 
     public record ListKeys(
             @InQuery(value = "Empty for all", fallback = "") String key,
+            @InQuery(value = "Whether the key is asked for its state, which wakes it", fallback = "true") Boolean state,
             @InPath @Named(Name.DEPLOYMENT) String name,
             @InPath @Named(Name.ROLE) String role) {}
 
@@ -37,6 +44,36 @@ public final class EntityApi {
 
     /** @param mailbox commands that wait or are not answered yet */
     public record Key(String key, boolean live, String node, int instance, int mailbox, long idleMillis, String lastError) {}
+
+    public record ReadStored(
+            @InPath @Named(Name.DEPLOYMENT) String name,
+            @InPath @Named(Name.ROLE) String role,
+            @InQuery(fallback = "") String key,
+            @InQuery(value = "How many events at most", fallback = "20") @Range(max = MAX_EVENTS) Integer events,
+            @InQuery("Only events with a lower sequence number") @Range(min = 1) Long before) {}
+
+    /**
+     * @param reminders the earliest first; with {@code moreReminders}, those with the first names
+     * @param events the newest first
+     * @param moreEvents whether earlier ones are stored; false if none was asked for
+     */
+    public record Stored(List<Reminder> reminders, boolean moreReminders, List<Event> events, boolean moreEvents) {}
+
+    /** @param attempts how often it has come without being handled */
+    public record Reminder(String name, long dueMillis, int attempts, Content command) {}
+
+    /**
+     * @param type the simple name of its class
+     * @param durableState whether it is the state of a {@code DurableStateBehavior}, whose revision is the sequence number
+     */
+    public record Event(long sequenceNr, long atMillis, String type, boolean durableState, Content data) {}
+
+    /**
+     * @param format {@code json}, {@code text} or {@code hex}
+     * @param sizeBytes of the whole, as it is stored
+     * @param cut whether {@code text} is only its beginning
+     */
+    public record Content(String format, String text, int sizeBytes, boolean cut) {}
 
     public record Ask(
             @InPath @Named(Name.DEPLOYMENT) String name,

@@ -17,6 +17,9 @@ import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.state.ReminderRows;
+import io.lazuli.fabric.state.ShardKeys;
+import io.lazuli.fabric.state.StoredKey;
 import io.lazuli.gateway.LoggedRequest;
 import io.lazuli.gateway.feed.CloudRequestLog;
 import io.lazuli.gateway.routes.GatewayView;
@@ -32,6 +35,11 @@ import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.role.EntityException;
+import io.lazuli.storage.journal.RoleJournal;
+import io.lazuli.storage.journal.StoredEvent;
+import io.lazuli.storage.journal.StoredPayload;
+import io.lazuli.storage.store.StoreUnavailableException;
+import io.lazuli.support.link.JournalEntry;
 import io.lazuli.support.link.Reply.Result;
 import io.lazuli.testing.api.Script.Reply;
 import java.nio.charset.StandardCharsets;
@@ -151,8 +159,21 @@ record ScriptedFabric(Script script) {
                         given[1].equals("cart") ? "Show" : ""),
                 "list", new EntityOperations.Listing(
                         5, 1, List.of(new EntityOperations.LiveKey("anna", true, "node-1", 0, 2, 30, "boom"))),
+                "stored", (Reply) given -> stored(given[1]),
                 "ask", (Reply) given -> Optional.ofNullable(choice(EntityException.Reason.class, given[1], null))
                         .map(reason -> Result.failed(reason, "because"))
                         .orElse(Result.of("{\"total\":0.10}".getBytes(StandardCharsets.UTF_8)))));
+    }
+
+    private static StoredKey stored(Object key) {
+        if (key.equals("unavailable")) {
+            throw new StoreUnavailableException("no leader", true);
+        }
+        byte[] json = "{\"price\":0.10}".getBytes(StandardCharsets.UTF_8);
+        StoredPayload payload = new StoredPayload(JournalEntry.Payload.JSON, "shop.Cart$Added", json);
+        RoleJournal.Numbered event = new RoleJournal.Numbered(
+                7, new StoredEvent(1_700_000_000_000L, "writer", "", List.of(), payload, Optional.empty()));
+        return !key.equals("anna") ? StoredKey.EMPTY : new StoredKey(new RoleJournal.Page(List.of(event), true),
+                List.of(new ReminderRows.Reminder(new ShardKeys.Due(1_700_000_030_000L, "anna", "pay"), 2, json)), true);
     }
 }
