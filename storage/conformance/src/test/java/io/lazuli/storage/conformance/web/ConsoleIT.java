@@ -41,6 +41,9 @@ class ConsoleIT {
     class Deployments extends DeploymentTests {}
 
     @Nested
+    class Entities extends EntityTests {}
+
+    @Nested
     class Billing extends BillingTests {}
 
     @Nested

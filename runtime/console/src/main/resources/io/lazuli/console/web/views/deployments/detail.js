@@ -8,6 +8,7 @@ import { poll } from '../../live.js';
 import { acceptDrops, button, errorState, h, notice, pageHeader, patch, tabs, timeAgo, toast } from '../../ui/index.js';
 import { remove, start, stop } from './actions.js';
 import { choosePackage, deployFiles } from './deploy.js';
+import { entitiesTab } from './entities.js';
 import { historyTab } from './history.js';
 import { instancesTab } from './instances.js';
 import { jobsTab } from './jobs.js';
@@ -22,6 +23,7 @@ const TABS = [
   { id: 'instances', label: 'Instances', show: instancesTab },
   { id: 'logs', label: 'Logs', show: logsTab },
   { id: 'requests', label: 'Requests', show: requestsTab, needs: role => role.urls },
+  { id: 'entities', label: 'Entities', show: entitiesTab, needs: role => role.kind === 'entity' },
   { id: 'jobs', label: 'Jobs', show: jobsTab, needs: role => role.kind === 'job' },
   { id: 'history', label: 'History', show: historyTab },
   { id: 'settings', label: 'Settings', show: settingsTab },

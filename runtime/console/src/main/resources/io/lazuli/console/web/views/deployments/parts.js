@@ -10,6 +10,9 @@ const TONES = {
 
 export const deploymentHref = (name, query) => href(['deployments', name], query);
 
+/** The keys of an entity role, or one of them. */
+export const entitiesHref = (name, role, key) => deploymentHref(name, { tab: 'entities', role, key });
+
 export const instanceName = ({ role, index }) => `${role}/${index}`;
 
 export const capitalized = word => word[0].toUpperCase() + word.slice(1);
