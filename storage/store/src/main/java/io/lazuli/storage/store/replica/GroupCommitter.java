@@ -50,6 +50,18 @@ final class GroupCommitter {
 
     /** Fails with {@link StoreUnavailableException}, which tells whether the item can still be applied. */
     CompletionStage<ItemResult> submit(byte[] bytes) {
+        CompletionStage<ItemResult> result = add(bytes);
+        send();
+        return result;
+    }
+
+    List<CompletionStage<ItemResult>> submitAll(List<byte[]> items) {
+        List<CompletionStage<ItemResult>> results = items.stream().map(this::add).toList();
+        send();
+        return results;
+    }
+
+    private CompletionStage<ItemResult> add(byte[] bytes) {
         Item item = new Item(bytes, new CompletableFuture<>());
         synchronized (lock) {
             if (pendingBytes + bytes.length > maxPendingBytes) {
@@ -58,7 +70,6 @@ final class GroupCommitter {
             pendingBytes += bytes.length;
             waiting.add(item);
         }
-        send();
         return item.result();
     }
 

@@ -74,10 +74,20 @@ public final class Replica implements GroupAccess, AutoCloseable {
         return committer.submit(item);
     }
 
+    /** As {@link #submit} for each, in as few entries as can be. */
+    public List<CompletionStage<ItemResult>> submitAll(List<byte[]> items) {
+        return committer.submitAll(items);
+    }
+
     @Override
     public CompletionStage<ReadPoint> confirm(PartitionId partition, long epoch) {
+        return confirm(barrier(), partition, epoch);
+    }
+
+    /** @param barrier of this replica, begun after the confirmation was asked for */
+    public CompletionStage<ReadPoint> confirm(CompletionStage<Long> barrier, PartitionId partition, long epoch) {
         PartitionPrefix prefix = PartitionPrefix.of(partition);
-        return barrier().thenCompose(index -> {
+        return barrier.thenCompose(index -> {
             long cached = machine.cachedEpoch(prefix);
             if (cached >= 0) {
                 return CompletableFuture.completedStage(confirmed(partition, epoch, cached));
@@ -187,7 +197,8 @@ public final class Replica implements GroupAccess, AutoCloseable {
         });
     }
 
-    private CompletionStage<Long> barrier() {
+    /** Completes when this replica has applied all that was committed before the call. */
+    public CompletionStage<Long> barrier() {
         return raft.readBarrier().thenApply(index -> {
             if (!raft.isConfirmed()) {
                 throw new StoreUnavailableException("no leader has confirmed this replica of group " + raft.group(), true);

@@ -2,6 +2,8 @@ package io.lazuli.storage.store.routing;
 
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.FencedException;
@@ -22,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -32,12 +36,21 @@ import org.apache.pekko.cluster.UniqueAddress;
 public final class RemoteGroup implements GroupAccess {
 
     private static final byte[] TO_END = {};
+    private static final int MAX_SUBMITS_IN_FLIGHT = 1;
+    private static final int MAX_CONFIRMATIONS_IN_FLIGHT = 1;
+    /** Far below the timeout, for which a lost message would else hold up all later requests. */
+    private static final Executor AFTER_STALL = CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final int group;
     private final UniqueAddress node;
     private final ActorRef<StoreGate.Command> gate;
     private final ActorSystem<?> system;
     private final Duration timeout;
+    private final FormatLevel level;
+    private final Batcher<byte[], StoreGate.Answer> submits =
+            new Batcher<>(MAX_SUBMITS_IN_FLIGHT, item -> item.length, this::submitAll, AFTER_STALL);
+    private final Batcher<StoreGate.Epoch, StoreGate.Answer> confirmations =
+            new Batcher<>(MAX_CONFIRMATIONS_IN_FLIGHT, epoch -> epoch.partition().length(), this::confirmAll, AFTER_STALL);
     private final PointReads pointReads = new PointReads(this::readKeys);
     private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
     private volatile boolean superseded;
@@ -48,11 +61,14 @@ public final class RemoteGroup implements GroupAccess {
         this.gate = gate;
         this.system = system;
         this.timeout = timeout;
+        this.level = FormatLevels.of(system);
     }
 
     @Override
     public CompletionStage<ItemResult> submit(byte[] item) {
-        return ask(replyTo -> new StoreGate.Submit(group, item, replyTo), answer -> switch (answer) {
+        CompletionStage<StoreGate.Answer> answered = level.hasReached(FormatLevel.BATCHES) ? submits.send(item)
+                : ask(replyTo -> new StoreGate.Submit(group, item, replyTo), Function.identity());
+        return answered.thenApply(answer -> switch (available(answer)) {
             case StoreGate.Submitted submitted -> new ItemResult(submitted.kind(), submitted.number(), submitted.index());
             default -> throw unexpected(answer);
         });
@@ -60,7 +76,10 @@ public final class RemoteGroup implements GroupAccess {
 
     @Override
     public CompletionStage<ReadPoint> confirm(PartitionId partition, long epoch) {
-        return ask(replyTo -> new StoreGate.Confirm(partition.toString(), epoch, replyTo), answer -> switch (answer) {
+        CompletionStage<StoreGate.Answer> answered = level.hasReached(FormatLevel.BATCHES)
+                ? confirmations.send(new StoreGate.Epoch(partition.toString(), epoch))
+                : ask(replyTo -> new StoreGate.Confirm(partition.toString(), epoch, replyTo), Function.identity());
+        return answered.thenApply(answer -> switch (available(answer)) {
             case StoreGate.Confirmed confirmed -> ReadPoint.at(confirmed.index());
             case StoreGate.Fenced fenced -> throw new FencedException(partition, epoch, fenced.newestEpoch());
             default -> throw unexpected(answer);
@@ -123,6 +142,21 @@ public final class RemoteGroup implements GroupAccess {
         });
     }
 
+    private CompletionStage<List<StoreGate.Answer>> submitAll(List<byte[]> items) {
+        return ask(replyTo -> new StoreGate.SubmitAll(group, items, replyTo), answer -> each(answer, items.size()));
+    }
+
+    private CompletionStage<List<StoreGate.Answer>> confirmAll(List<StoreGate.Epoch> epochs) {
+        return ask(replyTo -> new StoreGate.ConfirmAll(group, epochs, replyTo), answer -> each(answer, epochs.size()));
+    }
+
+    private List<StoreGate.Answer> each(StoreGate.Answer answer, int requests) {
+        if (answer instanceof StoreGate.Answers all && all.answers().size() == requests) {
+            return all.answers();
+        }
+        throw unexpected(answer);
+    }
+
     private CompletionStage<List<RowsRead>> readKeys(List<PointReads.Wanted> reads) {
         List<StoreGate.KeysWanted> wanted =
                 reads.stream().map(read -> new StoreGate.KeysWanted(read.partition().toString(), read.keys())).toList();
@@ -159,12 +193,15 @@ public final class RemoteGroup implements GroupAccess {
                                 ? new StoreUnavailableException("the leader of group " + group + " did not answer in time", false)
                                 : new CompletionException(cause);
                     }
-                    if (answer instanceof StoreGate.Unavailable unavailable) {
-                        throw new StoreUnavailableException(
-                                unavailable.reason(), unavailable.definitelyNotApplied(), unavailable.damaged());
-                    }
-                    return reading.apply(answer);
+                    return reading.apply(available(answer));
                 });
+    }
+
+    private static StoreGate.Answer available(StoreGate.Answer answer) {
+        if (answer instanceof StoreGate.Unavailable unavailable) {
+            throw new StoreUnavailableException(unavailable.reason(), unavailable.definitelyNotApplied(), unavailable.damaged());
+        }
+        return answer;
     }
 
     private IllegalStateException unexpected(StoreGate.Answer answer) {

@@ -27,6 +27,7 @@ import io.lazuli.storage.store.replica.Replica;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -56,6 +57,13 @@ public final class StoreGate {
     public record Submit(int group, byte[] item, ActorRef<Answer> replyTo) implements Command {}
 
     public record Confirm(String partition, long epoch, ActorRef<Answer> replyTo) implements Command {}
+
+    /** This and the next are answered with Answers, and sent from {@link io.lazuli.kernel.FormatLevel#BATCHES} on. */
+    public record SubmitAll(int group, List<byte[]> items, ActorRef<Answer> replyTo) implements Command {}
+
+    public record ConfirmAll(int group, List<Epoch> epochs, ActorRef<Answer> replyTo) implements Command {}
+
+    public record Epoch(String partition, long epoch) {}
 
     public record Get(String partition, byte[] key, long index, ActorRef<Answer> replyTo) implements Command {}
 
@@ -117,6 +125,9 @@ public final class StoreGate {
 
     public record Confirmed(long index) implements Answer {}
 
+    /** One for each request of a batch, in their order. */
+    public record Answers(List<Answer> answers) implements Answer {}
+
     /** @param value empty and {@code found} false if there is no such row */
     public record Found(boolean found, byte[] value) implements Answer {}
 
@@ -174,6 +185,18 @@ public final class StoreGate {
                     serve(node, partition.group(), confirm.replyTo(), replica ->
                             replica.confirm(partition, confirm.epoch()).thenApply(at -> new Confirmed(at.index())));
                 }
+                case SubmitAll submit -> serve(node, submit.group(), submit.replyTo(), replica -> {
+                    for (byte[] item : submit.items()) {
+                        EntryFormat.check(item);
+                    }
+                    return all(replica.submitAll(submit.items()), r -> new Submitted(r.kind(), r.number(), r.index()));
+                });
+                case ConfirmAll confirm -> serve(node, confirm.group(), confirm.replyTo(), replica -> {
+                    CompletionStage<Long> barrier = replica.barrier();
+                    return all(confirm.epochs().stream()
+                            .map(one -> replica.confirm(barrier, PartitionId.parse(one.partition()), one.epoch())).toList(),
+                            at -> new Confirmed(at.index()));
+                });
                 case Get get -> {
                     PartitionId partition = PartitionId.parse(get.partition());
                     serve(node, partition.group(), get.replyTo(), replica ->
@@ -245,6 +268,13 @@ public final class StoreGate {
         } catch (MalformedEntryException | StoreUnavailableException e) {
             replyTo.tell(Unavailable.of(e.getMessage(), true));
         }
+    }
+
+    private static <T> CompletionStage<Answer> all(List<CompletionStage<T>> results, Function<T, Answer> answer) {
+        List<CompletableFuture<Answer>> answers = results.stream().map(result -> result.toCompletableFuture()
+                .handle((value, failure) -> failure == null ? answer.apply(value) : failed(failure))).toList();
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> new Answers(answers.stream().map(CompletableFuture::join).toList()));
     }
 
     private static Answer found(Optional<byte[]> value) {

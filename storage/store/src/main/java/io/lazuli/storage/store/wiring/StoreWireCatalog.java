@@ -48,6 +48,10 @@ public final class StoreWireCatalog implements WireCatalog {
                 .message(1132, StoreKeeper.Describe.class)
                 .message(1133, StoreKeeper.Description.class)
                 .message(1134, StoreKeeper.GroupDescription.class)
-                .message(1135, StoreKeeper.PeerDescription.class);
+                .message(1135, StoreKeeper.PeerDescription.class)
+                .message(1136, StoreGate.SubmitAll.class)
+                .message(1137, StoreGate.ConfirmAll.class)
+                .message(1138, StoreGate.Epoch.class)
+                .message(1139, StoreGate.Answers.class);
     }
 }
