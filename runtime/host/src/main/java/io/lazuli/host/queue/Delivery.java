@@ -12,6 +12,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** One received message, from its handler to its settlement. A thread runs it, while a timer keeps its lease. */
 final class Delivery {
@@ -28,6 +29,7 @@ final class Delivery {
 
     private final Setup setup;
     private final MessageSource queue;
+    private final Predicate<Message> deleteWithNextReceive;
     /** With the newest pop receipt. */
     private volatile Message held;
     /** Guarded by this object, as all below. */
@@ -40,7 +42,9 @@ final class Delivery {
     private CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
     private String renewalProblem = "no answer";
 
-    Delivery(Setup setup, Message received, long askedNanos) {
+    /** @param deleteWithNextReceive waits, and tells whether the message is deleted */
+    Delivery(Setup setup, Message received, long askedNanos, Predicate<Message> deleteWithNextReceive) {
+        this.deleteWithNextReceive = deleteWithNextReceive;
         this.setup = setup;
         this.queue = setup.queue();
         this.held = received;
@@ -157,7 +161,7 @@ final class Delivery {
     }
 
     private void delete() {
-        if (!queue.delete(held)) {
+        if (!deleteWithNextReceive.test(held) && !queue.delete(held)) {
             log(Level.WARNING, "was deleted already, or has another pop receipt and comes again", null);
         }
     }

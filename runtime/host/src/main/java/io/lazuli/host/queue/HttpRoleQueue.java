@@ -8,6 +8,8 @@ import io.lazuli.storage.client.StorageAnswer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** One queue by the Azure Queue REST protocol ("Queue service REST API" of the Azure Storage reference). */
 final class HttpRoleQueue implements RoleQueue, MessageSource {
@@ -71,6 +73,18 @@ final class HttpRoleQueue implements RoleQueue, MessageSource {
     @Override
     public List<Message> receive(int count, Duration visibilityTimeout) {
         return received(client.send("GET", messages(count, visibilityTimeout), NO_BODY));
+    }
+
+    /** A node of an earlier version deletes nothing, and says nothing of it. */
+    @Override
+    public Turnover deleteAndReceive(List<Message> finished, int count, Duration visibilityTimeout) {
+        String list = finished.stream().map(message -> message.id() + ":" + message.popReceipt()).collect(Collectors.joining(","));
+        StorageAnswer response =
+                client.send("GET", messages(count, visibilityTimeout) + "&lazuli-delete=" + PercentCoding.encode(list), NO_BODY);
+        String digits = response.header("x-lazuli-deleted").orElse("");
+        return new Turnover(
+                IntStream.range(0, finished.size()).filter(i -> digits.startsWith("1", i)).mapToObj(finished::get).toList(),
+                received(response));
     }
 
     /** A wait is made of requests that the service keeps open, short enough to notice that a node is gone. */

@@ -14,6 +14,12 @@ interface MessageSource {
 
     List<Message> receive(int count, Duration visibilityTimeout);
 
+    /** @param deleted those of the finished messages of which that is certain */
+    record Turnover(List<Message> deleted, List<Message> received) {}
+
+    /** In one request. @param finished 1 to 32 messages */
+    Turnover deleteAndReceive(List<Message> finished, int count, Duration visibilityTimeout);
+
     /** Returns the message with its new pop receipt. */
     Message hide(Message message, Duration duration);
 

@@ -43,10 +43,11 @@ public final class QueueClient {
     QueueClient(StorageAccess access, QueueSettings settings, Clock machine) {
         this.access = access;
         this.settings = settings;
+        // All bodies are in memory, so no step blocks. On other threads each would add to the time of every request.
         this.service = new StorageClient(
                 access.queueEndpoints().stream().map(URI::toString).toList(),
                 Credential.sharedKey(StorageService.QUEUE, access.account(), access.accountKey(), machine), CONNECT_TIMEOUT,
-                MAX_RESPONSE_BYTES);
+                MAX_RESPONSE_BYTES, Runnable::run);
     }
 
     public StorageAccess access() {

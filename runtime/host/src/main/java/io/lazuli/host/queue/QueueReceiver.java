@@ -2,6 +2,7 @@ package io.lazuli.host.queue;
 
 import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
+import io.lazuli.role.RoleQueue.Message;
 import io.lazuli.role.RoleStorageException;
 import io.lazuli.role.delivery.Outcome;
 import io.lazuli.role.delivery.QueueOptions;
@@ -16,7 +17,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -43,7 +43,7 @@ public final class QueueReceiver {
     private final Delivery.Setup setup;
     private final RoleContext context;
     private final MessageSource queue;
-    private final Semaphore freeHandlers;
+    private final HandlerSlots slots;
     /** Platform threads: virtual ones that compute would hold the carriers that renewals need. */
     private final ExecutorService handlers;
     /** Oldest first. */
@@ -66,7 +66,7 @@ public final class QueueReceiver {
         this.setup = setup;
         this.context = setup.context();
         this.queue = setup.queue();
-        this.freeHandlers = new Semaphore(setup.options().concurrency());
+        this.slots = new HandlerSlots(setup.options().concurrency());
         this.handlers = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name(context.instanceId()).factory());
     }
 
@@ -89,8 +89,16 @@ public final class QueueReceiver {
         every(HEARTBEAT_MILLIS, this::beat);
         context.stopped().thenRun(() -> {
             endedNanos.complete(setup.nanos().getAsLong());
-            freeHandlers.release();
+            slots.stop();
         });
+        try {
+            receiveUntilStop();
+        } finally {
+            slots.stop();
+        }
+    }
+
+    private void receiveUntilStop() throws InterruptedException {
         String problem = "";
         boolean more = true;
         while (!context.stopping()) {
@@ -101,6 +109,7 @@ public final class QueueReceiver {
                 more = receive(more);
                 problem = "";
             } catch (RoleStorageException e) {
+                slots.setBacklog(false);
                 if (e.status() == FORBIDDEN) {
                     throw e;
                 }
@@ -129,17 +138,36 @@ public final class QueueReceiver {
 
     /** Returns whether the queue is likely to have more. A stop never abandons the request that hides messages. */
     private boolean receive(boolean likely) throws InterruptedException {
-        freeHandlers.acquire();
-        freeHandlers.release();
+        slots.awaitAny();
         if (!(likely || awaitMessage()) || context.stopping()) {
             return false;
         }
-        int count = Math.min(freeHandlers.availablePermits(), MAX_BATCH);
+        List<HandlerSlots.Finished> finished = slots.takeFinished(MAX_BATCH);
+        int count = Math.min(finished.size() + slots.free(), MAX_BATCH);
+        if (count == 0) {
+            // A stop has just sent the finished handlers away.
+            return false;
+        }
         long askedNanos = setup.nanos().getAsLong();
-        List<Delivery> received =
-                queue.receive(count, setup.visibility()).stream().map(one -> new Delivery(setup, one, askedNanos)).toList();
+        List<Delivery> received = deleteAndReceive(finished, count).stream()
+                .map(one -> new Delivery(setup, one, askedNanos, slots::deleteWithNextReceive)).toList();
+        slots.setBacklog(received.size() == count);
         (followsCrash() ? withOneLastAttempt(received) : received).forEach(this::start);
         return received.size() == count;
+    }
+
+    private List<Message> deleteAndReceive(List<HandlerSlots.Finished> finished, int count) {
+        if (finished.isEmpty()) {
+            return queue.receive(count, setup.visibility());
+        }
+        try {
+            MessageSource.Turnover turnover = queue.deleteAndReceive(
+                    finished.stream().map(HandlerSlots.Finished::message).toList(), count, setup.visibility());
+            finished.forEach(one -> one.deleted().complete(turnover.deleted().contains(one.message())));
+            return turnover.received();
+        } finally {
+            finished.forEach(one -> one.deleted().complete(false));
+        }
     }
 
     private boolean awaitMessage() throws InterruptedException {
@@ -176,14 +204,14 @@ public final class QueueReceiver {
     }
 
     private void start(Delivery delivery) {
-        freeHandlers.acquireUninterruptibly();
+        slots.acquire();
         deliveries.add(delivery);
         handlers.execute(() -> {
             try {
                 delivery.run();
             } finally {
                 deliveries.remove(delivery);
-                freeHandlers.release();
+                slots.release();
             }
         });
     }

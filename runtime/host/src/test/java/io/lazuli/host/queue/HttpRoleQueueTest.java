@@ -108,6 +108,18 @@ class HttpRoleQueueTest {
     }
 
     @Test
+    void aReceiveDeletesOnlyWhatTheServiceSaysItHas() {
+        MessageSource queue = (MessageSource) queue(1_000, endpoint());
+        List<RoleQueue.Message> finished = List.of(new RoleQueue.Message("a", "1", 1, ""), new RoleQueue.Message("b", "2", 1, ""));
+        answer(200, Map.of("x-lazuli-deleted", "01"), TWO_MESSAGES);
+        assertEquals(finished.subList(1, 2), queue.deleteAndReceive(finished, 2, Duration.ofSeconds(30)).deleted());
+        assertEquals("GET /account/my-queue/messages?numofmessages=2&visibilitytimeout=30&lazuli-delete=a%3A1%2Cb%3A2 ",
+                asked.getFirst());
+        answer(200, Map.of(), TWO_MESSAGES);
+        assertEquals(List.of(), queue.deleteAndReceive(finished, 2, Duration.ofSeconds(30)).deleted());
+    }
+
+    @Test
     void aRefusalCarriesItsStatusAndCode() {
         answer(404, Map.of("x-ms-error-code", "QueueNotFound"), "");
         RoleStorageException refused = assertThrows(RoleStorageException.class, () -> queue(60_000, endpoint()).put("x"));

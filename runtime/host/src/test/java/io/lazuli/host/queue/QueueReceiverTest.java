@@ -96,7 +96,7 @@ class QueueReceiverTest {
     @Test
     void aMessageThatArrivesLateIsNotBegun() throws InterruptedException {
         nanos.set(TimeUnit.SECONDS.toNanos(4));
-        thread = Thread.startVirtualThread(new Delivery(setup, message("a", 1), 0)::run);
+        thread = Thread.startVirtualThread(new Delivery(setup, message("a", 1), 0, held -> false)::run);
         expect("release a PT0S").complete(null);
         assertEquals(0, begun.availablePermits());
     }
@@ -123,13 +123,37 @@ class QueueReceiverTest {
         start().complete(List.of(message("a", 1), message("a", 1)));
         begun.acquire(2);
         finish.release();
-        expect("delete a").complete(true);
-        CompletableFuture<Object> receive = expect("receive 1 PT6S");
+        CompletableFuture<Object> receive = expect("deleteAndReceive [a] 1 PT6S");
         nanos.set(TimeUnit.SECONDS.toNanos(3));
         expect("hide a PT6S").complete(message("b", 1));
         stopped.complete(null);
-        receive.complete(List.of());
+        receive.complete(new MessageSource.Turnover(List.of(message("a", 1)), List.of()));
         expect("release b PT0S").complete(null);
+    }
+
+    @Test
+    void whatAReceiveHasNotDeletedIsDeletedBeforeItsHandlerGoesOn() throws InterruptedException {
+        start().complete(List.of(message("a", 1), message("a", 1)));
+        begun.acquire(2);
+        finish.release();
+        expect("deleteAndReceive [a] 1 PT6S").complete(new MessageSource.Turnover(List.of(), List.of(message("a", 1))));
+        CompletableFuture<Object> delete = expect("delete a");
+        assertEquals(0, begun.availablePermits());
+        delete.complete(true);
+        begun.acquire();
+        stopped.complete(null);
+        expect("release a PT0S").complete(null);
+        expect("release a PT0S").complete(null);
+    }
+
+    @Test
+    void withoutABacklogAMessageIsDeletedAtOnce() throws InterruptedException {
+        start().complete(List.of(message("a", 1)));
+        CompletableFuture<Object> wait = expect("awaitMessage PT10S");
+        finish.release();
+        expect("delete a").complete(true);
+        stopped.complete(null);
+        wait.complete(false);
     }
 
     @Test
@@ -183,7 +207,7 @@ class QueueReceiverTest {
     }
 
     private Delivery deliver(int attempt) throws InterruptedException {
-        Delivery delivery = new Delivery(setup, message("a", attempt), 0);
+        Delivery delivery = new Delivery(setup, message("a", attempt), 0, held -> false);
         thread = Thread.ofPlatform().daemon().start(delivery::run);
         begun.acquire();
         return delivery;
@@ -207,7 +231,7 @@ class QueueReceiverTest {
     private MessageSource queue() {
         return fake(MessageSource.class, (proxy, method, arguments) -> {
             String shown = Stream.ofNullable(arguments).flatMap(Arrays::stream)
-                    .map(one -> " " + (one instanceof Message held ? held.popReceipt() : one)).collect(Collectors.joining());
+                    .map(one -> " " + shown(one)).collect(Collectors.joining());
             Call call = new Call(method.getName() + shown, new CompletableFuture<>());
             calls.add(call);
             if (call.answer().join() instanceof RoleStorageException failure) {
@@ -215,6 +239,14 @@ class QueueReceiverTest {
             }
             return call.answer().join();
         });
+    }
+
+    private static Object shown(Object argument) {
+        return switch (argument) {
+            case Message held -> held.popReceipt();
+            case List<?> all -> all.stream().map(QueueReceiverTest::shown).toList();
+            default -> argument;
+        };
     }
 
     private RoleContext context() {

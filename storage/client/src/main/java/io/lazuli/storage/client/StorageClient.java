@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -38,6 +39,7 @@ public final class StorageClient implements AutoCloseable {
     private final Credential credential;
     private final Duration connectTimeout;
     private final int maxAnswerBytes;
+    private final Executor executor;
     private final ReentrantLock making = new ReentrantLock();
     /** Made for the first request, because many role hosts never send one. */
     private volatile HttpClient http;
@@ -45,6 +47,13 @@ public final class StorageClient implements AutoCloseable {
 
     /** Each endpoint is a URL without a slash at its end, such as {@code http://host:10001/account}. */
     public StorageClient(List<String> endpoints, Credential credential, Duration connectTimeout, int maxAnswerBytes) {
+        this(endpoints, credential, connectTimeout, maxAnswerBytes, Executors.newVirtualThreadPerTaskExecutor());
+    }
+
+    /** @param executor runs the steps of each exchange, among them the reading of a request's body */
+    public StorageClient(
+            List<String> endpoints, Credential credential, Duration connectTimeout, int maxAnswerBytes, Executor executor) {
+        this.executor = executor;
         this.endpoints = List.copyOf(endpoints);
         this.credential = credential;
         this.connectTimeout = connectTimeout;
@@ -173,10 +182,14 @@ public final class StorageClient implements AutoCloseable {
     }
 
     private HttpClient newHttpClient() {
-        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout)
-                .executor(Executors.newVirtualThreadPerTaskExecutor());
+        return builderFor(endpoints).connectTimeout(connectTimeout).executor(executor).build();
+    }
+
+    /** Of a client for HTTP/1.1 to these URLs alone. It starts faster if none of them needs TLS. */
+    public static HttpClient.Builder builderFor(List<String> endpoints) {
+        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
         boolean plain = endpoints.stream().allMatch(endpoint -> endpoint.startsWith("http:"));
-        return (plain ? builder.sslContext(trustingNobody()).sslParameters(new SSLParameters()) : builder).build();
+        return plain ? builder.sslContext(trustingNobody()).sslParameters(new SSLParameters()) : builder;
     }
 
     /** A client wants a context also for plain HTTP, and the default one reads every root certificate. */

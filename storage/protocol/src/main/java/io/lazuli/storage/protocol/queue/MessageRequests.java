@@ -10,7 +10,11 @@ import io.lazuli.storage.protocol.http.Reply;
 import io.lazuli.storage.protocol.http.ServiceRequest;
 import io.lazuli.storage.protocol.http.StorageProtocol.PlannedRequest;
 import io.lazuli.storage.protocol.service.Parameters;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * The operations on messages: parameters checked from the head of the request, then run with its body. Source: "Put Message",
@@ -38,6 +42,12 @@ final class MessageRequests {
     private static final String MAX_WAIT = "lazuli-maxwait";
     /** Ours: an update without a text takes the last receive off the dequeue count. */
     private static final String RELEASE = "lazuli-release";
+    /** Ours: messages that a receive deletes first, as {@code ID:RECEIPT,ID:RECEIPT}. */
+    private static final String DELETE = "lazuli-delete";
+    /** For each of those, 1 if it is deleted now and else 0. */
+    private static final String DELETED = "x-lazuli-deleted";
+
+    private record Held(String id, String popReceipt) {}
 
     private final QueueService queues;
 
@@ -83,10 +93,39 @@ final class MessageRequests {
         int count = count(request);
         int visibilitySeconds = Parameters.numberWithin(
                 request, VISIBILITY, 1, old ? MAX_OLD_VISIBILITY_SECONDS : MAX_VISIBILITY_SECONDS, DEFAULT_RECEIVE_VISIBILITY_SECONDS);
-        PlannedRequest receive = new PlannedRequest(0, MessageBodies.answerBytes(count),
-                body -> queues.receive(request.account(), queue, count, visibilitySeconds * 1000L)
-                        .thenApply(messages -> Reply.xml(200, MessageBodies.writeReceived(messages))));
+        List<Held> finished = toDelete(request);
+        PlannedRequest receive = new PlannedRequest(0, MessageBodies.answerBytes(count), body -> {
+            CompletionStage<String> deleted = deleteAll(request.account(), queue, finished);
+            return queues.receive(request.account(), queue, count, visibilitySeconds * 1000L)
+                    .thenCombine(deleted, (messages, digits) -> {
+                        Reply reply = Reply.xml(200, MessageBodies.writeReceived(messages));
+                        return digits.isEmpty() ? reply : reply.header(DELETED, digits);
+                    });
+        });
         return waiting(receive, request, queue);
+    }
+
+    private static List<Held> toDelete(ServiceRequest request) {
+        String text = request.query().first(DELETE);
+        List<Held> all = new ArrayList<>();
+        for (String one : text == null ? new String[0] : text.split(",", MAX_RECEIVED + 1)) {
+            int colon = one.indexOf(':');
+            if (colon < 1 || colon > MAX_MESSAGE_ID_CHARS || colon == one.length() - 1 || all.size() == MAX_RECEIVED) {
+                throw BadRequests.invalidParameter(DELETE, text, "must be 1 to " + MAX_RECEIVED + " of ID:RECEIPT, with commas");
+            }
+            all.add(new Held(one.substring(0, colon), one.substring(colon + 1)));
+        }
+        return all;
+    }
+
+    /** All are under way at once, so they can share a commit. Delete Message tells the client why one has failed. */
+    private CompletionStage<String> deleteAll(String account, String queue, List<Held> messages) {
+        CompletionStage<String> digits = CompletableFuture.completedFuture("");
+        for (Held held : messages) {
+            digits = digits.thenCombine(queues.delete(account, queue, held.id(), held.popReceipt())
+                    .handle((done, failure) -> failure == null ? "1" : "0"), String::concat);
+        }
+        return digits;
     }
 
     private PlannedRequest waiting(PlannedRequest read, ServiceRequest request, String queue) {

@@ -36,6 +36,7 @@ final class RawCases {
                 new Case("peek answers no receipt and no next visibility", f -> f.raw().send("GET", messages(f, true) + "?peekonly=true").is(200).hasXml("count(/QueueMessagesList/QueueMessage/*)", "5").hasXml("count(//PopReceipt)", "0")),
                 new Case("peekonly=false receives", f -> f.raw().send("GET", messages(f, true) + "?peekonly=false").is(200).hasXml("count(//PopReceipt)", "1")),
                 new Case("update answers the new receipt and the next visibility", RawCases::update),
+                new Case("Lazuli's receive deletes the messages that it names", RawCases::receiveAndDelete),
                 new Case("update with an empty body keeps the text", RawCases::updateWithoutBody),
                 new Case("metadata answers headers and the count", RawCases::metadata),
                 new Case("statistics of the secondary location are live", f -> assertTrue(f.raw().sendTo(URI.create(f.target().queueEndpoint().orElseThrow() + "-secondary?restype=service&comp=stats"), "GET", Map.of(), "", f.raw().signer()).is(200).hasXml("/StorageServiceStats/GeoReplication/Status", "live").xml("//LastSyncTime").endsWith(" GMT"))),
@@ -93,6 +94,19 @@ final class RawCases {
         assertTrue(!updated.header("x-ms-popreceipt").isEmpty());
         assertTrue(updated.header("x-ms-time-next-visible").endsWith(" GMT"));
         return f.raw().send("GET", messages).is(200).xml("//MessageText");
+    }
+
+    private static void receiveAndDelete(Fixture f) {
+        String messages = messages(f, true);
+        RawAnswer first = f.raw().send("GET", messages).is(200);
+        f.raw().send("POST", messages, Map.of(), HELLO).is(201);
+        String held = first.xml("//MessageId") + ":" + first.xml("//PopReceipt");
+        for (String wrong : List.of("", held + ",", "no-receipt", (held + ",").repeat(32) + held)) {
+            f.raw().send("GET", messages + "?lazuli-delete=" + PercentCoding.encode(wrong)).is(400, "InvalidQueryParameterValue");
+        }
+        f.raw().send("GET", messages + "?lazuli-delete=" + PercentCoding.encode(first.xml("//MessageId") + ":stale," + held))
+                .is(200).has("x-lazuli-deleted", "01").hasXml("count(//PopReceipt)", "1");
+        f.raw().send("GET", messages.replace("/messages", "?comp=metadata")).has("x-ms-approximate-messages-count", "1");
     }
 
     private static void update(Fixture f) {

@@ -1,0 +1,95 @@
+package io.lazuli.host.queue;
+
+import io.lazuli.role.RoleQueue.Message;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Counts the free handlers of a receiver. While its queue has a backlog, a handler that has finished leaves its message to be
+ * deleted by the next receive, which also gets the next message for it. Its slot is free only when the message is deleted.
+ */
+final class HandlerSlots {
+
+    /** @param deleted completes with false if the handler's thread has to delete it after all */
+    record Finished(Message message, CompletableFuture<Boolean> deleted) {}
+
+    private final Queue<Finished> finished = new ArrayDeque<>();
+    private int free;
+    private boolean backlog;
+    private boolean stopped;
+
+    HandlerSlots(int concurrency) {
+        this.free = concurrency;
+    }
+
+    /** Returns when a handler is free or has finished, or at a stop. */
+    synchronized void awaitAny() throws InterruptedException {
+        while (free == 0 && finished.isEmpty() && !stopped) {
+            wait();
+        }
+    }
+
+    synchronized int free() {
+        return free;
+    }
+
+    /** The caller has to complete each. */
+    synchronized List<Finished> takeFinished(int max) {
+        List<Finished> taken = new ArrayList<>();
+        while (taken.size() < max && !finished.isEmpty()) {
+            taken.add(finished.remove());
+        }
+        return taken;
+    }
+
+    /** For a message that was received for a slot which is free, or will be after a delete. */
+    synchronized void acquire() {
+        boolean interrupted = false;
+        while (free == 0) {
+            try {
+                wait();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        free--;
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    synchronized void release() {
+        free++;
+        notifyAll();
+    }
+
+    /** Waits for the next receive, if one is about to come. Returns whether that has deleted the message. */
+    boolean deleteWithNextReceive(Message message) {
+        Finished waiting = new Finished(message, new CompletableFuture<>());
+        synchronized (this) {
+            if (!backlog || stopped) {
+                return false;
+            }
+            finished.add(waiting);
+            notifyAll();
+        }
+        return waiting.deleted().join();
+    }
+
+    /** @param now whether the next request of the receiver is a receive, which it sends as soon as a handler has finished */
+    synchronized void setBacklog(boolean now) {
+        backlog = now;
+        if (!backlog) {
+            takeFinished(Integer.MAX_VALUE).forEach(waiting -> waiting.deleted().complete(false));
+        }
+    }
+
+    synchronized void stop() {
+        stopped = true;
+        setBacklog(false);
+        notifyAll();
+    }
+}
