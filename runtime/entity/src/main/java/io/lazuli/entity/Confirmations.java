@@ -1,55 +1,67 @@
 package io.lazuli.entity;
 
 import io.lazuli.role.EntityException.Reason;
+import io.lazuli.storage.journal.ClaimedRows;
 import io.lazuli.support.entity.Call;
 import io.lazuli.support.link.Reply;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
- * Holds answers until the store has confirmed, after they were given, that the shard is not replaced. One confirmation is under
- * way at a time, for all that waited. Used by the shard's thread alone.
+ * Holds each answer until it is proved that the shard was not replaced when its command came. The proof is a commit or
+ * confirmation that began after the command. So a command that has written needs no more. For the others one confirmation is
+ * under way at a time. Used by the shard's thread alone.
  */
 final class Confirmations {
 
-    private record Held(Call call, Reply.Result result) {}
+    /** Where a command stands among the commands and proofs of its shard. */
+    record Arrival(long number, long begunProofs) {}
 
-    private final Supplier<CompletionStage<?>> confirm;
+    private record Held(Arrival arrival, Call call, Reply.Result result) {}
+
+    private final ClaimedRows claim;
     private final Executor actor;
-    private List<Held> confirming = List.of();
-    private List<Held> waiting = new ArrayList<>();
+    private final Queue<Held> held = new PriorityQueue<>(Comparator.comparingLong(one -> one.arrival().number()));
+    private long arrivals;
+    private boolean confirming;
 
-    /** @param confirm closes the shard if it fails */
-    Confirmations(Supplier<CompletionStage<?>> confirm, Executor actor) {
-        this.confirm = confirm;
+    /** @param claim whose loss has to close the shard */
+    Confirmations(ClaimedRows claim, Executor actor) {
+        this.claim = claim;
         this.actor = actor;
     }
 
-    void answer(Call call, Reply.Result result) {
-        waiting.add(new Held(call, result));
-        next();
+    /** To be called before the command goes to its copy. */
+    Arrival arrive() {
+        return new Arrival(++arrivals, claim.begunProofs());
+    }
+
+    void answer(Arrival arrival, Call call, Reply.Result result) {
+        held.add(new Held(arrival, call, result));
+        release();
     }
 
     boolean isEmpty() {
-        return confirming.isEmpty();
+        return held.isEmpty();
     }
 
     void close(String why) {
-        Stream.concat(confirming.stream(), waiting.stream()).forEach(held -> held.call().fail(Reason.OUTCOME_UNKNOWN, why));
+        held.forEach(one -> one.call().fail(Reason.OUTCOME_UNKNOWN, why));
     }
 
-    private void next() {
-        if (confirming.isEmpty() && !waiting.isEmpty()) {
-            confirming = waiting;
-            waiting = new ArrayList<>();
-            confirm.get().thenRunAsync(() -> {
-                confirming.forEach(held -> held.call().result().complete(held.result()));
-                confirming = List.of();
-                next();
+    private void release() {
+        long newestProof = claim.newestProof();
+        while (!held.isEmpty() && held.peek().arrival().begunProofs() < newestProof) {
+            Held proved = held.remove();
+            proved.call().result().complete(proved.result());
+        }
+        if (!held.isEmpty() && !confirming) {
+            confirming = true;
+            claim.confirm().thenRunAsync(() -> {
+                confirming = false;
+                release();
             }, actor);
         }
     }

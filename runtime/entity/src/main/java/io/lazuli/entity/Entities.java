@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.state.ActorJournals;
 import io.lazuli.fabric.state.RoleState;
 import io.lazuli.host.CallableRole;
+import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.link.Link;
@@ -19,10 +20,13 @@ import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.Request;
 import io.lazuli.support.link.RequestException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -38,26 +42,34 @@ public final class Entities implements NodeServices {
     private final ActorRef<HostReporter.Command> reporter;
     private final EntityCalls calls;
     private final EntityOperations operations;
+    private final EntityShortcut shortcut;
     private volatile PackageClasses packages;
 
     public Entities(ActorSystem<?> system, NodeId node, RoleState state, UpdateService updates, Clock clock) {
         this.state = state;
         this.updates = updates;
         ShardRegion region = new ShardRegion(system, new ShardActor.Needs(
-                hosts, new ShardRows.Needs(state.journals(), state.requests(), clock, system.executionContext()), node));
+                hosts, new ShardRows.Needs(state.journals(), state.requests(), clock, system.executionContext()), node,
+                lanes(system, "entity-relay-", ShardRelay.create())));
         Cluster cluster = Cluster.get(system);
         this.reporter = system.systemActorOf(
                 Behaviors.supervise(HostReporter.create(hosts, region)).onFailure(SupervisorStrategy.resume()),
                 HostReporter.NAME, DispatcherSelector.blocking());
-        this.calls = new EntityCalls(system.systemActorOf(
-                Behaviors.supervise(ShardRouter.create(region::tell, shard -> isReachable(cluster, shard), clock))
-                        .onFailure(SupervisorStrategy.resume()), "entity-router", Props.empty()), clock);
+        Map<ShardId, ShardRouter.Located> located = new ConcurrentHashMap<>();
+        this.calls = new EntityCalls(lanes(system, "entity-router-", ShardRouter.create(
+                new ShardRouter.Needs(region::tell, shard -> isReachable(cluster, shard), located, clock))), clock);
+        this.shortcut = new GatewayCommands(calls, located);
         this.operations = new ManagedEntities(system, updates, calls, region, new StoredKeys(state.journals()));
     }
 
     /** For the management API. */
     public EntityOperations operations() {
         return operations;
+    }
+
+    /** For the gateway. */
+    public EntityShortcut shortcut() {
+        return shortcut;
     }
 
     @Override
@@ -118,6 +130,11 @@ public final class Entities implements NodeServices {
             throw new RequestException("a reply does not fit its request");
         }
         return reply;
+    }
+
+    private static <T> Lanes<ActorRef<T>> lanes(ActorSystem<?> system, String name, Behavior<T> behavior) {
+        return Lanes.forCores(Runtime.getRuntime().availableProcessors(), lane -> system.systemActorOf(
+                Behaviors.supervise(behavior).onFailure(SupervisorStrategy.resume()), name + lane, Props.empty()));
     }
 
     private void hostsChanged() {

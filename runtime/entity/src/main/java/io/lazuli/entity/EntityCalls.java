@@ -15,38 +15,44 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** Checks the calls of this node's roles and of its management API, and bounds their bytes. Safe for any thread. */
+/** Checks the calls of this node's roles, gateway and management API, and bounds their bytes. Safe for any thread. */
 final class EntityCalls {
 
     private static final int MAX_OPEN_BYTES = 64 << 20;
     private static final int CALL_OVERHEAD_BYTES = 1 << 10;
     private static final Pattern INDEX = Pattern.compile("[0-9]{1,9}");
 
-    private final ActorRef<ShardRouter.Command> router;
+    private final Lanes<ActorRef<ShardRouter.Command>> routers;
     private final Clock clock;
     private final Map<String, Integer> bytesByDeployment = new HashMap<>();
     private int openBytes;
 
-    EntityCalls(ActorRef<ShardRouter.Command> router, Clock clock) {
-        this.router = router;
+    EntityCalls(Lanes<ActorRef<ShardRouter.Command>> routers, Clock clock) {
+        this.routers = routers;
         this.clock = clock;
     }
 
     /** @param role empty if the deployment has none of the name */
     CompletionStage<Reply.Result> call(Optional<CallableRole> role, EntityRequest.Call asked) {
+        return call(asked, key -> shardOf(role.orElseThrow(() -> new EntityException(
+                Reason.NOT_FOUND, "the deployment has no entity or actor role '" + asked.role() + "'")), key));
+    }
+
+    /** @param shards finds the shard of a valid key */
+    CompletionStage<Reply.Result> call(EntityRequest.Call asked, Function<String, ShardId> shards) {
         try {
             Call call = Call.of(EntityLimits.key(asked.key()), EntityLimits.message(asked.command()),
                     EntityLimits.timeoutMillis(Duration.ofMillis(asked.timeoutMillis())), clock.nanos());
-            ShardId id = shardOf(role.orElseThrow(() -> new EntityException(
-                    Reason.NOT_FOUND, "the deployment has no entity or actor role '" + asked.role() + "'")), call.key());
+            ShardId id = shards.apply(call.key());
             int bytes = call.command().length + CALL_OVERHEAD_BYTES;
             if (!take(id.deployment(), bytes)) {
                 throw new EntityException(Reason.BUSY, "too many commands of this node are under way");
             }
-            router.tell(new ShardRouter.Send(id, call));
+            routers.of(id).tell(new ShardRouter.Send(id, call));
             return call.result().whenComplete((result, failure) -> count(id.deployment(), -bytes));
         } catch (IllegalArgumentException e) {
             return CompletableFuture.completedFuture(Reply.Result.failed(Reason.INVALID, e.getMessage()));

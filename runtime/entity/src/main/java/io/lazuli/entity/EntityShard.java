@@ -46,7 +46,7 @@ final class EntityShard implements Shard {
         this.actor = actor;
         this.clock = clock;
         this.options = instance.spec().options().entity();
-        this.confirmations = new Confirmations(rows.claim()::confirm, actor);
+        this.confirmations = new Confirmations(rows.claim(), actor);
         this.reminders = new Reminders(rows.reminders(), this::call, this::noteError, actor, clock);
     }
 
@@ -143,13 +143,14 @@ final class EntityShard implements Shard {
 
     private void deliver(KeyProxy proxy, Call call) {
         Request delivery = new CopyRequest.Deliver(proxy.copy(), call.command(), call.leftMillis(clock.nanos()));
+        Confirmations.Arrival arrival = confirmations.arrive();
         instance.code().ask(delivery).thenAcceptAsync(reply -> {
             if (reply instanceof Reply.Result result) {
                 if (result.failure().equals(Optional.of(Reason.FAILED))) {
                     noteError(proxy.key(), result.text());
                 }
                 proxy.answered(call, clock.nanos());
-                confirmations.answer(call, result);
+                confirmations.answer(arrival, call, result);
             } else {
                 proxy.skipped(call);
             }

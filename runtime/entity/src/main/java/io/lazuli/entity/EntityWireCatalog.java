@@ -24,6 +24,9 @@ public final class EntityWireCatalog implements WireCatalog {
                 .message(1561, HostReport.class)
                 .message(1562, HostReport.Ready.class)
                 .message(1563, EntityOperations.Listing.class)
-                .message(1564, EntityOperations.LiveKey.class);
+                .message(1564, EntityOperations.LiveKey.class)
+                .message(1565, ShardRelay.Invokes.class)
+                .message(1566, ShardRelay.Item.class)
+                .message(1567, ShardRouter.Answers.class);
     }
 }

@@ -2,6 +2,7 @@ package io.lazuli.entity;
 
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.state.RoleState;
+import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
@@ -20,6 +21,7 @@ public final class NodeEntities implements Service {
         Entities entities = new Entities(node.system(), node.place().id(), node.require(RoleState.class),
                 node.require(FabricService.class).updates(), node.clock());
         node.provide(NodeServices.class, entities);
+        node.provide(EntityShortcut.class, entities.shortcut());
         node.routes(routes -> new EntityRoutes(entities.operations()).addTo(routes));
     }
 }

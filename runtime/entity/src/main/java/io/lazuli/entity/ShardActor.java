@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -43,7 +44,7 @@ final class ShardActor extends AbstractBehavior<ShardActor.Command> {
     /** A waiting shard for which nobody asks ends after so many ticks. */
     private static final int MAX_UNASKED_TICKS = 10;
 
-    record Needs(LocalHosts hosts, ShardRows.Needs rows, NodeId node) {}
+    record Needs(LocalHosts hosts, ShardRows.Needs rows, NodeId node, Lanes<ActorRef<ShardRelay.Command>> relays) {}
 
     sealed interface Command {}
 
@@ -71,6 +72,9 @@ final class ShardActor extends AbstractBehavior<ShardActor.Command> {
             router.tell(new ShardRouter.Answered(id, number, result));
         }
     }
+
+    /** Its answer goes back through the relay. */
+    record Relayed(Invoke invoke) implements Command {}
 
     record Drain() implements Command {}
 
@@ -101,6 +105,7 @@ final class ShardActor extends AbstractBehavior<ShardActor.Command> {
     private final ShardId id;
     private final Needs needs;
     private final Clock clock;
+    private final ActorRef<ShardRelay.Command> relay;
     private final Tenant tenant;
     private final Executor self;
     /** The number of the last call that was taken from each. One entry for each start of a node. */
@@ -123,6 +128,7 @@ final class ShardActor extends AbstractBehavior<ShardActor.Command> {
         this.id = id;
         this.needs = needs;
         this.clock = needs.rows().clock();
+        this.relay = needs.relays().of(id);
         this.tenant = new Tenant(context.getSelf());
         this.self = task -> tenant.self().tell(new Continue(task));
         timers.startTimerWithFixedDelay(new Tick(), TICK);
@@ -145,7 +151,9 @@ final class ShardActor extends AbstractBehavior<ShardActor.Command> {
             case Describe describe -> describe.replyTo().tell(new Described(shard
                     .map(serving -> serving.describe(describe.key(), needs.node().value()))
                     .orElse(EntityOperations.Listing.UNSERVED)));
-            case Invoke invoke -> onInvoke(invoke);
+            case Invoke invoke -> onInvoke(invoke, invoke::answer);
+            case Relayed(Invoke invoke) -> onInvoke(invoke, result ->
+                    relay.tell(new ShardRelay.Return(invoke.router(), new ShardRouter.Answered(id, invoke.number(), result))));
             case Claimed claimed -> {
                 rows = Optional.of(claimed.rows());
                 claimed.rows().claim().lost().thenAccept(failure -> tenant.self().tell(storeFailed(failure)));
@@ -188,11 +196,11 @@ final class ShardActor extends AbstractBehavior<ShardActor.Command> {
         }
     }
 
-    private void onInvoke(Invoke invoke) {
+    private void onInvoke(Invoke invoke, Consumer<Reply.Result> answer) {
         if (!closed && shard.isPresent() && invoke.number() > routers.getOrDefault(invoke.router(), 0L)) {
             routers.put(invoke.router(), invoke.number());
             Call call = Call.of(invoke.key(), invoke.command(), invoke.timeoutMillis(), clock.nanos());
-            call.result().thenAccept(invoke::answer);
+            call.result().thenAccept(answer);
             shard.get().call(call);
         }
     }
@@ -234,7 +242,8 @@ final class ShardActor extends AbstractBehavior<ShardActor.Command> {
     }
 
     private void tellLocated(ActorRef<ShardRouter.Command> router) {
-        shard.ifPresent(serving -> router.tell(new ShardRouter.Located(id, tenant.self(), serving.epoch())));
+        shard.ifPresent(serving -> router.tell(new ShardRouter.Located(id, tenant.self(), serving.epoch(), Optional.of(relay),
+                id.role() + "/" + instance.orElseThrow().spec().key().index())));
     }
 
     private void close() {

@@ -20,8 +20,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Sends the calls of one node. Cluster sharding only finds a shard. Calls go to it directly, because a region drops or holds
- * messages without telling their sender, and could not say which of them a moving shard has taken.
+ * Sends the calls of one node to the shards of its lane. Cluster sharding only finds a shard. Calls go to it directly or
+ * through its {@link ShardRelay}, because a region drops or holds messages without telling their sender, and could not say which
+ * of them a moving shard has taken.
  */
 final class ShardRouter extends AbstractBehavior<ShardRouter.Command> {
 
@@ -34,10 +35,18 @@ final class ShardRouter extends AbstractBehavior<ShardRouter.Command> {
 
     record Send(ShardId id, Call call) implements Command {}
 
-    /** The shard serves. */
-    record Located(ShardId id, ActorRef<ShardActor.Command> shard, long epoch) implements Command, WireMessage {}
+    /**
+     * The shard serves. An earlier version leaves the last two components empty.
+     *
+     * @param instance such as {@code cart/1}
+     */
+    record Located(
+            ShardId id, ActorRef<ShardActor.Command> shard, long epoch, Optional<ActorRef<ShardRelay.Command>> relay,
+            String instance) implements Command, WireMessage {}
 
     record Answered(ShardId id, long number, Reply.Result result) implements Command, WireMessage {}
+
+    record Answers(List<Answered> answers) implements Command, WireMessage {}
 
     record Closed(ShardId id, ActorRef<ShardActor.Command> shard, long lastTaken) implements Command, WireMessage {}
 
@@ -45,27 +54,32 @@ final class ShardRouter extends AbstractBehavior<ShardRouter.Command> {
 
     private record Tick() implements Command {}
 
+    private record Flush() implements Command {}
+
+    /** @param located by shard, the start of it to which calls go; shared by all lanes, and read by others */
+    record Needs(
+            Consumer<ShardActor.Addressed> region, Predicate<ActorRef<?>> reachable, Map<ShardId, Located> located,
+            Clock clock) {}
+
     private final TimerScheduler<Command> timers;
-    private final Consumer<ShardActor.Addressed> region;
-    private final Predicate<ActorRef<?>> reachable;
+    private final Needs needs;
     private final Clock clock;
     private final Map<ShardId, ShardRoute<ActorRef<ShardActor.Command>>> routes = new HashMap<>();
+    private final Outbox<ActorRef<ShardRelay.Command>, ShardRelay.Item> outbox;
     private long numbers;
     private long ticks;
 
-    static Behavior<Command> create(Consumer<ShardActor.Addressed> region, Predicate<ActorRef<?>> reachable, Clock clock) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new ShardRouter(context, timers, region, reachable, clock)));
+    static Behavior<Command> create(Needs needs) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new ShardRouter(context, timers, needs)));
     }
 
-    private ShardRouter(
-            ActorContext<Command> context, TimerScheduler<Command> timers, Consumer<ShardActor.Addressed> region,
-            Predicate<ActorRef<?>> reachable, Clock clock) {
+    private ShardRouter(ActorContext<Command> context, TimerScheduler<Command> timers, Needs needs) {
         super(context);
         this.timers = timers;
-        this.region = region;
-        this.reachable = reachable;
-        this.clock = clock;
+        this.needs = needs;
+        this.clock = needs.clock();
+        this.outbox = new Outbox<>(() -> context.getSelf().tell(new Flush()),
+                (relay, items) -> relay.tell(new ShardRelay.Invokes(context.getSelf(), items)));
     }
 
     @Override
@@ -83,9 +97,16 @@ final class ShardRouter extends AbstractBehavior<ShardRouter.Command> {
             });
             case Located located -> {
                 getContext().watchWith(located.shard(), new Lost(located.id(), located.shard()));
-                change(located.id(), route -> route.located(located.shard(), located.epoch()));
+                change(located.id(), route -> {
+                    route.located(located.shard(), located.epoch());
+                    if (route.shard().equals(Optional.of(located.shard()))) {
+                        needs.located().put(located.id(), located);
+                    }
+                });
             }
-            case Answered answered -> change(answered.id(), route -> route.answered(answered.number(), answered.result()));
+            case Answered answered -> onAnswered(answered);
+            case Answers batch -> batch.answers().forEach(this::onAnswered);
+            case Flush flush -> outbox.flush();
             case Closed closed -> {
                 // The news of its end could overtake its last answers.
                 getContext().unwatch(closed.shard());
@@ -100,6 +121,10 @@ final class ShardRouter extends AbstractBehavior<ShardRouter.Command> {
         return this;
     }
 
+    private void onAnswered(Answered answered) {
+        change(answered.id(), route -> route.answered(answered.number(), answered.result()));
+    }
+
     private void review(ShardId id, ShardRoute<?> route) {
         route.expire(clock.nanos());
         if (!route.isIdle() && ticks % (route.shard().isEmpty() ? TICKS_PER_SEARCH : TICKS_PER_CHECK) == 0) {
@@ -111,18 +136,28 @@ final class ShardRouter extends AbstractBehavior<ShardRouter.Command> {
     private void change(ShardId id, Consumer<ShardRoute<ActorRef<ShardActor.Command>>> change) {
         ShardRoute<ActorRef<ShardActor.Command>> route = routes.computeIfAbsent(id, absent -> new ShardRoute<>(() -> ++numbers));
         change.accept(route);
-        if (route.shard().filter(reachable).isPresent()) {
-            route.send().forEach(sent -> sent.shard().tell(new ShardActor.Invoke(id, getContext().getSelf(), sent.number(),
-                    sent.call().key(), sent.call().command(), sent.call().leftMillis(clock.nanos()))));
+        if (route.shard().filter(needs.reachable()).isPresent()) {
+            route.send().forEach(sent -> invoke(id, sent));
         }
         if (!route.isIdle() && !timers.isTimerActive(Tick.class)) {
             timers.startSingleTimer(Tick.class, new Tick(), TICK);
         } else if (route.isIdle() && route.shard().isEmpty()) {
             routes.remove(id);
+            needs.located().remove(id);
         }
     }
 
+    /** All calls to one start of a shard take the same way, which keeps their order. */
+    private void invoke(ShardId id, ShardRoute.Sent<ActorRef<ShardActor.Command>> sent) {
+        Call call = sent.call();
+        ShardRelay.Item item =
+                new ShardRelay.Item(sent.shard(), id, sent.number(), call.key(), call.command(), call.leftMillis(clock.nanos()));
+        needs.located().get(id).relay().filter(relay -> relay.path().address().hasGlobalScope()).ifPresentOrElse(
+                relay -> outbox.add(relay, item, call.command().length),
+                () -> sent.shard().tell(item.from(getContext().getSelf())));
+    }
+
     private void locate(ShardId id) {
-        region.accept(new ShardActor.Locate(id, Optional.of(getContext().getSelf())));
+        needs.region().accept(new ShardActor.Locate(id, Optional.of(getContext().getSelf())));
     }
 }

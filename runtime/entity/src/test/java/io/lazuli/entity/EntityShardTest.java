@@ -100,6 +100,29 @@ class EntityShardTest {
     }
 
     @Test
+    void onlyACommitThatBeganAfterACommandSavesItsConfirmation() throws InterruptedException {
+        ShardRows rows = claim();
+        EntityShard shard = serve(rows);
+        Call writing = Call.of("key", COMMAND, 1_000, clock.nanos());
+        shard.call(writing);
+        store(new JournalRequest.WriteEvents(new JournalRequest.JournalId("", 1), 1, 1, List.of(), false));
+        long proofs = rows.claim().begunProofs();
+        claim();
+        Call reading = Call.of("key", COMMAND, 1_000, clock.nanos());
+        shard.call(reading);
+
+        deliveries.remove().reply().complete(Reply.Result.HANDLED);
+        runUntil(writing.result()::isDone);
+        assertTrue(writing.result().join().isAnswer());
+        assertEquals(proofs, rows.claim().begunProofs());
+
+        deliveries.remove().reply().complete(Reply.Result.HANDLED);
+        tasks.take().run();
+        rows.claim().lost().toCompletableFuture().join();
+        assertFalse(reading.result().isDone());
+    }
+
+    @Test
     void remindersOutliveTheirShardAndComeUntilTheyAreHandled() {
         answer(serve(claim()));
         long month = Duration.ofDays(30).toMillis();

@@ -74,11 +74,14 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
     List<WebRoleInfo> webRoles(String deployment) {
         return roles.stream().filter(role -> role.options().servesHttp(role.kind()))
                 .map(role -> new WebRoleInfo(deployment, role.name(), role.options().routes(), "", false, List.of(),
-                        role.kind() == RoleKind.ENTITY)).toList();
+                        role.kind() == RoleKind.ENTITY, List.of())).toList();
     }
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (roles.stream().anyMatch(role -> role.options().entity().pipelined())) {
+            return FormatLevel.BATCHES;
+        }
         if (roles.stream().anyMatch(role -> role.kind() == RoleKind.QUEUE || role.kind() == RoleKind.ENTITY)) {
             return FormatLevel.ROLE_STATE;
         }

@@ -141,7 +141,8 @@ final class RoleValues {
         if (role.kind() == RoleKind.ENTITY) {
             EntityOptions entity = options.entity();
             values.putAll(Map.of("http", String.join(", ", entity.httpCommands()), "state", entity.stateCommand(),
-                    "idle-timeout", entity.idleTimeoutMillis() + " ms", "max-live", String.valueOf(entity.maxLive())));
+                    "idle-timeout", entity.idleTimeoutMillis() + " ms", "max-live", String.valueOf(entity.maxLive()),
+                    "writes", entity.pipelined() ? "pipelined" : ""));
         }
         QueueOptions queue = options.queue();
         if (!queue.equals(QueueOptions.NONE)) {

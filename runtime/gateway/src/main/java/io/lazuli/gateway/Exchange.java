@@ -6,12 +6,20 @@ import io.lazuli.gateway.routing.Attempts;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
+import io.lazuli.host.EntityShortcut;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** One request on its way through one or more instances, until its answer has ended. Runs on the client's event loop. */
@@ -20,7 +28,11 @@ final class Exchange {
     /** In the log only, as nginx has it. */
     private static final int STATUS_CLIENT_LEFT = 499;
 
-    private enum State { CHOOSING, WAITING, CONNECTING, SENT, ENDED }
+    /** A larger command is not read on the event loop. */
+    private static final int MAX_SHORTCUT_BYTES = 16 << 10;
+
+    /** A command to an entity is read whole in READING_COMMAND, and is with its entity in SHORTCUT. */
+    private enum State { READING_COMMAND, SHORTCUT, CHOOSING, WAITING, CONNECTING, SENT, ENDED }
 
     private final ProxyLoop loop;
     private final SharedState shared;
@@ -61,8 +73,41 @@ final class Exchange {
     void begin() {
         if (request.bodyBytes() > loop.limits.bodyBytes()) {
             fail(Page.bodyTooLarge(loop.limits.bodyBytes()));
+        } else if (!role.info().commands().isEmpty() && request.method().equals(HttpMethod.POST) && request.bodyBytes() > 0
+                && request.bodyBytes() <= MAX_SHORTCUT_BYTES && !request.expectsContinue()) {
+            enter(State.READING_COMMAND);
         } else {
             dispatch(startNanos);
+        }
+    }
+
+    /** Without a Ready instance a command waits, or is refused, as any request. */
+    private void commandRead() {
+        role = shared.table.role(role.info());
+        Optional<CompletionStage<EntityShortcut.Answer>> taken = role.ready().isEmpty() ? Optional.empty() : shared.entities
+                .offer(role.info(), request.target().below(strippedPrefix), ByteBufUtil.getBytes(replay.content()));
+        if (taken.isEmpty()) {
+            enter(State.CHOOSING);
+            dispatch(loop.nowNanos());
+            return;
+        }
+        enter(State.SHORTCUT);
+        attempts.sent();
+        sentNanos = loop.nowNanos();
+        replay.discard();
+        taken.get().thenAccept(answered -> loop.execute(() -> entityAnswered(answered)));
+    }
+
+    private void entityAnswered(EntityShortcut.Answer answered) {
+        if (state == State.SHORTCUT) {
+            answeredNanos = loop.nowNanos();
+            lastInstance = answered.instance();
+            answer.pass(loop.shortcutAnswers.head(answered.response(), shared.clock.epochMillis()));
+            LastHttpContent body = new DefaultLastHttpContent(Unpooled.wrappedBuffer(answered.response().body()));
+            answer.pass(body);
+            body.release();
+            end(answer.status());
+            client.endAnswer();
         }
     }
 
@@ -156,7 +201,9 @@ final class Exchange {
         replay.add(content);
         if (state == State.SENT) {
             forward(content, client.requestComplete());
-        } else if (!client.requestComplete()) {
+        } else if (state == State.READING_COMMAND && client.requestComplete()) {
+            commandRead();
+        } else if (state != State.READING_COMMAND && !client.requestComplete()) {
             client.reading(false);
         }
     }
@@ -247,6 +294,10 @@ final class Exchange {
         long silentNanos = client.silentNanos(nowNanos);
         if (state == State.WAITING) {
             dispatchAgain();
+        } else if (state == State.READING_COMMAND || state == State.SHORTCUT) {
+            if (silentNanos >= loop.times.silenceNanos()) {
+                fail(state == State.SHORTCUT ? timedOut() : Pages.CLIENT_TOO_SLOW);
+            }
         } else if (answer.stream()) {
             if (upstream.withdrawnFor(loop.times.streamGraceNanos(), nowNanos)
                     || silentNanos >= loop.times.streamSilenceNanos()) {
@@ -257,9 +308,12 @@ final class Exchange {
             tryAnother();
         } else if (state == State.SENT && silentNanos >= loop.times.silenceNanos()) {
             boolean awaitsBody = !client.requestComplete() && backlogBytes() == 0;
-            fail(awaitsBody || client.backlogBytes() > 0 ? Pages.CLIENT_TOO_SLOW
-                    : shared.pages.failed(HttpResponseStatus.GATEWAY_TIMEOUT, role, "did not answer in time"));
+            fail(awaitsBody || client.backlogBytes() > 0 ? Pages.CLIENT_TOO_SLOW : timedOut());
         }
+    }
+
+    private Page timedOut() {
+        return shared.pages.failed(HttpResponseStatus.GATEWAY_TIMEOUT, role, "did not answer in time");
     }
 
     void stop(boolean force) {
@@ -307,7 +361,7 @@ final class Exchange {
     }
 
     private RequestObserver.Times times(long nowNanos) {
-        long dispatchedNanos = state == State.SENT ? sentNanos : nowNanos;
+        long dispatchedNanos = state == State.SENT || state == State.SHORTCUT ? sentNanos : nowNanos;
         long begunNanos = answer.begun() ? answeredNanos : nowNanos;
         return new RequestObserver.Times(dispatchedNanos - startNanos, begunNanos - dispatchedNanos,
                 answer.stream() ? 0 : nowNanos - begunNanos, attempts.sends());

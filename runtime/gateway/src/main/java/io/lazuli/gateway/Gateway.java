@@ -1,5 +1,6 @@
 package io.lazuli.gateway;
 
+import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
@@ -92,6 +93,11 @@ public final class Gateway implements AutoCloseable {
     /** Replaces the observer, for requests that begin after the call. */
     public void observe(RequestObserver observer) {
         shared.observer = observer;
+    }
+
+    /** Has commands to entities take this way where they can, instead of that through an instance. */
+    public void shortcut(EntityShortcut entities) {
+        shared.entities = entities;
     }
 
     /** As {@link #listen} for the shared port. Does nothing if there is none, or if it is the own port. */

@@ -36,6 +36,7 @@ final class ProxyLoop {
     final GatewaySettings.Times times;
     final ConnectionPool pool;
     final MessageEncoder encoder = new MessageEncoder();
+    final ShortcutAnswers shortcutAnswers = new ShortcutAnswers();
 
     private final EventLoop eventLoop;
     private final SplittableRandom random;
@@ -116,7 +117,8 @@ final class ProxyLoop {
         return stopped;
     }
 
-    private void execute(Runnable task) {
+    /** For any thread. */
+    void execute(Runnable task) {
         try {
             eventLoop.execute(task);
         } catch (RejectedExecutionException closed) {

@@ -1,6 +1,7 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.routing.RouteTable;
+import io.lazuli.host.EntityShortcut;
 import io.lazuli.kernel.Clock;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,6 +18,7 @@ final class SharedState {
     final Semaphore waitingRequests;
     final AtomicLong replayBytes = new AtomicLong();
     volatile RequestObserver observer = RequestObserver.NONE;
+    volatile EntityShortcut entities = EntityShortcut.NONE;
     volatile RouteTable table;
     volatile boolean stopping;
     volatile TrafficListener traffic = (deployment, requests, bytesIn, bytesOut) -> { };

@@ -9,10 +9,12 @@ import java.util.List;
  * @param stateCommand whose answer shows an entity's state; empty if there is none
  * @param idleTimeoutMillis after its last command a key is put to sleep
  * @param maxLive keys of one instance, beyond which the least recently used are put to sleep
+ * @param pipelined whether a behavior goes on while its earlier events are being stored
  */
-public record EntityOptions(List<String> httpCommands, String stateCommand, long idleTimeoutMillis, int maxLive) {
+public record EntityOptions(
+        List<String> httpCommands, String stateCommand, long idleTimeoutMillis, int maxLive, boolean pipelined) {
 
-    public static final EntityOptions DEFAULT = new EntityOptions(List.of(), "", 120_000, 5_000);
+    public static final EntityOptions DEFAULT = new EntityOptions(List.of(), "", 120_000, 5_000, false);
     public static final int MAX_LIVE = 200_000;
 
     public EntityOptions {

@@ -14,10 +14,11 @@ import java.util.Set;
  * @param roleGenerations of the instances that serve it; of two Ready copies of an instance, the one that comes first here.
  *     Empty for all
  * @param entities whether its requests are commands to entities, which a gateway never sends twice
+ * @param commands that every version which serves it allows, so that a gateway may pass them on by itself
  */
 public record WebRoleInfo(
         String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
-        boolean entities) {
+        boolean entities, List<String> commands) {
 
     /** The role that has the deployment's name for itself. */
     public static final String MAIN_ROLE = "web";
@@ -28,6 +29,7 @@ public record WebRoleInfo(
     public WebRoleInfo {
         routes = List.copyOf(routes);
         roleGenerations = List.copyOf(roleGenerations);
+        commands = List.copyOf(commands);
     }
 
     public WebRoleInfo(String deployment, String role, List<Route> routes, String problem) {
@@ -36,12 +38,17 @@ public record WebRoleInfo(
 
     public WebRoleInfo(
             String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations) {
-        this(deployment, role, routes, problem, staged, roleGenerations, false);
+        this(deployment, role, routes, problem, staged, roleGenerations, false, List.of());
     }
 
     /** The same role as a part of the staged version. */
     public WebRoleInfo asStaged() {
-        return new WebRoleInfo(deployment, role, routes, problem, true, roleGenerations, entities);
+        return new WebRoleInfo(deployment, role, routes, problem, true, roleGenerations, entities, List.of());
+    }
+
+    /** The same role, of whose commands a gateway passes none on by itself. */
+    public WebRoleInfo withoutCommands() {
+        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, List.of());
     }
 
     private String site() {

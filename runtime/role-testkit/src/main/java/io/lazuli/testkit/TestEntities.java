@@ -49,7 +49,7 @@ public final class TestEntities<C> extends TestInstance {
         super(context);
         this.roleClass = role.get().getClass();
         this.host = new EntityHost(new EntityHost.Needs(role::get, Commands.of(roleClass), context.node().json, context,
-                this::store, behavior -> behavior, problem -> {}, clock::millis));
+                this::store, behavior -> behavior, problem -> {}, clock::millis, false));
     }
 
     /** What any role of the deployment would get. */

@@ -239,7 +239,7 @@ final class Fleet {
         List<DesiredCopy> copies = state.desiredCopies();
         return WebRoles.served(state).stream().map(role -> new WebRoleInfo(
                 role.deployment(), role.role(), role.routes(), problem(role, copies), role.staged(), role.roleGenerations(),
-                role.entities()));
+                role.entities(), role.commands()));
     }
 
     /** Those of older deployments first. */

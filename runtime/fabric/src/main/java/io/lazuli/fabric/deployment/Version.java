@@ -47,8 +47,8 @@ public record Version(
     public List<WebRoleInfo> webRoles(String deployment) {
         return roles.stream().filter(role -> role.options().servesHttp(role.kind())).map(role -> new WebRoleInfo(
                 deployment, role.name(), role.options().routes(), "", false,
-                role.kind() == RoleKind.WEB ? List.of(roleGeneration(role.name())) : List.of(), role.kind() == RoleKind.ENTITY))
-                .toList();
+                role.kind() == RoleKind.WEB ? List.of(roleGeneration(role.name())) : List.of(), role.kind() == RoleKind.ENTITY,
+                role.options().entity().httpCommands())).toList();
     }
 
     /** In the order of role and index. Jobs have none. */

@@ -23,7 +23,9 @@ public final class WebRoles {
         return state.update().map(update -> switch (update.cause()) {
             case DEPLOY, SET, ROLLBACK -> merged(current, other);
             case STAGE -> beside(current, other);
-            case SWAP -> update.stage() == UpdateStage.REVERTING ? beside(current, other) : beside(other, current);
+            // Entities of both versions run meanwhile, and one may not allow what the other does.
+            case SWAP -> (update.stage() == UpdateStage.REVERTING ? beside(current, other) : beside(other, current)).stream()
+                    .map(WebRoleInfo::withoutCommands).toList();
         }).orElseGet(() -> beside(current, other));
     }
 
@@ -47,7 +49,7 @@ public final class WebRoles {
             byName.put(next.role(), new WebRoleInfo(
                     next.deployment(), next.role(), old.map(WebRoleInfo::routes).orElse(List.of()), "", false,
                     Stream.concat(old.stream(), Stream.of(next)).flatMap(role -> role.roleGenerations().stream()).toList(),
-                    next.entities()));
+                    next.entities(), next.commands().stream().filter(old.orElse(next).commands()::contains).toList()));
         }
         return List.copyOf(byName.values());
     }

@@ -16,6 +16,9 @@ final class EntityFormat {
             entity.httpCommands().forEach(options.putObject("entity").put("stateCommand", entity.stateCommand())
                     .put("idleTimeoutMillis", entity.idleTimeoutMillis()).put("maxLive", entity.maxLive())
                     .putArray("httpCommands")::add);
+            if (entity.pipelined()) {
+                options.withObjectProperty("entity").put("pipelined", true);
+            }
         }
     }
 
@@ -27,6 +30,6 @@ final class EntityFormat {
         List<String> http = new ArrayList<>();
         DurableFormat.field(json, "httpCommands").forEach(name -> http.add(name.asText()));
         return new EntityOptions(http, DurableFormat.text(json, "stateCommand"), DurableFormat.number(json, "idleTimeoutMillis"),
-                (int) DurableFormat.number(json, "maxLive"));
+                (int) DurableFormat.number(json, "maxLive"), json.path("pipelined").asBoolean());
     }
 }

@@ -14,6 +14,7 @@ import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.CopyId;
+import io.lazuli.host.EntityOptions;
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -28,6 +29,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What updates promise, on a {@link SimulatedFleet} whose controller dies after every event. */
@@ -154,6 +156,30 @@ class UpdatesTest {
         assertEquals(List.of(), WebRoles.served(cloud.state()).getLast().routes());
         cloud.settle();
         assertEquals(api.options().routes(), WebRoles.served(cloud.state()).getLast().routes());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DEPLOY", "STAGE"})
+    void gatewaysPassOnOnlyCommandsThatEveryRunningVersionAllows(Cause cause) {
+        cloud = new SimulatedFleet(3, WEB, entity("Get", "Old"));
+        cloud.start(cause, "v2", UpdatePolicy.DEFAULT, List.of(WEB, entity("Get", "New")));
+        if (cause == Cause.STAGE) {
+            cloud.settle();
+            assertEquals(List.of("Get", "Old"), commands());
+            cloud.swap();
+        }
+        assertEquals(cause == Cause.STAGE ? List.of() : List.of("Get"), commands());
+        cloud.settle();
+        assertEquals(List.of("Get", "New"), commands());
+    }
+
+    private static RoleSpec entity(String... http) {
+        return new RoleSpec("cart", RoleKind.ENTITY, "", WEB.isolation(), 128, 0, Map.of(), 2,
+                RoleOptions.NONE.withEntity(new EntityOptions(List.of(http), "", 1_000, 1, false)));
+    }
+
+    private List<String> commands() {
+        return WebRoles.served(cloud.state()).stream().flatMap(role -> role.commands().stream()).toList();
     }
 
     @Test

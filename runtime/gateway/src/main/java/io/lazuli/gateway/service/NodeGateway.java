@@ -11,6 +11,7 @@ import io.lazuli.gateway.feed.GatewayFeed;
 import io.lazuli.gateway.routes.GatewayRoutes;
 import io.lazuli.gateway.routes.GatewayView;
 import io.lazuli.host.CloudDomain;
+import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.WebUrls;
 import io.lazuli.kernel.MemberFacts;
@@ -62,6 +63,7 @@ public final class NodeGateway implements Service {
         node.onStop(StopStage.UNBIND, () -> gateway.stop(!state.hasInstances()));
         gateway.onTraffic(node.require(TrafficListener.class));
         gateway.observe(node.require(RequestObserver.class));
+        gateway.shortcut(node.require(EntityShortcut.class));
         node.spawn(GatewayFeed.create(gateway, state, node.warnings()), "gateway");
         node.provide(Hooks.KnownDrains.class, state::isDrained);
         GatewayView view = new View(node.system(), place, state);

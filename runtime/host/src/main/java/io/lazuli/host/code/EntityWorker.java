@@ -50,7 +50,7 @@ final class EntityWorker implements WorkerRole {
             EntityWorker worker = new EntityWorker(context, new EntityHost(new EntityHost.Needs(
                     () -> newRole(type), Commands.of(type), node.json(), context, node.link(),
                     behavior -> RoleActorSupervisor.scoped(behavior, type.getClassLoader(), log, () -> {}),
-                    new Problems(events), NodeAccess::nowMillis)), spawner, code);
+                    new Problems(events), NodeAccess::nowMillis, spec.options().entity().pipelined())), spawner, code);
             List<String> http = spec.options().entity().httpCommands();
             if (!http.isEmpty()) {
                 worker.sources.add(

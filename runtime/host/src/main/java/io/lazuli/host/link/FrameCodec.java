@@ -26,6 +26,7 @@ final class FrameCodec {
     private static final int MAX_ELEMENTS = 10_000;
     /** In a whole frame, so that small elements cannot make it many times as large in memory. */
     private static final int MAX_VALUES = 200_000;
+    private static final int USUAL_FRAME_BYTES = 512;
 
     private interface Writer {
         void write(DataOutputStream out, Object value) throws IOException, ReflectiveOperationException;
@@ -84,7 +85,7 @@ final class FrameCodec {
     private FrameCodec() {}
 
     static byte[] write(Frame frame) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(USUAL_FRAME_BYTES);
         try {
             FRAME.writer().write(new DataOutputStream(bytes), frame);
         } catch (IOException | ReflectiveOperationException e) {
@@ -156,6 +157,9 @@ final class FrameCodec {
         List<Codec> codecs = accessors.stream().map(accessor -> of(accessor.getGenericReturnType())).toList();
         Constructor<?> constructor = Stream.of(type.getDeclaredConstructors())
                 .filter(candidate -> candidate.getParameterCount() == accessors.size()).findFirst().orElseThrow();
+        // Saves the check of the caller at each use.
+        accessors.forEach(accessor -> accessor.setAccessible(true));
+        constructor.setAccessible(true);
         return new Codec((out, value) -> {
             for (int i = 0; i < codecs.size(); i++) {
                 codecs.get(i).writer().write(out, accessors.get(i).invoke(value));

@@ -24,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One end of the connection between a run of role code and its node. Either end asks the other. Nothing is sent twice: when
@@ -31,6 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class Link implements Endpoint {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Link.class);
     private static final int BUFFER_BYTES = 16 << 10;
     /** Requests that wait for credit. Each belongs to an actor that waits for it. */
     private static final int MAX_WAITING_REQUESTS = 100_000;
@@ -63,6 +66,7 @@ public final class Link implements Endpoint {
         run("link-writer", () -> {
             try (Socket socket = connection.call()) {
                 socket.setTcpNoDelay(true);
+                closed.thenRun(() -> closeQuietly(socket));
                 DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
                 run("link-reader", () -> read(in, server));
                 return write(new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES)));
@@ -200,9 +204,18 @@ public final class Link implements Endpoint {
         return frame.length + " bytes cannot pass between this role and its node at once; at most " + maxFrameBytes;
     }
 
-    /** An interrupt ends a virtual thread's wait on a socket, and closes the socket. */
+    /** Ends the waits of both threads on the socket. */
+    private static void closeQuietly(Socket socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            LOG.debug("the socket of a link did not close", e);
+        }
+    }
+
+    /** Platform threads: a virtual one is woken by way of a poller and a carrier, which costs more than a frame. */
     private void run(String name, Callable<Void> work) {
-        Thread thread = Thread.ofVirtual().name(name).inheritInheritableThreadLocals(false).start(() -> {
+        Thread thread = Thread.ofPlatform().daemon().name(name).inheritInheritableThreadLocals(false).start(() -> {
             try {
                 work.call();
             } catch (EOFException e) {

@@ -22,7 +22,7 @@ final class EntityConf {
     /** A role with commands for HTTP gets the route {@code /ROLE}. */
     static RoleOptions added(RoleOptions options, SettingsReader role, RoleKind kind, String roleName) {
         boolean entity = kind == RoleKind.ENTITY;
-        for (String key : entity ? List.of("heartbeat") : List.of("http", "state", "idle-timeout", "max-live")) {
+        for (String key : entity ? List.of("heartbeat") : List.of("http", "state", "idle-timeout", "max-live", "writes")) {
             if (role.has(key)) {
                 throw role.wrong(key, (entity ? "is not" : "is only") + " for kind = entity");
             }
@@ -36,7 +36,8 @@ final class EntityConf {
                 http, role.has("state") ? role.string("state") : "",
                 role.has("idle-timeout") ? role.millisIn("idle-timeout", PackageLimits.MIN_TIMEOUT_MILLIS, MAX_IDLE_MILLIS)
                         : usual.idleTimeoutMillis(),
-                role.has("max-live") ? role.intIn("max-live", 1, EntityOptions.MAX_LIVE) : usual.maxLive()));
+                role.has("max-live") ? role.intIn("max-live", 1, EntityOptions.MAX_LIVE) : usual.maxLive(),
+                role.has("writes") && role.oneOf("writes", "one-by-one", "pipelined").equals("pipelined")));
     }
 
     static void checkCommands(RoleManifest role, Class<?> roleClass) throws InvalidPackageException {

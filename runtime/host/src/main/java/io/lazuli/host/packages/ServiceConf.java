@@ -48,7 +48,7 @@ final class ServiceConf {
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
             "schedule", "time-zone", "retries", "overlap", "timeout",
             "queue", "concurrency", "max-attempts", "encoding", "retry-delay", "visibility-timeout",
-            "http", "state", "idle-timeout", "max-live");
+            "http", "state", "idle-timeout", "max-live", "writes");
     private static final Config DEFAULTS = ConfigFactory.parseMap(Map.of(
             "instances", 1, "stop-timeout", PackageLimits.DEFAULT_STOP_TIMEOUT_MILLIS + " ms", "required-settings", List.of()));
     private static final long MIB = 1L << 20;

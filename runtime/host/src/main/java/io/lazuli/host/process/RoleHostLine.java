@@ -134,7 +134,7 @@ final class RoleHostLine {
         json.put("requestTimeoutMillis", configure.queue().requestTimeoutMillis());
     }
 
-    /** Of the options only the heartbeat, the queue and the commands for HTTP concern a role host. */
+    /** Of the options only the heartbeat, the queue, the commands for HTTP and pipelined writes concern a role host. */
     private static void code(Map<String, Object> json, CodeSpec code) {
         instance(json, code.key(), code.run());
         json.put("generation", code.generation());
@@ -147,6 +147,7 @@ final class RoleHostLine {
         json.put("libraries", code.jars().libraries().stream().map(Path::toString).toList());
         json.put("heartbeatTimeoutMillis", code.options().heartbeatTimeoutMillis());
         json.put("http", code.options().entity().httpCommands());
+        json.put("pipelined", code.options().entity().pipelined());
         QueueOptions queue = code.options().queue();
         json.put("queue", Map.of(
                 "name", queue.name(), "concurrency", queue.concurrency(), "maxAttempts", queue.maxAttempts(),
@@ -173,7 +174,8 @@ final class RoleHostLine {
                 new RoleJars(Path.of(json.getString("jar")), libraries),
                 new RoleOptions(List.of(), "", 0, json.getLong("heartbeatTimeoutMillis"), List.of(), false)
                         .withQueue(queue(json.getConfig("queue"))).withEntity(new EntityOptions(
-                                json.getStringList("http"), "", EntityOptions.DEFAULT.idleTimeoutMillis(), EntityOptions.DEFAULT.maxLive())),
+                                json.getStringList("http"), "", EntityOptions.DEFAULT.idleTimeoutMillis(),
+                                EntityOptions.DEFAULT.maxLive(), json.getBoolean("pipelined"))),
                 json.getInt("memoryMib"),
                 new CodePlace(
                         json.getString("host"), json.getInt("port"), Path.of(json.getString("workDirectory")),

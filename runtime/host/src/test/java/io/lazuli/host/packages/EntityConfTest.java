@@ -34,6 +34,12 @@ class EntityConfTest {
         assertFalse(checked("kind = entity").servesHttp(RoleKind.ENTITY));
     }
 
+    @Test
+    void writesArePipelinedOnlyOnRequest() throws InvalidPackageException {
+        assertFalse(checked("kind = entity").entity().pipelined());
+        assertTrue(checked("kind = entity, writes = pipelined").entity().pipelined());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             kind = entity, http = [add]     | has no command 'add'; it has [Add]
@@ -41,6 +47,8 @@ class EntityConfTest {
             kind = entity, max-live = 0     | max-live
             kind = entity, concurrency = 2  | an entity with a
             kind = entity, heartbeat = 5 s  | is not for kind = entity
+            kind = entity, writes = fast    | one of one-by-one, pipelined, not 'fast'
+            kind = actor, writes = pipelined | is only for kind = entity
             kind = actor, http = [Add]      | is only for kind = entity
             """)
     void aMistakeIsRefusedWhenDeploying(String keys, String cause) {

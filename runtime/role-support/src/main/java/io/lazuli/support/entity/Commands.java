@@ -57,14 +57,8 @@ public final class Commands {
         if (isPlain(base)) {
             return base;
         }
-        return nameIn(command, json).map(byName::get).orElseThrow(
+        return json.typeOf(command).map(byName::get).orElseThrow(
                 () -> new IllegalArgumentException("a command is a JSON object whose \"type\" is one of " + names()));
-    }
-
-    /** Whoever admits commands by name has to read it this way, or a second "type" could get past. */
-    public static Optional<String> nameIn(byte[] command, Json json) {
-        return json.read(command, Object.class) instanceof Map<?, ?> object && object.get(Json.TYPE) instanceof String name
-                ? Optional.of(name) : Optional.empty();
     }
 
     /** @param replyTo null if the type has no {@code ActorRef} */

@@ -9,36 +9,34 @@ import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.Request;
 import io.lazuli.support.link.RequestException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.persistence.typed.PersistenceId;
 
 /** What one copy of an entity is given, and its way to the node. */
-record CopyContext(EntityHost.Needs needs, long copy, String key, Mailbox mailbox) implements EntityContext<Object> {
+record CopyContext(
+        EntityHost.Needs needs, long copy, String key, Mailbox mailbox, Optional<WritePipeline> pipeline, RoleContext instance)
+        implements EntityContext<Object> {
 
     @Override
     public PersistenceId persistenceId() {
-        return PersistenceId.ofUniqueId(EntityHost.persistenceId(instance().role(), key));
+        return PersistenceId.ofUniqueId(EntityHost.persistenceId(needs.instance().role(), key));
     }
 
     @Override
     public EntityRef<Object> self() {
-        return instance().entity(instance().role(), key);
-    }
-
-    @Override
-    public RoleContext instance() {
-        return needs.instance();
+        return instance().entity(needs.instance().role(), key);
     }
 
     @Override
     public void remind(String name, Object command, Duration delay) {
-        mailbox.guard(needs.node().ask(new EntityRequest.Remind(
-                copy, EntityLimits.reminder(name), Commands.write(command, needs.json()), EntityLimits.delayMillis(delay))));
+        write(new EntityRequest.Remind(
+                copy, EntityLimits.reminder(name), Commands.write(command, needs.json()), EntityLimits.delayMillis(delay)));
     }
 
     @Override
     public void cancelReminder(String name) {
-        mailbox.guard(needs.node().ask(new EntityRequest.CancelReminder(copy, EntityLimits.reminder(name))));
+        write(new EntityRequest.CancelReminder(copy, EntityLimits.reminder(name)));
     }
 
     /** The node goes by the copy's number alone. The id is checked here so that a mistake does not mix two journals. */
@@ -46,7 +44,13 @@ record CopyContext(EntityHost.Needs needs, long copy, String key, Mailbox mailbo
         if (!((JournalRequest) request).id().persistenceId().equals(persistenceId().id())) {
             return RequestException.failed("an entity can store only under context.persistenceId()");
         }
-        CompletionStage<Reply> reply = needs.node().ask(request);
-        return request instanceof JournalRequest.WriteEvents ? mailbox.guard(reply) : reply;
+        if (request instanceof JournalRequest.WriteEvents) {
+            return write(request);
+        }
+        return pipeline.isPresent() ? pipeline.get().ask(request) : needs.node().ask(request);
+    }
+
+    private CompletionStage<Reply> write(Request request) {
+        return pipeline.isPresent() ? pipeline.get().write(request) : mailbox.guard(needs.node().ask(request));
     }
 }

@@ -10,6 +10,7 @@ import io.lazuli.support.link.RequestException;
 import io.lazuli.support.persistence.PersistenceScopes;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -29,6 +30,7 @@ public final class EntityClient {
     private final Supplier<Json> json;
     private final Executor executor;
     private final Duration grace;
+    private final Deadlines deadlines = new Deadlines();
 
     /**
      * @param executor completes answers, whose dependents may block
@@ -43,12 +45,20 @@ public final class EntityClient {
 
     /** @throws IllegalArgumentException if no entity can have this key */
     public <C> EntityRef<C> ref(String role, String key) {
-        return new Ref<>(this, role, EntityLimits.key(key));
+        return new Ref<>(this, role, EntityLimits.key(key), Outgoing.ofThisThread());
+    }
+
+    /** If the object is a reference, one whose commands wait for these writes. Otherwise the object. */
+    static Object sentBy(WritePipeline sender, Object object) {
+        return object instanceof Ref<?> ref ? new Ref<>(ref.client(), ref.role(), ref.key(), Optional.of(sender)) : object;
     }
 
     /** For a command that is JSON already. Waits. */
     public Reply.Result call(String role, String key, byte[] command, Duration timeout) {
-        CompletableFuture<Reply.Result> result = send(role, EntityLimits.key(key), EntityLimits.message(command), timeout);
+        return await(send(role, EntityLimits.key(key), EntityLimits.message(command), timeout, Optional.empty()));
+    }
+
+    private static Reply.Result await(CompletableFuture<Reply.Result> result) {
         try {
             return result.get();
         } catch (InterruptedException e) {
@@ -59,20 +69,39 @@ public final class EntityClient {
         }
     }
 
-    private CompletableFuture<Reply.Result> send(String role, String key, byte[] command, Duration timeout) {
-        long timeoutMillis = EntityLimits.timeoutMillis(timeout);
-        return node.ask(new EntityRequest.Call(role, key, command, timeoutMillis), Reply.Result.class)
-                .exceptionally(failure -> Reply.Result.failed(Reason.OUTCOME_UNKNOWN, RequestException.messageOf(failure)))
-                .toCompletableFuture()
-                .completeOnTimeout(Reply.Result.TIMED_OUT, timeoutMillis + grace.toMillis(), TimeUnit.MILLISECONDS);
+    private CompletableFuture<Reply.Result> send(
+            String role, String key, byte[] command, Duration timeout, Optional<WritePipeline> sender) {
+        EntityRequest.Call call = new EntityRequest.Call(role, key, command, EntityLimits.timeoutMillis(timeout));
+        CompletableFuture<Reply.Result> result = sender.isEmpty() ? ask(call) : askAfter(sender.get(), call);
+        deadlines.add(result, call.timeoutMillis() + grace.toMillis());
+        return result;
     }
 
-    private record Ref<C>(EntityClient client, String role, String key) implements EntityRef<C> {
+    private CompletableFuture<Reply.Result> askAfter(WritePipeline writes, EntityRequest.Call call) {
+        long startNanos = System.nanoTime();
+        return writes.durable(call.command().length).handle((done, failure) -> {
+            if (failure != null) {
+                return CompletableFuture.completedFuture(Reply.Result.failed(Reason.UNAVAILABLE, Outgoing.notSent(failure)));
+            }
+            long leftMillis = call.timeoutMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            return leftMillis < 1 ? CompletableFuture.completedFuture(Reply.Result.TIMED_OUT)
+                    : ask(new EntityRequest.Call(call.role(), call.key(), call.command(), leftMillis));
+        }).thenCompose(Function.identity());
+    }
+
+    private CompletableFuture<Reply.Result> ask(EntityRequest.Call call) {
+        return node.ask(call, Reply.Result.class)
+                .exceptionally(failure -> Reply.Result.failed(Reason.OUTCOME_UNKNOWN, RequestException.messageOf(failure)))
+                .toCompletableFuture();
+    }
+
+    /** @param giver the copy that got it from its context, a command or its journal, if that has pipelined writes */
+    private record Ref<C>(EntityClient client, String role, String key, Optional<WritePipeline> giver) implements EntityRef<C> {
 
         @Override
         public CompletionStage<Void> tell(C command) {
             ActorRef<Object> replyTo = ReplyTo.actorIn(command);
-            return client.send(role, key, write(command), TELL_TIMEOUT).thenAcceptAsync(result -> {
+            return send(command, TELL_TIMEOUT).thenAcceptAsync(result -> {
                 if (replyTo == null) {
                     result.orThrow();
                 } else {
@@ -84,8 +113,7 @@ public final class EntityClient {
         @Override
         public <R> CompletionStage<R> ask(Function<ActorRef<R>, C> maker, Duration timeout) {
             C command = question(maker);
-            return client.send(role, key, write(command), timeout)
-                    .thenApplyAsync(result -> answer(command, result), client.executor);
+            return send(command, timeout).thenApplyAsync(result -> answer(command, result), client.executor);
         }
 
         @Override
@@ -94,7 +122,7 @@ public final class EntityClient {
                 throw new IllegalStateException("an actor must not wait; use ask with pipeToSelf instead of call");
             }
             C command = question(maker);
-            return answer(command, client.call(role, key, write(command), timeout));
+            return answer(command, await(send(command, timeout)));
         }
 
         private <R> C question(Function<ActorRef<R>, C> maker) {
@@ -106,8 +134,9 @@ public final class EntityClient {
             return command;
         }
 
-        private byte[] write(C command) {
-            return Commands.write(command, client.json.get());
+        private CompletableFuture<Reply.Result> send(C command, Duration timeout) {
+            return client.send(
+                    role, key, Commands.write(command, client.json.get()), timeout, Outgoing.ofThisThread().or(() -> giver));
         }
 
         @SuppressWarnings("unchecked")

@@ -15,10 +15,13 @@ import io.lazuli.support.persistence.PersistenceScopes;
 import io.lazuli.support.persistence.TypeWarnings;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -39,10 +42,11 @@ public final class EntityHost implements Endpoint {
      * @param scope is put around the behavior of each copy
      * @param problems is told, in one line, why a copy has failed
      * @param nowMillis of a monotonic clock
+     * @param pipelined whether each copy has a {@link WritePipeline}
      */
     public record Needs(
             Callable<?> roles, Commands commands, Json json, RoleContext instance, Endpoint node,
-            UnaryOperator<Behavior<Object>> scope, Consumer<String> problems, LongSupplier nowMillis) {}
+            UnaryOperator<Behavior<Object>> scope, Consumer<String> problems, LongSupplier nowMillis, boolean pipelined) {}
 
     private sealed interface Command {}
 
@@ -55,6 +59,7 @@ public final class EntityHost implements Endpoint {
     private final CompletableFuture<ActorRef<Command>> parent = new CompletableFuture<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final Map<Long, Mailbox> mailboxes = new ConcurrentHashMap<>();
+    private final AtomicLong pendingBytes = new AtomicLong();
 
     public EntityHost(Needs needs) {
         this.needs = needs;
@@ -111,20 +116,27 @@ public final class EntityHost implements Endpoint {
             return mailbox == null ? CompletableFuture.completedFuture(new Reply.Skipped()) : mailbox.ask(request);
         }
         Mailbox mailbox = new Mailbox(needs::commands, needs::json, needs.nowMillis());
-        Copy copy = new Copy(new CopyContext(needs, activate.copy(), activate.key(), mailbox), new CompletableFuture<>());
+        Optional<WritePipeline> pipeline =
+                needs.pipelined() ? Optional.of(new WritePipeline(needs.node(), mailbox::guard, pendingBytes)) : Optional.empty();
+        RoleContext instance = pipeline.map(writes -> Outgoing.context(writes, needs.instance())).orElseGet(needs::instance);
+        Copy copy = new Copy(
+                new CopyContext(needs, activate.copy(), activate.key(), mailbox, pipeline, instance), new CompletableFuture<>());
         mailboxes.put(activate.copy(), mailbox);
         parent.thenAccept(actor -> actor.tell(copy));
         return copy.ended();
     }
 
     private Behavior<Object> behaviorOf(CopyContext copy) {
-        return needs.scope().apply(copy.mailbox().aroundEntity(Behaviors.setup(context -> {
+        Behavior<Object> entity = copy.mailbox().aroundEntity(Behaviors.setup(context -> {
             @SuppressWarnings("unchecked")
             EntityRole<Object> role = (EntityRole<Object>) needs.roles().call();
+            Executor executor = context.getExecutionContext();
             PersistenceScope scope = new PersistenceScope(copy::askJournal, copy.copy(),
-                    new PayloadCodec(context.getSystem(), needs::json, role, warnings), context.getExecutionContext());
+                    new PayloadCodec(context.getSystem(), needs::json, role, warnings),
+                    copy.pipeline().map(pipeline -> Outgoing.executor(pipeline, executor)).orElse(executor));
             return PersistenceScopes.within(actor -> scope, role.behavior(copy));
-        })));
+        }));
+        return needs.scope().apply(copy.pipeline().map(pipeline -> Outgoing.around(pipeline, entity)).orElse(entity));
     }
 
     /** @param cause null if it has not failed */

@@ -41,6 +41,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 public final class Mailbox implements Endpoint {
 
+    /** Of answers that wait for a commit. Beyond it the next command waits too. */
+    private static final int MAX_HELD_BYTES = 256 << 10;
+
     private enum Wake { WAKE }
 
     private record Command(byte[] json, long deadlineMillis, CompletableFuture<Reply> reply) {}
@@ -53,6 +56,7 @@ public final class Mailbox implements Endpoint {
     private final Set<Command> open = new HashSet<>(2);
     /** Completes when all that the actor has asked to store is stored. */
     private CompletableFuture<?> stored = CompletableFuture.completedFuture(null);
+    private long heldBytes;
     private ActorRef<Object> actor;
     /** Null between commands. */
     private Command current;
@@ -145,7 +149,7 @@ public final class Mailbox implements Endpoint {
     CompletionStage<Reply> guard(CompletionStage<Reply> write) {
         CompletableFuture<Reply> guarded = write.whenComplete((done, failure) -> {
             if (failure != null) {
-                abort("a write has failed: " + RequestException.messageOf(failure));
+                abort(writeFailed(failure));
             }
         }).toCompletableFuture();
         synchronized (this) {
@@ -172,7 +176,10 @@ public final class Mailbox implements Endpoint {
             }
             waiting.forEach(command -> replies.put(command, new Reply.Skipped()));
             waiting.clear();
-            outcome = stored.handle((done, failure) -> how);
+            // A pipelined write can fail after the actor has ended.
+            boolean explained = abortedBecause != null || !error.isEmpty();
+            outcome = stored.handle((done, failure) ->
+                    failure == null || explained ? how : new Reply.Ended(writeFailed(failure), how.begunAny()));
         }
         replies.forEach((command, reply) -> {
             if (reply instanceof Result result) {
@@ -192,9 +199,24 @@ public final class Mailbox implements Endpoint {
                 return;
             }
             before = stored;
+            heldBytes += result.body().length;
         }
-        before.whenComplete((done, failure) -> command.reply().complete(failure == null ? result
-                : Result.failed(Reason.OUTCOME_UNKNOWN, "a write has failed: " + RequestException.messageOf(failure))));
+        before.whenComplete((done, failure) -> {
+            command.reply().complete(failure == null ? result : Result.failed(Reason.OUTCOME_UNKNOWN, writeFailed(failure)));
+            if (release(result.body().length)) {
+                wake();
+            }
+        });
+    }
+
+    /** Returns whether commands may have waited for that. */
+    private synchronized boolean release(int answerBytes) {
+        heldBytes -= answerBytes;
+        return heldBytes + answerBytes > MAX_HELD_BYTES;
+    }
+
+    private static String writeFailed(Throwable failure) {
+        return "a write has failed: " + RequestException.messageOf(failure);
     }
 
     private void wake() {
@@ -240,7 +262,7 @@ public final class Mailbox implements Endpoint {
                 if (abortedBecause != null || (readiness.isReady() && passivating && waiting.isEmpty())) {
                     return Behaviors.stopped();
                 }
-                if (!readiness.isReady() || waiting.isEmpty()) {
+                if (!readiness.isReady() || waiting.isEmpty() || heldBytes > MAX_HELD_BYTES) {
                     return Behaviors.same();
                 }
                 current = waiting.remove();

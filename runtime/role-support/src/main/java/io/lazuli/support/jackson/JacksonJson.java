@@ -5,7 +5,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -26,6 +28,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -82,6 +85,36 @@ public final class JacksonJson implements Json {
         } catch (IOException e) {
             throw refusal(e);
         }
+    }
+
+    @Override
+    public Optional<String> typeOf(byte[] json) {
+        try (JsonParser parser = mapper.createParser(json)) {
+            Optional<String> type = typeIn(parser);
+            if (type.isEmpty()) {
+                // This refuses what is no JSON at all.
+                read(json, Object.class);
+            }
+            return type;
+        } catch (IOException e) {
+            throw refusal(e);
+        }
+    }
+
+    /** As {@link #typeOf}, but empty for whatever is no single object. It makes no objects of the other components. */
+    public static Optional<String> typeIn(JsonParser parser) throws IOException {
+        if (parser.nextToken() != JsonToken.START_OBJECT) {
+            return Optional.empty();
+        }
+        String type = null;
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            boolean text = parser.nextToken() == JsonToken.VALUE_STRING;
+            if (name.equals(TYPE)) {
+                type = text ? parser.getText() : null;
+            }
+            parser.skipChildren();
+        }
+        return parser.nextToken() == null ? Optional.ofNullable(type) : Optional.empty();
     }
 
     private static EntityRef<?> reference(String text, BiFunction<String, String, EntityRef<?>> entities) {

@@ -1,6 +1,7 @@
 package io.lazuli.support.json;
 
 import java.lang.reflect.Type;
+import java.util.Optional;
 
 /**
  * JSON for the classes of one role. It names no class of Jackson, because a package may bring its own. Safe for any thread.
@@ -25,4 +26,10 @@ public interface Json {
 
     /** @param replyTo is given to a constructor that takes an {@code ActorRef}; may be null */
     Object read(byte[] json, Type declared, Object replyTo);
+
+    /**
+     * The last {@link #TYPE} of an object, if that is a string. Whoever admits commands by name has to read it this way, or a
+     * second one could get past.
+     */
+    Optional<String> typeOf(byte[] json);
 }

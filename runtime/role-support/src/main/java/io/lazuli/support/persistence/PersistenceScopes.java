@@ -110,7 +110,7 @@ public final class PersistenceScopes implements Extension {
             try {
                 return target.apply(context, message);
             } finally {
-                RUNNING.remove();
+                RUNNING.set(null);
             }
         }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -28,7 +29,7 @@ public final class ClaimedRows implements JournalRows {
     /** What all views of a claim share. */
     private record Shared(
             RowStore store, PartitionId partition, long epoch, Executor executor, AtomicReference<ReadPoint> at,
-            AtomicInteger saves, CompletableFuture<Throwable> lost) {}
+            AtomicInteger saves, CompletableFuture<Throwable> lost, AtomicLong begunProofs, AtomicLong newestProof) {}
 
     private final Shared claim;
     private final byte[] prefix;
@@ -41,8 +42,8 @@ public final class ClaimedRows implements JournalRows {
     /** Fences every earlier writer. */
     public static CompletionStage<ClaimedRows> claim(RowStore store, PartitionId partition, Executor executor) {
         return store.claim(partition).thenApplyAsync(claim -> new ClaimedRows(new Shared(store, partition, claim.epoch(),
-                executor, new AtomicReference<>(claim.at()), new AtomicInteger(), new CompletableFuture<>()), new byte[0]),
-                executor);
+                executor, new AtomicReference<>(claim.at()), new AtomicInteger(), new CompletableFuture<>(), new AtomicLong(),
+                new AtomicLong()), new byte[0]), executor);
     }
 
     /** The rows whose keys begin so, without that part. Ranges in such a view need an end. */
@@ -94,13 +95,26 @@ public final class ClaimedRows implements JournalRows {
         return proof(() -> claim.store().confirm(claim.partition(), claim.epoch()));
     }
 
+    /** How many commits and confirmations have begun. Each that succeeds is a proof, and has the next number. */
+    public long begunProofs() {
+        return claim.begunProofs().get();
+    }
+
+    /** The highest number of a proof. Nobody had claimed the partition while {@link #begunProofs} was lower. */
+    public long newestProof() {
+        return claim.newestProof().get();
+    }
+
     JournalKeys.Save nextSave(long sequenceNr) {
         return new JournalKeys.Save(sequenceNr, claim.epoch(), claim.saves().getAndIncrement());
     }
 
     private CompletionStage<ReadPoint> proof(Supplier<CompletionStage<ReadPoint>> call) {
+        long number = claim.begunProofs().incrementAndGet();
         return whileHeld(call).whenComplete((at, failure) -> {
-            if (failure != null) {
+            if (failure == null) {
+                claim.newestProof().accumulateAndGet(number, Math::max);
+            } else {
                 claim.lost().complete(Failures.cause(failure));
             }
         });

@@ -33,7 +33,7 @@ class EntityIT {
             name = shop
             roles.ledger {
               kind = entity, class = "%1$s", instances = 3, settings.version = 1, isolation = %2$s
-              http = [Append, Read], state = Read, queue = ledgers, max-live = 10
+              http = [Append, Read], state = Read, queue = ledgers, max-live = 10, writes = %3$s
             }
             roles.greeter { kind = actor, class = "%1$s$Greeter", instances = 2, isolation = node }
             roles.sender { kind = worker, class = "%1$s$Sender", instances = 0, isolation = node }
@@ -50,13 +50,13 @@ class EntityIT {
             cloud = started;
             cloud.keepLogs();
             ledgers = cloud.gatewayEndpoint("node-3") + "/.lazuli/roles/shop/ledger/ledger/";
-            TestPackage planned = shop(ISOLATION_IN_PLANNED_CHANGES);
-            cloud.command("deploy", planned.without(LedgerRole.Novelty.class).write(files.resolve("one.jar")));
+            cloud.command("deploy", shop(ISOLATION_IN_PLANNED_CHANGES, "one-by-one").without(LedgerRole.Novelty.class)
+                    .write(files.resolve("one.jar")));
             reachInEveryWay();
             moveWithoutLossOrDisorder();
-            updateBeyondReturn(planned.write(files.resolve("two.jar")));
+            updateBeyondReturn(shop(ISOLATION_IN_PLANNED_CHANGES, "pipelined").write(files.resolve("two.jar")));
             if (!LongForm.isOn()) {
-                cloud.command("deploy", shop("service").write(files.resolve("hosted.jar")));
+                cloud.command("deploy", shop("service", "pipelined").write(files.resolve("hosted.jar")));
             }
             long roleHost = roleHostWithKeys(Clouds.OLDEST);
             assertNotEquals(ProcessHandle.current().pid(), roleHost);
@@ -70,8 +70,8 @@ class EntityIT {
         }
     }
 
-    private static TestPackage shop(String isolation) {
-        return TestPackage.of(SERVICE.formatted(LedgerRole.class.getName(), isolation), LedgerRole.class);
+    private static TestPackage shop(String isolation, String writes) {
+        return TestPackage.of(SERVICE.formatted(LedgerRole.class.getName(), isolation, writes), LedgerRole.class);
     }
 
     private void reachInEveryWay() {

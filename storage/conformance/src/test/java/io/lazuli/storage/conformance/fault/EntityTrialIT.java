@@ -56,6 +56,8 @@ class EntityTrialIT {
     private static final String NODE_OPTIONS = System.getProperty("lazuli.fault.nodeOptions",
             "-XX:TieredStopAtLevel=1 -Dlazuli.host.role-host.jvm-options.0=-XX:TieredStopAtLevel=1");
     private static final int CONCURRENCY = 64;
+    /** For each way of writing. The short form shares its JVM with the nodes. */
+    private static final int FLOOD_CLIENTS = PROCESSES ? CONCURRENCY / 2 : 1;
     private static final int LIVE_KEYS = 10_000;
     private static final int WOKEN_KEYS = 100_000;
     /** Few enough for one request through the gateway, also on a busy machine. */
@@ -71,6 +73,10 @@ class EntityTrialIT {
               kind = entity, class = "%1$s", instances = %2$d, settings.version = 1, isolation = %6$s
               http = [Append, Count, Read], max-live = 20000, memory = 256 MiB
             }
+            roles.pipelined {
+              kind = entity, class = "%1$s", instances = %2$d, settings.version = 1, isolation = %6$s
+              http = [Append, Count, Read], writes = pipelined
+            }
             roles.sleepy {
               kind = entity, class = "%1$s", instances = %3$d, settings.version = 1, http = [Fill, Count], idle-timeout = 10 s
             }
@@ -82,6 +88,7 @@ class EntityTrialIT {
     private final Context eventLoop = vertx.getOrCreateContext();
     private final HttpClient http = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(CONCURRENCY));
     private final LedgerTraffic traffic = new LedgerTraffic();
+    private final LedgerTraffic pipelinedTraffic = new LedgerTraffic();
     private final long beganNanos = System.nanoTime();
     @AutoClose
     private TrialSite cloud;
@@ -212,21 +219,28 @@ class EntityTrialIT {
         }
     }
 
-    /** A second client writes to the same keys through the victim, where the old copies are. */
+    /** A second client writes to the same keys through the victim, where the old copies are. Others are under full load. */
+    @SuppressWarnings("try") // the floods only run
     private void suffer(FaultKind fault) throws IOException, InterruptedException {
         String victim = fault.victim(admin("/status"));
-        if (instances("ledger").stream().noneMatch(one -> one.path("node").asText().equals(victim))) {
-            // Instances do not move to a node that has come back.
-            cloud.command("scale", "shop", "ledger=" + (instances("ledger").size() + 1));
+        for (String role : List.of("ledger", "pipelined")) {
+            if (instances(role).stream().noneMatch(one -> one.path("node").asText().equals(victim))) {
+                // Instances do not move to a node that has come back.
+                cloud.command("scale", "shop", role + "=" + (instances(role).size() + 1));
+            }
         }
-        String ledgers = keysAt(victim.equals("node-3") ? "node-2" : "node-3", "ledger");
+        String survivor = victim.equals("node-3") ? "node-2" : "node-3";
+        String ledgers = keysAt(survivor, "ledger");
+        String pipelined = keysAt(survivor, "pipelined");
         try (ConstantRateClient client = new ConstantRateClient(REQUESTS_PER_SECOND,
                         IntStream.range(0, WATCHED_KEYS).mapToObj(key -> traffic.at(ledgers, id -> key)).toList());
                 ConstantRateClient rival = new ConstantRateClient(Math.max(1, REQUESTS_PER_SECOND / 10),
-                        List.of(traffic.at(keysAt(victim, "ledger"), id -> id % WATCHED_KEYS)))) {
-            Await.until(victim + " holds a key", () -> admin("/deployments/shop/entities/ledger").path("keys")
-                    .findParents("key").stream()
-                    .anyMatch(key -> key.path("key").asText().matches("\\d") && key.path("node").asText().equals(victim)));
+                        List.of(traffic.at(keysAt(victim, "ledger"), id -> id % WATCHED_KEYS),
+                                pipelinedTraffic.at(keysAt(victim, "pipelined"))));
+                LedgerFlood oneByOne = new LedgerFlood(traffic, ledgers, FLOOD_CLIENTS);
+                LedgerFlood gathered = new LedgerFlood(pipelinedTraffic, pipelined, FLOOD_CLIENTS)) {
+            awaitKeyAt(victim, "ledger", "\\d");
+            awaitKeyAt(victim, "pipelined", "\\d+");
             client.awaitSuccesses(REQUESTS_PER_SECOND * SECONDS / WATCHED_KEYS);
             client.forgetGaps();
             cloud.inflict(fault, victim, () -> client.awaitSuccesses(3));
@@ -238,6 +252,13 @@ class EntityTrialIT {
             print("through the victim: %s", rival.finish());
         }
         traffic.verify(key -> post(ledgers + key, "{\"type\": \"Read\"}").join());
+        pipelinedTraffic.verify(key -> post(pipelined + key, "{\"type\": \"Read\"}").join());
+    }
+
+    private void awaitKeyAt(String node, String role, String pattern) {
+        Await.until(node + " holds a key of " + role, () -> admin("/deployments/shop/entities/" + role).path("keys")
+                .findParents("key").stream()
+                .anyMatch(key -> key.path("key").asText().matches(pattern) && key.path("node").asText().equals(node)));
     }
 
     private List<JsonNode> instances(String role) {

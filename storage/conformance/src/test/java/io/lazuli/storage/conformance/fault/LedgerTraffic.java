@@ -1,5 +1,6 @@
 package io.lazuli.storage.conformance.fault;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 
@@ -26,6 +28,7 @@ final class LedgerTraffic {
 
     private final AtomicInteger ids = new AtomicInteger();
     private final Map<Integer, String> answers = new ConcurrentHashMap<>();
+    private final AtomicIntegerArray seenLengths = new AtomicIntegerArray(KEYS);
     /** Refused with 503, which promises that nothing was done. */
     private final Set<Integer> unhandled = ConcurrentHashMap.newKeySet();
 
@@ -36,16 +39,37 @@ final class LedgerTraffic {
 
     Operation at(String ledgers, IntUnaryOperator keyOfId) {
         return new Operation("entities", "append", number -> {
-            int id = ids.getAndIncrement();
-            return new Call(HttpMethod.POST, ledgers + keyOfId.applyAsInt(id), Map.of("Idempotency-Key", "k" + id),
-                    "{\"type\": \"Append\", \"id\": " + id + "}", answer -> {
-                        if (answer.succeeded()) {
-                            answers.put(id, answer.body());
-                        } else if (answer.refusal().startsWith("503")) {
-                            unhandled.add(id);
-                        }
-                    });
+            int id = nextId();
+            int key = keyOfId.applyAsInt(id);
+            return new Call(HttpMethod.POST, ledgers + key, Map.of("Idempotency-Key", "k" + id), append(id), answer ->
+                    note(key, id, answer.succeeded(), !answer.succeeded() && answer.refusal().startsWith("503"), answer.body()));
         });
+    }
+
+    int nextId() {
+        return ids.getAndIncrement();
+    }
+
+    static String append(int id) {
+        return "{\"type\": \"Append\", \"id\": " + id + "}";
+    }
+
+    void note(int key, int id, boolean answered, boolean unavailable, String body) {
+        if (answered) {
+            answers.put(id, body);
+            saw(key, 1 + assertDoesNotThrow(() -> JSON.readTree(body)).path("position").asInt());
+        } else if (unavailable) {
+            unhandled.add(id);
+        }
+    }
+
+    /** An answer has shown that the key has so many ids. */
+    void saw(int key, int length) {
+        seenLengths.accumulateAndGet(key, length, Math::max);
+    }
+
+    int seenLength(int key) {
+        return seenLengths.get(key);
     }
 
     /** Two writers of a key would have given one position twice. @param stored the JSON of a key's ids */
@@ -53,6 +77,7 @@ final class LedgerTraffic {
         Set<Integer> seen = new HashSet<>();
         for (int key = 0; key < KEYS; key++) {
             int[] ledger = JSON.readValue(stored.apply(key), int[].class);
+            assertTrue(ledger.length >= seenLength(key), "key " + key + " has shown ids that are not stored");
             int version = 0;
             for (int position = 0; position < ledger.length; position++) {
                 int id = ledger[position];
