@@ -1,6 +1,7 @@
 package io.lazuli.cli;
 
 import io.lazuli.cli.account.AccountCommand;
+import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminUrl;
 import io.lazuli.cli.backup.BackupCommands;
 import io.lazuli.cli.billing.BillingCommands;
@@ -116,8 +117,10 @@ public final class Main implements Runnable, GlobalOptions {
     public static void main(String[] arguments) {
         Console console = new Console(
                 System.out, System.err, Boolean.getBoolean("lazuli.terminal"), Integer.getInteger("lazuli.columns", DEFAULT_COLUMNS));
-        System.exit(InputText.problemOfArguments(arguments).map(new Failure(console, arguments)::misunderstood)
-                .orElseGet(() -> run(console, arguments)));
+        int exitCode = InputText.problemOfArguments(arguments).map(new Failure(console, arguments)::misunderstood)
+                .orElseGet(() -> run(console, arguments));
+        AdminClient.closeAll();
+        System.exit(exitCode);
     }
 
     /** Runs one command and returns its exit status. */

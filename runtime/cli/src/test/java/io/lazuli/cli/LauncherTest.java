@@ -161,9 +161,14 @@ class LauncherTest {
         run(launcher, environment, "node");
         Path archive = Files.createFile(home.resolve(".cache/lazuli").toFile().listFiles()[0].toPath().resolve("node.jsa"));
         assertTrue(run(launcher, environment, "node").output().contains("SharedArchiveFile=" + archive));
+        Path cache = Files.createFile(archive.resolveSibling("node.aot"));
+        assertTrue(run(launcher, environment, "node").output().contains("[-XX:AOTCache=" + cache + "]"));
+        Map<String, String> ownSharing = new HashMap<>(environment);
+        ownSharing.put("LAZULI_NODE_OPTS", "-Xshare:off");
+        assertFalse(run(launcher, ownSharing, "node").output().contains("AOTCache"), "the JVM would refuse to start");
 
         Files.writeString(built, "second");
-        assertFalse(run(launcher, environment, "node").output().contains("SharedArchiveFile"));
+        assertFalse(run(launcher, environment, "node").output().contains(archive.getParent().toString()));
         assertFalse(Files.exists(launcher.resolveSibling("../archives")));
     }
 

@@ -11,6 +11,7 @@ import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.AccountApi;
 import io.lazuli.backup.remote.RemoteCloud;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.storage.client.StorageClient;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,8 +27,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -49,9 +53,10 @@ public final class AdminClient {
     private static final int SERVICE_UNAVAILABLE = 503;
     private static final String TIMED_OUT = "OperationTimedOut";
     private static final String JSON = "application/json";
+    /** Those of this process that are in use. Guarded by itself. */
+    private static final Set<HttpClient> OPEN = Collections.newSetFromMap(new WeakHashMap<>());
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).build();
+    private final HttpClient http;
     private final List<String> endpoints;
     private final Optional<String> token;
     private final String whoseCloud;
@@ -63,10 +68,15 @@ public final class AdminClient {
      * @param whoseCloud for messages, e.g. a directory
      */
     public AdminClient(List<String> endpoints, Optional<String> token, String whoseCloud) {
-        this(endpoints, token, whoseCloud, QUICK_TIMEOUT);
+        this(endpoints, token, whoseCloud, QUICK_TIMEOUT,
+                StorageClient.builderFor(endpoints).connectTimeout(CONNECT_TIMEOUT).build());
+        synchronized (OPEN) {
+            OPEN.add(http);
+        }
     }
 
-    private AdminClient(List<String> endpoints, Optional<String> token, String whoseCloud, Duration quickTimeout) {
+    private AdminClient(List<String> endpoints, Optional<String> token, String whoseCloud, Duration quickTimeout, HttpClient http) {
+        this.http = http;
         this.endpoints = List.copyOf(endpoints);
         this.token = token;
         this.whoseCloud = whoseCloud;
@@ -75,7 +85,14 @@ public final class AdminClient {
 
     /** The same client, which waits only so long for each answer (uploads excepted). */
     public AdminClient impatient(Duration timeout) {
-        return new AdminClient(endpoints, token, whoseCloud, timeout);
+        return new AdminClient(endpoints, token, whoseCloud, timeout, http);
+    }
+
+    /** Before the process exits. The JVM would wait 300 ms for the threads that watch the connections. */
+    public static void closeAll() {
+        synchronized (OPEN) {
+            OPEN.forEach(HttpClient::shutdownNow);
+        }
     }
 
     /**

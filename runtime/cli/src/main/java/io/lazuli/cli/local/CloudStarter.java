@@ -325,7 +325,7 @@ public final class CloudStarter {
                 }
                 case StartProgress.Failed failed -> throw new CliException(
                         failed.cause() + "; logs are in " + nodes.getFirst().consoleLog().getParent());
-                case StartProgress.Wait wait -> progress.accept("waiting for " + StartProgress.describe(states));
+                case StartProgress.Wait wait -> progress.accept(StartProgress.line(states, (now - begin) / 1_000_000));
             }
             Processes.pause(nodes.size());
         }

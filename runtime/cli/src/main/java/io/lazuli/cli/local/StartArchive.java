@@ -22,14 +22,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The class data archive from which nodes start two to three times faster. It fits one distribution and one JDK, so it is
- * recorded on the machine: a node of a throw-away cloud is started, used a little and stopped. Nodes start without it too,
- * so nothing here may fail a command. Role hosts have an archive of their own, which a program of the node's records.
+ * The archive from which nodes start several times faster: an AOT cache where the JDK can record one, else a class data
+ * archive. It fits one distribution and one JDK, so it is recorded on the machine: a node of a throw-away cloud is started, used
+ * a little and stopped. Nodes start without it too, so nothing here may fail a command. Role hosts have an archive of their own,
+ * which a program of the node's records.
  */
 public final class StartArchive {
 
-    private static final String NAME = "node.jsa";
-    private static final String ROLE_HOST_NAME = "role-host.jsa";
+    private static final String NAME = "node";
+    private static final String ROLE_HOST_NAME = "role-host";
+    private static final int FIRST_JAVA_WITH_AOT = 25;
     /** It limits its own time. */
     private static final String ROLE_HOST_RECORDER = "io.lazuli.host.process.RoleHostArchive";
     /** Away from the ports of the clouds that are started by hand. */
@@ -37,6 +39,28 @@ public final class StartArchive {
     private static final long READY_TIMEOUT_MILLIS = 60_000;
     /** Writing the archive comes after the node's own stop. */
     private static final long STOP_TIMEOUT_MILLIS = 60_000;
+
+    /** The better one first. */
+    private enum Kind {
+        AOT("aot", "-XX:AOTCacheOutput="),
+        CLASS_DATA("jsa", "-XX:ArchiveClassesAtExit=");
+
+        private final String extension;
+        private final String recordOption;
+
+        Kind(String extension, String recordOption) {
+            this.extension = extension;
+            this.recordOption = recordOption;
+        }
+
+        Path of(Path base) {
+            return base.resolveSibling(base.getFileName() + "." + extension);
+        }
+    }
+
+    private interface Recorder {
+        void record(Kind kind, Path archive, Path scratch) throws IOException;
+    }
 
     private StartArchive() {}
 
@@ -63,10 +87,11 @@ public final class StartArchive {
             note.accept("lazuli: preparing fast starts for this JDK (once)");
             deleteUnfinished(Path.of(directory));
             if (ofNodes && !isCurrent(archive, libraries)) {
-                Rehearsal.run(scratch -> record(archive, scratch));
+                recordBest(archive, libraries, StartArchive::record, note);
             }
             if (!isCurrent(roleHostArchive, libraries)) {
-                Rehearsal.run(scratch -> recordRoleHost(roleHostArchive, libraries, scratch));
+                recordBest(roleHostArchive, libraries,
+                        (kind, file, scratch) -> recordRoleHost(kind, file, libraries, scratch), note);
             }
         } catch (IOException | UncheckedIOException | CliException e) {
             note.accept("lazuli: nodes or roles will start more slowly, because fast starts could not be prepared: "
@@ -74,7 +99,27 @@ public final class StartArchive {
         }
     }
 
-    private static boolean isCurrent(Path archive, Path libraries) throws IOException {
+    private static void recordBest(Path base, Path libraries, Recorder recorder, Consumer<String> note) throws IOException {
+        if (Runtime.version().feature() >= FIRST_JAVA_WITH_AOT) {
+            try {
+                Rehearsal.run(scratch -> recorder.record(Kind.AOT, Kind.AOT.of(base), scratch));
+            } catch (UncheckedIOException | CliException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                note.accept("lazuli: this JDK has recorded no AOT cache; a class data archive takes its place");
+            }
+        }
+        if (!isCurrent(base, libraries)) {
+            Rehearsal.run(scratch -> recorder.record(Kind.CLASS_DATA, Kind.CLASS_DATA.of(base), scratch));
+        }
+    }
+
+    private static boolean isCurrent(Path base, Path libraries) throws IOException {
+        return isNewer(Kind.AOT.of(base), libraries) || isNewer(Kind.CLASS_DATA.of(base), libraries);
+    }
+
+    private static boolean isNewer(Path archive, Path libraries) throws IOException {
         if (!Files.exists(archive)) {
             return false;
         }
@@ -84,13 +129,14 @@ public final class StartArchive {
         }
     }
 
-    private static void record(Path archive, Path directory) throws IOException {
-        Path fresh = archive.resolveSibling(NAME + "." + ProcessHandle.current().pid());
+    private static void record(Kind kind, Path archive, Path directory) throws IOException {
+        Path fresh = archive.resolveSibling(archive.getFileName() + "." + ProcessHandle.current().pid());
         try {
             CloudDirectory cloud = new CloudDirectory(directory);
             int offset = PortPlan.freeOffset("127.0.0.1", 1, REHEARSAL_PORT_OFFSET).orElseThrow(() -> new CliException("there are no free ports"));
             NodeLauncher launcher = NodeLauncher.shipped(Map.of(
-                    "LAZULI_RECORD_ARCHIVE", fresh.toString(), "LAZULI_REHEARSAL_OF", Long.toString(ProcessHandle.current().pid())));
+                    "LAZULI_RECORD_OPTION", kind.recordOption + fresh,
+                    "LAZULI_REHEARSAL_OF", Long.toString(ProcessHandle.current().pid())));
             LocalNode node = new CloudStarter(cloud, launcher, progress -> {})
                     .start(OptionalInt.of(1), OptionalInt.of(offset), READY_TIMEOUT_MILLIS).nodes().getFirst();
             use(CloudDirectory.admin(List.of(node), directory.toString()));
@@ -103,19 +149,21 @@ public final class StartArchive {
         }
     }
 
-    private static void recordRoleHost(Path archive, Path libraries, Path scratch) throws IOException {
-        Path fresh = archive.resolveSibling(ROLE_HOST_NAME + "." + ProcessHandle.current().pid());
+    private static void recordRoleHost(Kind kind, Path archive, Path libraries, Path scratch) throws IOException {
+        Path fresh = archive.resolveSibling(archive.getFileName() + "." + ProcessHandle.current().pid());
         Path log = archive.resolveSibling("role-host.log");
         try {
             Process recorder = new ProcessBuilder(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1", "-cp", libraries + "/*", ROLE_HOST_RECORDER, fresh.toString(), scratch.toString())
+                    "-XX:TieredStopAtLevel=1", "-cp", libraries + "/*", ROLE_HOST_RECORDER, fresh.toString(), scratch.toString(),
+                    kind.extension)
                     .redirectErrorStream(true).redirectOutput(log.toFile()).start();
             if (recorder.waitFor() != 0 || Files.notExists(fresh)) {
                 throw new CliException("a role host that was started for it failed; see " + log);
             }
             publish(fresh, archive);
         } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
             throw new CliException("interrupted");
         } finally {
             Files.deleteIfExists(fresh);
@@ -130,7 +178,7 @@ public final class StartArchive {
 
     /** What a recording left that was killed. */
     private static void deleteUnfinished(Path directory) throws IOException {
-        try (DirectoryStream<Path> unfinished = Files.newDirectoryStream(directory, "*.jsa.*")) {
+        try (DirectoryStream<Path> unfinished = Files.newDirectoryStream(directory, "*.{jsa,aot}.*")) {
             for (Path file : unfinished) {
                 Files.deleteIfExists(file);
             }

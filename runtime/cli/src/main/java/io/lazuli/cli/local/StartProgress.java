@@ -18,6 +18,8 @@ final class StartProgress {
     static final long STRAGGLER_MILLIS = 60_000;
     /** How long is waited for missing copies of the data once every node serves. */
     static final long COPIES_MILLIS = 10_000;
+    /** For so long a start is taken for a usual one, in which every node lacks something for a moment. */
+    static final long CALM_MILLIS = 40_000;
 
     enum State { READY, SERVES, WAITS, ENDED }
 
@@ -73,6 +75,12 @@ final class StartProgress {
 
     static boolean majorityServes(Map<String, NodeState> nodes) {
         return 2 * nodes.values().stream().filter(NodeState::serves).count() > nodes.size();
+    }
+
+    /** The line of progress. */
+    static String line(Map<String, NodeState> nodes, long waitedMillis) {
+        return waitedMillis < CALM_MILLIS ? "starting " + nodes.size() + (nodes.size() == 1 ? " node" : " nodes")
+                : "waiting for " + describe(nodes);
     }
 
     /** What is being waited for; nodes that wait for the same thing are named together. */

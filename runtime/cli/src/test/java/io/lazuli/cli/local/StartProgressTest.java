@@ -29,6 +29,13 @@ class StartProgressTest {
     }
 
     @Test
+    void aUsualStartHasOneCalmLineAndASlowOneItsReasons() {
+        Map<String, NodeState> nodes = Map.of("node-1", TWO_COPIES, "node-2", READY);
+        assertEquals("starting 2 nodes", StartProgress.line(nodes, StartProgress.CALM_MILLIS - 1));
+        assertEquals("waiting for node-1 (2 of 3 replicas)", StartProgress.line(nodes, StartProgress.CALM_MILLIS));
+    }
+
+    @Test
     void aMajorityIsEnoughForANodeThatEnded() {
         assertEquals(new Up(List.of("node-3 ended")), judge(0, READY, READY, ENDED));
         assertEquals(new Wait(), judge(0, READY, STARTS, ENDED));

@@ -204,7 +204,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         ActorRef<Command> self = getContext().getSelf();
         InstanceLog log = surroundings.logs().ofRoleHost(deployment, role);
         process = RoleHostProcess.start(
-                RoleHostCommandLine.of(settings.roleHost(), heapMib), settings.environment(),
+                RoleHostCommandLine.of(settings.roleHost(), heapMib, code.kind()), settings.environment(),
                 surroundings.workDirectory().resolve(deployment),
                 log, code.kind() == RoleKind.JOB ? surroundings.logs().of(code.key()) : log,
                 new RoleHostExit(code.memoryMib(), heapMib),

@@ -30,8 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The program that records the class data archive of role hosts. It acts as the node of one role host, which runs a
- * {@link RehearsedRole} and lists the classes that it loads. A second JVM writes the archive from that list.
+ * The program that records the archive of role hosts. It acts as the node of one role host, which runs a
+ * {@link RehearsedRole} and records an AOT cache, or lists the classes from which a second JVM writes an archive.
  * The archive is whole only if the exit code is 0.
  */
 public final class RoleHostArchive {
@@ -44,9 +44,13 @@ public final class RoleHostArchive {
 
     private RoleHostArchive() {}
 
-    /** @param args the archive to write, and a directory for scratch files */
+    /** @param args the archive to write, a directory for scratch files, and {@code aot} for an AOT cache */
     public static void main(String[] args) throws IOException, InterruptedException {
         Path scratch = Path.of(args[1]).toAbsolutePath();
+        if (args.length > 2 && args[2].equals("aot")) {
+            rehearse(List.of("-XX:AOTCacheOutput=" + Path.of(args[0]).toAbsolutePath()), scratch);
+            return;
+        }
         rehearse(List.of("-XX:DumpLoadedClassList=" + CLASS_LIST), scratch);
         // Java 24 and later can also link the classes in advance.
         Process dump = start(List.of(
@@ -70,7 +74,7 @@ public final class RoleHostArchive {
     /** It is killed at the timeout, which ends every wait for it. */
     private static Process start(List<String> jvmOptions, Path scratch) throws IOException {
         RoleHostSettings settings = new RoleHostSettings(TIMEOUT_MILLIS, TIMEOUT_MILLIS, TIMEOUT_MILLIS, "", jvmOptions);
-        Process jvm = new ProcessBuilder(RoleHostCommandLine.of(settings, PackageLimits.DEFAULT_MEMORY_MIB))
+        Process jvm = new ProcessBuilder(RoleHostCommandLine.of(settings, PackageLimits.DEFAULT_MEMORY_MIB, RoleKind.WEB))
                 .directory(scratch.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         CompletableFuture.delayedExecutor(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).execute(jvm::destroyForcibly);
         return jvm;

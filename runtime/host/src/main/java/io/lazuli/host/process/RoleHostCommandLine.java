@@ -4,6 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.core.Context;
 import com.typesafe.config.Config;
 import io.lazuli.host.HostSettings.RoleHostSettings;
+import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.role.Role;
 import io.lazuli.security.SharedKeySigner;
@@ -25,11 +26,16 @@ final class RoleHostCommandLine {
     private static final int METASPACE_MIB = 128;
     private static final int CODE_CACHE_MIB = 48;
     private static final int INITIAL_HEAP_MIB = 8;
+    /** The young generation grows only in a full collection, and a small one is collected every few hundred commands. */
+    private static final int INITIAL_ENTITY_HEAP_MIB = 64;
+    /** As for nodes, in {@code runtime/bin/lazuli}. The time of an entity goes to Pekko's deep calls. */
+    private static final List<String> LESS_INLINING =
+            List.of("-XX:MaxInlineLevel=6", "-XX:FreqInlineSize=120", "-XX:InlineSmallCode=1000");
     /** Instances have virtual threads; so many of them can compute at the same time without keeping the others from running. */
     private static final int CARRIER_THREADS = 16;
 
-    /** Set by the launcher where there is a {@link RoleHostArchive}. A JVM ignores one that does not fit. */
-    private static final String ARCHIVE_PROPERTY = "lazuli.role-host-archive";
+    /** The JVM option for a {@link RoleHostArchive}, set by the launcher. A JVM ignores an archive that does not fit. */
+    private static final String SHARING_PROPERTY = "lazuli.role-host-sharing";
 
     /** One class of every jar that a role host may load classes from. */
     private static final List<Class<?>> ANCHORS = List.of(
@@ -47,11 +53,12 @@ final class RoleHostCommandLine {
 
     private RoleHostCommandLine() {}
 
-    static List<String> of(RoleHostSettings settings, int heapMib) {
+    static List<String> of(RoleHostSettings settings, int heapMib, RoleKind kind) {
+        int initialMib = kind == RoleKind.ENTITY ? INITIAL_ENTITY_HEAP_MIB : INITIAL_HEAP_MIB;
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heapMib + "m",
-                "-Xms" + Math.min(INITIAL_HEAP_MIB, heapMib) + "m",
+                "-Xms" + Math.min(initialMib, heapMib) + "m",
                 "-XX:+UseSerialGC",
                 "-XX:MaxMetaspaceSize=" + METASPACE_MIB + "m",
                 "-XX:ReservedCodeCacheSize=" + CODE_CACHE_MIB + "m",
@@ -71,9 +78,17 @@ final class RoleHostCommandLine {
                 "-Dlogback.configurationFile=io/lazuli/host/process/logback-role-host.xml",
                 "-Dstderr.encoding=UTF-8",
                 "-Dfile.encoding=UTF-8"));
-        String archive = System.getProperty(ARCHIVE_PROPERTY);
-        if (archive != null) {
-            command.add("-XX:SharedArchiveFile=" + archive);
+        if (kind == RoleKind.ENTITY) {
+            command.addAll(LESS_INLINING);
+        }
+        String sharing = System.getProperty(SHARING_PROPERTY);
+        // The JVM refuses an AOT cache beside these options.
+        if (sharing != null && settings.jvmOptions().stream()
+                .noneMatch(option -> option.startsWith("-Xshare:") || option.contains("SharedArchiveFile"))) {
+            command.add(sharing);
+            if (sharing.startsWith("-XX:AOT")) {
+                command.add("-Xlog:aot*=off:stderr");
+            }
         }
         command.addAll(settings.jvmOptions());
         command.addAll(List.of("-cp", settings.classPath().isEmpty() ? classPath() : settings.classPath(), RoleHostMain.class.getName()));

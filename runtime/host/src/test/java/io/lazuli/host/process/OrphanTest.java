@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.HostSettings.QueueSettings;
 import io.lazuli.host.HostSettings.RoleHostSettings;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.StorageAccess;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -72,6 +73,6 @@ class OrphanTest {
     }
 
     private static List<String> command() {
-        return RoleHostCommandLine.of(new RoleHostSettings(60_000, 1_000, 15_000, "", List.of()), 32);
+        return RoleHostCommandLine.of(new RoleHostSettings(60_000, 1_000, 15_000, "", List.of()), 32, RoleKind.WORKER);
     }
 }

@@ -11,26 +11,39 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** How to take a record apart and put it together, found once per class and used by all threads. Immutable. */
+/** How to take a record apart and put it together, found once per class and used by all threads. */
 final class RecordShape {
 
     private final Class<?> type;
     private final Class<?>[] componentTypes;
     private final Object[] defaults;
-    private final MethodHandle[] accessors;
-    private final MethodHandle constructor;
+    /** Null until the first use. Those of all messages need a thousand generated classes, which slows a start. */
+    private volatile Handles handles;
 
-    private RecordShape(Class<?> type, Class<?>[] componentTypes, MethodHandle[] accessors, MethodHandle constructor) {
+    private record Handles(List<MethodHandle> accessors, MethodHandle constructor) {}
+
+    private RecordShape(Class<?> type, Class<?>[] componentTypes) {
         this.type = type;
         this.componentTypes = componentTypes;
         this.defaults = Arrays.stream(componentTypes).map(RecordShape::defaultOf).toArray();
-        this.accessors = accessors;
-        this.constructor = constructor;
     }
 
     static RecordShape of(Class<?> type) {
+        return new RecordShape(
+                type, Arrays.stream(type.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new));
+    }
+
+    private Handles handles() {
+        Handles known = handles;
+        if (known == null) {
+            known = findHandles();
+            handles = known;
+        }
+        return known;
+    }
+
+    private Handles findHandles() {
         RecordComponent[] components = type.getRecordComponents();
-        Class<?>[] componentTypes = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         try {
             MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
             MethodHandle[] accessors = new MethodHandle[components.length];
@@ -41,7 +54,7 @@ final class RecordShape {
             MethodHandle constructor = lookup.findConstructor(type, MethodType.methodType(void.class, componentTypes))
                     .asSpreader(Object[].class, components.length)
                     .asType(MethodType.methodType(Object.class, Object[].class));
-            return new RecordShape(type, componentTypes, accessors, constructor);
+            return new Handles(List.of(accessors), constructor);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(type.getName() + " cannot be taken apart", e);
         }
@@ -66,7 +79,7 @@ final class RecordShape {
 
     Object component(Object record, int index) {
         try {
-            return (Object) accessors[index].invokeExact(record);
+            return (Object) handles().accessors().get(index).invokeExact(record);
         } catch (Error e) {
             throw e;
         } catch (Throwable e) {
@@ -76,7 +89,7 @@ final class RecordShape {
 
     Object build(Object[] components) {
         try {
-            return (Object) constructor.invokeExact(components);
+            return (Object) handles().constructor().invokeExact(components);
         } catch (Error e) {
             throw e;
         } catch (Throwable e) {

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,6 +40,8 @@ import org.slf4j.LoggerFactory;
  */
 final class JRaftGroup implements RaftGroup {
 
+    /** A node needs longer to start again. */
+    private static final long ENDED_FOR_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final Logger log = LoggerFactory.getLogger(JRaftGroup.class);
     /** As an entry's bytes: with less room, some is made before a replica opens. */
     private static final int COMFORTABLE_OPENING_BYTES = 64 << 10;
@@ -61,6 +64,8 @@ final class JRaftGroup implements RaftGroup {
     private final ReadBarriers barriers = new ReadBarriers(this::readIndex);
     private final Set<Submission> outstanding = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
+    /** When each peer's port has last refused a connection. The library takes a peer for alive until a timeout. */
+    private final Map<Endpoint, Long> endedNanosByPeer = new ConcurrentHashMap<>();
     private final Consumer<JRaftGroup> onClosed;
     private volatile CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
     private volatile String failure;
@@ -263,6 +268,10 @@ final class JRaftGroup implements RaftGroup {
             return CompletableFuture.failedFuture(new NotLeaderException(group));
         }
         PeerId next = voters.at(peer);
+        Long endedNanos = endedNanosByPeer.get(next.getEndpoint());
+        if (endedNanos != null && System.nanoTime() - endedNanos < ENDED_FOR_NANOS) {
+            return CompletableFuture.failedFuture(new RaftException("group " + group + ": " + peer.address() + " has ended"));
+        }
         CompletableFuture<Void> handedOver;
         synchronized (this) {
             if (!transfer.isDone()) {
@@ -289,6 +298,7 @@ final class JRaftGroup implements RaftGroup {
 
     /** The process at this address has ended. */
     void ended(Endpoint peer) {
+        endedNanosByPeer.put(peer, System.nanoTime());
         candidacy.ended(peer);
     }
 
