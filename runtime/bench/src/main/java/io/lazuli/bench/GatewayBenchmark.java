@@ -128,7 +128,10 @@ public final class GatewayBenchmark implements Callable<Integer> {
         List<Throughput> most = medians(
                 () -> wrk(nginx, size, seconds), () -> wrk(gateway, size, seconds), Comparator.comparing(Throughput::perSecond));
         int perSecond = rate > 0 ? rate : (int) Math.ceil(Math.min(most.get(0).perSecond(), most.get(1).perSecond()) / 4);
-        latency(gateway, size, perSecond); // Warms the client up.
+        // New connections and an idle loop take paths that the full load has not compiled, in the client too.
+        for (int warmed = 0; warmed < warmUpSeconds; warmed += seconds + 1) {
+            latency(gateway, size, perSecond);
+        }
         List<Latency> latencies = medians(
                 () -> latency(nginx, size, perSecond), () -> latency(gateway, size, perSecond),
                 Comparator.comparing(Latency::p99Millis));

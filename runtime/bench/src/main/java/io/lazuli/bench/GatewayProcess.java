@@ -23,6 +23,7 @@ final class GatewayProcess {
     /** As {@code runtime/bin/lazuli} starts a node. */
     private static final List<String> NODE_OPTIONS = List.of(
             "-XX:+UseSerialGC", "-Xms160m", "-Xmn96m", "-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-XX:+PerfDisableSharedMem",
+            "-XX:MaxInlineLevel=6", "-XX:FreqInlineSize=120", "-XX:InlineSmallCode=1000",
             "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED");
 
     private GatewayProcess() {}

@@ -17,6 +17,7 @@ final class LaunchedCloud {
 
     private static final int FIRST_PORT = 10_000;
     private static final int FIRST_GATEWAY_PORT = 10_088;
+    private static final int FIRST_ADMIN_PORT = 10_080;
     private static final int PORTS_PER_NODE = 100;
     private static final long COMMAND_TIMEOUT_MINUTES = 5;
 
@@ -80,6 +81,10 @@ final class LaunchedCloud {
     List<URI> gateways(String site, String path) {
         return IntStream.range(0, nodes).map(node -> FIRST_GATEWAY_PORT + portOffset + node * PORTS_PER_NODE)
                 .mapToObj(port -> URI.create("http://" + site + ".localhost:" + port + path)).toList();
+    }
+
+    URI admin() {
+        return URI.create("http://127.0.0.1:" + (FIRST_ADMIN_PORT + portOffset) + "/api/v1");
     }
 
     int nodes() {

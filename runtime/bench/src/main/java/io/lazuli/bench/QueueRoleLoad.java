@@ -12,12 +12,9 @@ import java.util.List;
 final class QueueRoleLoad {
 
     private static final String QUEUE = "/bench";
-    private static final String CONF = """
-            roles = null
-            roles.discarder { kind = queue, class = %s, queue = bench, concurrency = 16 }
-            """;
+    private static final String CONF = "roles.discarder { kind = queue, class = %s, queue = bench, concurrency = 16 }";
     /** The queue is filled with so many times the messages that the clients take in the same time. */
-    private static final double RESERVE = 2;
+    private static final double RESERVE = 1.2;
     private static final double SECOND_NANOS = 1e9;
 
     private final LaunchedCloud cloud;
@@ -32,7 +29,7 @@ final class QueueRoleLoad {
     }
 
     void measure(Rounds rounds, Path directory, SpeedTable table) throws IOException, InterruptedException {
-        ClosedLoop.Result plain = rounds.withWarmUp(rounds.warmUp().dividedBy(2)).median("receive and delete", time -> {
+        ClosedLoop.Result plain = rounds.withWarmUp(rounds.warmUp().dividedBy(5)).median("receive and delete", time -> {
             ClosedLoop.run(Workload.QUEUE_PUT, endpoints, connections, time);
             return shrinking(() -> ClosedLoop.run(new ReceiveAndDelete(), endpoints, connections, time));
         });
@@ -40,8 +37,8 @@ final class QueueRoleLoad {
         while (length() < RESERVE * plain.perSecond() * rounds.total().toSeconds()) {
             ClosedLoop.run(Workload.QUEUE_PUT, endpoints, connections, rounds.time());
         }
-        Path jar = RolePackages.extended(
-                cloud.sample("cart"), Discarder.class, CONF.formatted(Discarder.class.getName()), directory.resolve("queue.jar"));
+        Path jar = RolePackages.extended(cloud.sample("cart"), List.of(Discarder.class),
+                sample -> CONF.formatted(Discarder.class.getName()), directory.resolve("queue.jar"));
         cloud.lazuli("deploy", jar.toString(), "--name", "discarder");
         ClosedLoop.Result role = rounds.median("queue role", time -> shrinking(() -> Thread.sleep(time)));
         table.rate("queue role, `concurrency = 16`", cloud.nodes(), role, SpeedTable.ratio(role, plain, "receive and delete"));

@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -31,8 +31,6 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private static final String TABLE_READS = "table reads";
     private static final String QUEUE_PUTS = "queue puts";
     private static final String ASKER = "roles.cart.instances = %d%nroles.asker { kind = web, class = %s }%n";
-    private static final String BLOB = "b".repeat(1 << 20);
-    private static final int BLOB_NAMES = 1_000;
     /** Blobs fill the disk quickly, and little Java code moves them. */
     private static final Duration BLOB_WARM_UP = Duration.ofSeconds(9);
     private static final double SECOND_MILLIS = 1e3;
@@ -165,12 +163,11 @@ public final class SpeedBenchmark implements Callable<Integer> {
         if (parts.contains(Part.ENTITIES)) {
             measureEntities(cloud, peer);
         }
-        Duration shortWarmUp = rounds.warmUp().dividedBy(3);
         if (parts.contains(Part.QUEUE_ROLE) && cloud.nodes() == sizes.getFirst()) {
-            new QueueRoleLoad(cloud, connections).measure(rounds.withWarmUp(shortWarmUp), directory, table);
+            new QueueRoleLoad(cloud, connections).measure(rounds, directory, table);
         }
         if (parts.contains(Part.SWAP) && cloud.nodes() == sizes.getLast()) {
-            table.seconds("longest wait in a `swap` at 400/s", cloud.nodes(), SwapLoad.longestWaitSeconds(cloud, shortWarmUp));
+            new SwapLoad(cloud, directory).measure(rounds.warmUp().dividedBy(3), table);
         }
         if (parts.contains(Part.BLOBS)) {
             measureBlobs(cloud);
@@ -181,8 +178,8 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private void measureEntities(LaunchedCloud cloud, Map<String, ClosedLoop.Result> peer)
             throws IOException, InterruptedException {
         int nodes = cloud.nodes();
-        Path jar = RolePackages.extended(
-                cloud.sample("cart"), Asker.class, ASKER.formatted(nodes, Asker.class.getName()), directory.resolve("cart.jar"));
+        Path jar = RolePackages.extended(cloud.sample("cart"), List.of(Asker.class),
+                sample -> sample + ASKER.formatted(nodes, Asker.class.getName()), directory.resolve("cart.jar"));
         cloud.lazuli("deploy", jar.toString(), "--name", "shop");
         Map<String, Rounds.Load> loads = new LinkedHashMap<>();
         loads.put(TABLE_READS, closedLoop(Workload.TABLE_READ, cloud.endpoints(Workload.Service.TABLE)));
@@ -212,9 +209,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
     }
 
     private void measureBlobs(LaunchedCloud cloud) throws IOException, InterruptedException {
-        ClosedLoop.Requests puts = (connection, path) -> connection.request(
-                "PUT", path + "/bench/" + ThreadLocalRandom.current().nextInt(BLOB_NAMES) + Workload.SAS,
-                "x-ms-blob-type: BlockBlob\r\n", BLOB);
+        ClosedLoop.Requests puts = new BlobPuts();
         Map<String, Rounds.Load> loads = new LinkedHashMap<>();
         loads.put("blobs", closedLoop(puts, cloud.endpoints(Workload.Service.BLOB)));
         if (azurite.isPresent()) {
@@ -229,6 +224,26 @@ public final class SpeedBenchmark implements Callable<Integer> {
         table.rate("blob puts of 1 MiB", cloud.nodes(), results.get("blobs"),
                 azurite.isPresent() ? SpeedTable.ratio(results.get("blobs"), results.get("Azurite"), "Azurite") : "");
         servers.close();
+    }
+
+    /** Each client overwrites a blob of its own, so that it makes its request only once. */
+    private static final class BlobPuts implements ClosedLoop.Requests {
+
+        private byte[] request;
+
+        @Override
+        public byte[] next(HttpConnection connection, String path) {
+            if (request == null) {
+                request = connection.request("PUT", path + "/bench/" + UUID.randomUUID() + Workload.SAS,
+                        "x-ms-blob-type: BlockBlob\r\n", "b".repeat(1 << 20));
+            }
+            return request;
+        }
+
+        @Override
+        public ClosedLoop.Requests ofOneClient() {
+            return new BlobPuts();
+        }
     }
 
     private Rounds.Load closedLoop(ClosedLoop.Requests requests, List<URI> endpoints) {
