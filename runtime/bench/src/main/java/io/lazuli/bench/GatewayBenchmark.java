@@ -5,7 +5,6 @@ import io.lazuli.gateway.GatewaySettings;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package io.lazuli.bench;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,10 +62,12 @@ final class PekkoPeer {
         for (int tries = 0; tries < READY_TRIES && servers.start("pg_isready", ready).waitFor() != 0; tries++) {
             Thread.sleep(READY_POLL_MILLIS);
         }
+        Path script = directory.resolve("schema.sql");
         try (InputStream schema = PekkoPeer.class.getResourceAsStream(SCHEMA)) {
-            servers.run("psql", command("psql", "-h", GatewayProcess.LOOPBACK, "-p", "" + port, "-U", USER,
-                    "-c", new String(schema.readAllBytes(), StandardCharsets.UTF_8)));
+            Files.write(script, schema.readAllBytes()).toFile().setReadable(true, false);
         }
+        servers.run("psql", command("psql", "-h", GatewayProcess.LOOPBACK, "-p", "" + port, "-U", USER,
+                "--set=ON_ERROR_STOP=1", "--file=" + script));
         return port;
     }
 

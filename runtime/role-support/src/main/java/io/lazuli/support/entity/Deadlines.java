@@ -1,7 +1,7 @@
 package io.lazuli.support.entity;
 
 import io.lazuli.support.link.Reply;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -12,28 +12,28 @@ final class Deadlines {
 
     private static final long SWEEP_MILLIS = 100;
 
-    private final Map<CompletableFuture<Reply.Result>, Long> nanosByCall = new ConcurrentHashMap<>();
+    private record Open(CompletableFuture<Reply.Result> call, long deadlineNanos) {}
+
+    private final Set<Open> open = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean scheduled = new AtomicBoolean();
 
     void add(CompletableFuture<Reply.Result> call, long timeoutMillis) {
-        nanosByCall.put(call, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
-        call.whenComplete((result, failure) -> nanosByCall.remove(call));
+        Open added = new Open(call, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
+        open.add(added);
+        call.whenComplete((result, failure) -> open.remove(added));
         schedule();
     }
 
     private void schedule() {
-        if (!nanosByCall.isEmpty() && scheduled.compareAndSet(false, true)) {
+        if (!open.isEmpty() && scheduled.compareAndSet(false, true)) {
             CompletableFuture.delayedExecutor(SWEEP_MILLIS, TimeUnit.MILLISECONDS, Runnable::run).execute(this::sweep);
         }
     }
 
     private void sweep() {
         long nowNanos = System.nanoTime();
-        nanosByCall.forEach((call, deadlineNanos) -> {
-            if (nowNanos - deadlineNanos >= 0) {
-                call.complete(Reply.Result.TIMED_OUT);
-            }
-        });
+        open.stream().filter(one -> nowNanos - one.deadlineNanos() >= 0)
+                .forEach(late -> late.call().complete(Reply.Result.TIMED_OUT));
         scheduled.set(false);
         schedule();
     }
