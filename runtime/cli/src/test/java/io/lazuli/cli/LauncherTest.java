@@ -166,6 +166,14 @@ class LauncherTest {
         Map<String, String> ownSharing = new HashMap<>(environment);
         ownSharing.put("LAZULI_NODE_OPTS", "-Xshare:off");
         assertFalse(run(launcher, ownSharing, "node").output().contains("AOTCache"), "the JVM would refuse to start");
+        Path java = home.resolve("asked/bin/java");
+        Files.writeString(java, Files.readString(java) + "case $* in *-Xms64m*-version) exit 1 ;; esac\n");
+        for (String heap : List.of("-Xms64m", "-Xms1g")) {
+            ownSharing.put("LAZULI_NODE_OPTS", "-Dx=y " + heap);
+            assertEquals(heap.equals("-Xms1g"), run(launcher, ownSharing, "node").output().contains("AOTCache"), heap);
+        }
+        jdk("asked", "21");
+        assertTrue(run(launcher, environment, "node").output().contains("SharedArchiveFile=" + archive), "an older JDK");
 
         Files.writeString(built, "second");
         assertFalse(run(launcher, environment, "node").output().contains(archive.getParent().toString()));

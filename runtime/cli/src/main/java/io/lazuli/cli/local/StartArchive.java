@@ -95,8 +95,12 @@ public final class StartArchive {
             }
         } catch (IOException | UncheckedIOException | CliException e) {
             note.accept("lazuli: nodes or roles will start more slowly, because fast starts could not be prepared: "
-                    + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+                    + firstLine(e));
         }
+    }
+
+    private static String firstLine(Exception failure) {
+        return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
     }
 
     private static void recordBest(Path base, Path libraries, Recorder recorder, Consumer<String> note) throws IOException {
@@ -104,11 +108,9 @@ public final class StartArchive {
             try {
                 Rehearsal.run(scratch -> recorder.record(Kind.AOT, Kind.AOT.of(base), scratch));
             } catch (UncheckedIOException | CliException e) {
-                if (Thread.currentThread().isInterrupted()) {
-                    throw e;
-                }
-                note.accept("lazuli: this JDK has recorded no AOT cache; a class data archive takes its place");
+                note.accept("lazuli: no AOT cache was recorded, so a class data archive is tried: " + firstLine(e));
             }
+            deleteUnfinished(base.getParent());
         }
         if (!isCurrent(base, libraries)) {
             Rehearsal.run(scratch -> recorder.record(Kind.CLASS_DATA, Kind.CLASS_DATA.of(base), scratch));
@@ -163,7 +165,6 @@ public final class StartArchive {
             }
             publish(fresh, archive);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             throw new CliException("interrupted");
         } finally {
             Files.deleteIfExists(fresh);
@@ -178,7 +179,7 @@ public final class StartArchive {
 
     /** What a recording left that was killed. */
     private static void deleteUnfinished(Path directory) throws IOException {
-        try (DirectoryStream<Path> unfinished = Files.newDirectoryStream(directory, "*.{jsa,aot}.*")) {
+        try (DirectoryStream<Path> unfinished = Files.newDirectoryStream(directory, "{node,role-host}.{jsa,aot}.*")) {
             for (Path file : unfinished) {
                 Files.deleteIfExists(file);
             }

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The program that records the archive of role hosts. It acts as the node of one role host, which runs a
@@ -48,7 +49,8 @@ public final class RoleHostArchive {
     public static void main(String[] args) throws IOException, InterruptedException {
         Path scratch = Path.of(args[1]).toAbsolutePath();
         if (args.length > 2 && args[2].equals("aot")) {
-            rehearse(List.of("-XX:AOTCacheOutput=" + Path.of(args[0]).toAbsolutePath()), scratch);
+            rehearse(Stream.concat(RoleHostCommandLine.AOT_OPTIONS.stream(),
+                    Stream.of("-XX:AOTCacheOutput=" + Path.of(args[0]).toAbsolutePath())).toList(), scratch);
             return;
         }
         rehearse(List.of("-XX:DumpLoadedClassList=" + CLASS_LIST), scratch);

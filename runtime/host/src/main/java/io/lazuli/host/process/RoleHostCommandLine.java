@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.event.slf4j.Slf4jLogger;
 import org.slf4j.Logger;
@@ -36,6 +37,12 @@ final class RoleHostCommandLine {
 
     /** The JVM option for a {@link RoleHostArchive}, set by the launcher. A JVM ignores an archive that does not fit. */
     private static final String SHARING_PROPERTY = "lazuli.role-host-sharing";
+
+    /** The JVM refuses an AOT cache beside these options. */
+    private static final Pattern AOT_CONFLICT = Pattern.compile("-Xshare:|SharedArchiveFile|ClassList");
+    /** Without its machine code a cache also fits another processor. */
+    static final List<String> AOT_OPTIONS = List.of(
+            "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-Xlog:aot*=off:stderr");
 
     /** One class of every jar that a role host may load classes from. */
     private static final List<Class<?>> ANCHORS = List.of(
@@ -82,12 +89,10 @@ final class RoleHostCommandLine {
             command.addAll(LESS_INLINING);
         }
         String sharing = System.getProperty(SHARING_PROPERTY);
-        // The JVM refuses an AOT cache beside these options.
-        if (sharing != null && settings.jvmOptions().stream()
-                .noneMatch(option -> option.startsWith("-Xshare:") || option.contains("SharedArchiveFile"))) {
+        if (sharing != null && settings.jvmOptions().stream().noneMatch(AOT_CONFLICT.asPredicate())) {
             command.add(sharing);
             if (sharing.startsWith("-XX:AOT")) {
-                command.add("-Xlog:aot*=off:stderr");
+                command.addAll(AOT_OPTIONS);
             }
         }
         command.addAll(settings.jvmOptions());

@@ -29,7 +29,7 @@ final class Delivery {
 
     private final Setup setup;
     private final MessageSource queue;
-    private final Predicate<Message> deleteWithNextReceive;
+    private final Predicate<Message> deleter;
     /** With the newest pop receipt. */
     private volatile Message held;
     /** Guarded by this object, as all below. */
@@ -42,9 +42,9 @@ final class Delivery {
     private CompletableFuture<Void> renewal = CompletableFuture.completedFuture(null);
     private String renewalProblem = "no answer";
 
-    /** @param deleteWithNextReceive waits, and tells whether the message is deleted */
-    Delivery(Setup setup, Message received, long askedNanos, Predicate<Message> deleteWithNextReceive) {
-        this.deleteWithNextReceive = deleteWithNextReceive;
+    /** @param deleter deletes as {@link MessageSource#delete} does */
+    Delivery(Setup setup, Message received, long askedNanos, Predicate<Message> deleter) {
+        this.deleter = deleter;
         this.setup = setup;
         this.queue = setup.queue();
         this.held = received;
@@ -161,7 +161,7 @@ final class Delivery {
     }
 
     private void delete() {
-        if (!deleteWithNextReceive.test(held) && !queue.delete(held)) {
+        if (!deleter.test(held)) {
             log(Level.WARNING, "was deleted already, or has another pop receipt and comes again", null);
         }
     }

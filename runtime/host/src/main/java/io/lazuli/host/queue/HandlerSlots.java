@@ -1,11 +1,16 @@
 package io.lazuli.host.queue;
 
 import io.lazuli.role.RoleQueue.Message;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
 /**
  * Counts the free handlers of a receiver. While its queue has a backlog, a handler that has finished leaves its message to be
@@ -17,11 +22,14 @@ final class HandlerSlots {
     record Finished(Message message, CompletableFuture<Boolean> deleted) {}
 
     private final Queue<Finished> finished = new ArrayDeque<>();
+    private final Duration maxWait;
     private int free;
     private boolean backlog;
     private boolean stopped;
 
-    HandlerSlots(int concurrency) {
+    /** @param maxWait of a finished message for a receive */
+    HandlerSlots(int concurrency, Duration maxWait) {
+        this.maxWait = maxWait;
         this.free = concurrency;
     }
 
@@ -66,17 +74,32 @@ final class HandlerSlots {
         notifyAll();
     }
 
-    /** Waits for the next receive, if one is about to come. Returns whether that has deleted the message. */
-    boolean deleteWithNextReceive(Message message) {
+    /**
+     * Deletes the message with the next receive if one is about to come, and otherwise alone.
+     *
+     * @return false if it was somebody else's or gone
+     */
+    boolean delete(Message message, Predicate<Message> alone) {
         Finished waiting = new Finished(message, new CompletableFuture<>());
-        synchronized (this) {
-            if (!backlog || stopped) {
-                return false;
-            }
-            finished.add(waiting);
-            notifyAll();
+        if (!offer(waiting)) {
+            return alone.test(message);
         }
-        return waiting.deleted().join();
+        try {
+            return waiting.deleted().get(maxWait.toMillis(), TimeUnit.MILLISECONDS) || alone.test(message);
+        } catch (InterruptedException | ExecutionException | TimeoutException late) {
+            // If a receive has taken it along, that may be why it is gone.
+            boolean taken = !withdraw(waiting);
+            return alone.test(message) || taken;
+        }
+    }
+
+    private synchronized boolean offer(Finished waiting) {
+        notifyAll();
+        return backlog && !stopped && finished.add(waiting);
+    }
+
+    private synchronized boolean withdraw(Finished waiting) {
+        return finished.remove(waiting);
     }
 
     /** @param now whether the next request of the receiver is a receive, which it sends as soon as a handler has finished */

@@ -27,6 +27,8 @@ public final class QueueReceiver {
 
     private static final int MAX_BATCH = 32;
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+    /** Nobody renews the lease of a finished message, which may have little more than 3 s left. */
+    private static final Duration MAX_DELETE_WAIT = Duration.ofSeconds(1);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
     private static final long MAX_POLL_PAUSE_MILLIS = 250;
     private static final Duration LAST_ATTEMPT_DELAY = Duration.ofSeconds(1);
@@ -59,14 +61,14 @@ public final class QueueReceiver {
     public QueueReceiver(QueueRole role, QueueOptions options, RoleContext context, QueueClient client, Supervision supervision) {
         this(new Delivery.Setup(role, options, context,
                 new HttpRoleQueue(options.name(), client, context.stopped().toCompletableFuture()), supervision,
-                System::nanoTime));
+                System::nanoTime), MAX_DELETE_WAIT);
     }
 
-    QueueReceiver(Delivery.Setup setup) {
+    QueueReceiver(Delivery.Setup setup, Duration maxDeleteWait) {
         this.setup = setup;
         this.context = setup.context();
         this.queue = setup.queue();
-        this.slots = new HandlerSlots(setup.options().concurrency());
+        this.slots = new HandlerSlots(setup.options().concurrency(), maxDeleteWait);
         this.handlers = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name(context.instanceId()).factory());
     }
 
@@ -145,12 +147,12 @@ public final class QueueReceiver {
         List<HandlerSlots.Finished> finished = slots.takeFinished(MAX_BATCH);
         int count = Math.min(finished.size() + slots.free(), MAX_BATCH);
         if (count == 0) {
-            // A stop has just sent the finished handlers away.
-            return false;
+            // The finished handler has just gone to delete its message alone.
+            return likely;
         }
         long askedNanos = setup.nanos().getAsLong();
         List<Delivery> received = deleteAndReceive(finished, count).stream()
-                .map(one -> new Delivery(setup, one, askedNanos, slots::deleteWithNextReceive)).toList();
+                .map(one -> new Delivery(setup, one, askedNanos, message -> slots.delete(message, queue::delete))).toList();
         slots.setBacklog(received.size() == count);
         (followsCrash() ? withOneLastAttempt(received) : received).forEach(this::start);
         return received.size() == count;

@@ -48,7 +48,7 @@ class QueueReceiverTest {
         begun.release();
         handler.onMessage(message, context);
     }, OPTIONS, context(), queue(), supervision(), nanos::get);
-    private final QueueReceiver receiver = new QueueReceiver(setup);
+    private final QueueReceiver receiver = new QueueReceiver(setup, Duration.ofMinutes(5));
     private Thread thread;
 
     @AfterEach
@@ -96,7 +96,7 @@ class QueueReceiverTest {
     @Test
     void aMessageThatArrivesLateIsNotBegun() throws InterruptedException {
         nanos.set(TimeUnit.SECONDS.toNanos(4));
-        thread = Thread.startVirtualThread(new Delivery(setup, message("a", 1), 0, held -> false)::run);
+        thread = Thread.startVirtualThread(new Delivery(setup, message("a", 1), 0, setup.queue()::delete)::run);
         expect("release a PT0S").complete(null);
         assertEquals(0, begun.availablePermits());
     }
@@ -123,11 +123,12 @@ class QueueReceiverTest {
         start().complete(List.of(message("a", 1), message("a", 1)));
         begun.acquire(2);
         finish.release();
-        CompletableFuture<Object> receive = expect("deleteAndReceive [a] 1 PT6S");
+        expect("deleteAndReceive [a] 1 PT6S").complete(new MessageSource.Turnover(List.of(message("a", 1)), List.of()));
+        CompletableFuture<Object> wait = expect("awaitMessage PT10S");
         nanos.set(TimeUnit.SECONDS.toNanos(3));
         expect("hide a PT6S").complete(message("b", 1));
         stopped.complete(null);
-        receive.complete(new MessageSource.Turnover(List.of(message("a", 1)), List.of()));
+        wait.complete(false);
         expect("release b PT0S").complete(null);
     }
 
@@ -144,6 +145,15 @@ class QueueReceiverTest {
         stopped.complete(null);
         expect("release a PT0S").complete(null);
         expect("release a PT0S").complete(null);
+    }
+
+    @Test
+    void aFinishedMessageDoesNotWaitLongForAReceiveThatHangs() throws InterruptedException {
+        HandlerSlots slots = new HandlerSlots(1, Duration.ofMillis(1));
+        slots.setBacklog(true);
+        thread = Thread.startVirtualThread(() -> slots.delete(message("a", 1), setup.queue()::delete));
+        expect("delete a").complete(true);
+        assertEquals(List.of(), slots.takeFinished(1));
     }
 
     @Test
@@ -207,7 +217,7 @@ class QueueReceiverTest {
     }
 
     private Delivery deliver(int attempt) throws InterruptedException {
-        Delivery delivery = new Delivery(setup, message("a", attempt), 0, held -> false);
+        Delivery delivery = new Delivery(setup, message("a", attempt), 0, setup.queue()::delete);
         thread = Thread.ofPlatform().daemon().start(delivery::run);
         begun.acquire();
         return delivery;

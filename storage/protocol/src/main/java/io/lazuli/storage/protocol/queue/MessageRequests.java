@@ -42,7 +42,7 @@ final class MessageRequests {
     private static final String MAX_WAIT = "lazuli-maxwait";
     /** Ours: an update without a text takes the last receive off the dequeue count. */
     private static final String RELEASE = "lazuli-release";
-    /** Ours: messages that a receive deletes first, as {@code ID:RECEIPT,ID:RECEIPT}. */
+    /** Ours: messages that a receive also deletes, as {@code ID:RECEIPT,ID:RECEIPT}. */
     private static final String DELETE = "lazuli-delete";
     /** For each of those, 1 if it is deleted now and else 0. */
     private static final String DELETED = "x-lazuli-deleted";
@@ -94,7 +94,8 @@ final class MessageRequests {
         int visibilitySeconds = Parameters.numberWithin(
                 request, VISIBILITY, 1, old ? MAX_OLD_VISIBILITY_SECONDS : MAX_VISIBILITY_SECONDS, DEFAULT_RECEIVE_VISIBILITY_SECONDS);
         List<Held> finished = toDelete(request);
-        PlannedRequest receive = new PlannedRequest(0, MessageBodies.answerBytes(count), body -> {
+        // A delete reserves the room of a message too, which bounds the requests that all clients have with the partitions.
+        PlannedRequest receive = new PlannedRequest(0, MessageBodies.answerBytes(Math.max(count, finished.size())), body -> {
             CompletionStage<String> deleted = deleteAll(request.account(), queue, finished);
             return queues.receive(request.account(), queue, count, visibilitySeconds * 1000L)
                     .thenCombine(deleted, (messages, digits) -> {
@@ -107,10 +108,14 @@ final class MessageRequests {
 
     private static List<Held> toDelete(ServiceRequest request) {
         String text = request.query().first(DELETE);
+        if (text != null && request.query().first(MAX_WAIT) != null) {
+            throw BadRequests.invalidParameter(DELETE, text, "cannot be given with " + MAX_WAIT);
+        }
         List<Held> all = new ArrayList<>();
         for (String one : text == null ? new String[0] : text.split(",", MAX_RECEIVED + 1)) {
             int colon = one.indexOf(':');
-            if (colon < 1 || colon > MAX_MESSAGE_ID_CHARS || colon == one.length() - 1 || all.size() == MAX_RECEIVED) {
+            if (colon < 1 || colon > MAX_MESSAGE_ID_CHARS || colon == one.length() - 1
+                    || one.length() - colon > MAX_POP_RECEIPT_CHARS || all.size() == MAX_RECEIVED) {
                 throw BadRequests.invalidParameter(DELETE, text, "must be 1 to " + MAX_RECEIVED + " of ID:RECEIPT, with commas");
             }
             all.add(new Held(one.substring(0, colon), one.substring(colon + 1)));
