@@ -119,6 +119,11 @@ final class SoloRaft implements RaftGroup {
     }
 
     @Override
+    public boolean hasJustEnded(RaftPeer peer) {
+        return false;
+    }
+
+    @Override
     public CompletionStage<Void> transferLeadership(RaftPeer peer) {
         throw new UnsupportedOperationException();
     }

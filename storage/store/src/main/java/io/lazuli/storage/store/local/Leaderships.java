@@ -66,7 +66,7 @@ final class Leaderships {
     /** Does nothing where the replica does not lead. Never fails. */
     CompletableFuture<Void> transferAway(RaftGroup raft) {
         Iterator<RaftPeer> candidates = raft.status().peerLags().stream()
-                .filter(lag -> lag.alive() && !lag.peer().equals(self))
+                .filter(lag -> lag.alive() && !lag.peer().equals(self) && !raft.hasJustEnded(lag.peer()))
                 .sorted(Comparator.comparingLong(PeerLag::lagEntries))
                 .map(PeerLag::peer)
                 .iterator();

@@ -263,15 +263,17 @@ final class JRaftGroup implements RaftGroup {
     }
 
     @Override
+    public boolean hasJustEnded(RaftPeer peer) {
+        Long endedNanos = endedNanosByPeer.get(voters.at(peer).getEndpoint());
+        return endedNanos != null && System.nanoTime() - endedNanos < ENDED_FOR_NANOS;
+    }
+
+    @Override
     public CompletionStage<Void> transferLeadership(RaftPeer peer) {
         if (machine.leadingTerm() == GroupMachine.NOT_LEADING) {
             return CompletableFuture.failedFuture(new NotLeaderException(group));
         }
         PeerId next = voters.at(peer);
-        Long endedNanos = endedNanosByPeer.get(next.getEndpoint());
-        if (endedNanos != null && System.nanoTime() - endedNanos < ENDED_FOR_NANOS) {
-            return CompletableFuture.failedFuture(new RaftException("group " + group + ": " + peer.address() + " has ended"));
-        }
         CompletableFuture<Void> handedOver;
         synchronized (this) {
             if (!transfer.isDone()) {

@@ -59,6 +59,9 @@ public interface RaftGroup extends AutoCloseable {
     /** Asks {@code peer} to lead; completes when this replica has handed over, fails if it does not lead. */
     CompletionStage<Void> transferLeadership(RaftPeer peer);
 
+    /** Whether the peer's port has refused a connection a moment ago. {@link PeerLag#alive} says so only after a timeout. */
+    boolean hasJustEnded(RaftPeer peer);
+
     /** Takes a snapshot now and purges the log behind the one before. */
     CompletionStage<Void> snapshot();
 
