@@ -12,7 +12,6 @@ import io.lazuli.storage.store.raft.RaftHost;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import io.lazuli.storage.store.wiring.Stores;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,8 +98,8 @@ final class StoreCloud implements AutoCloseable {
     }
 
     private static Replica start(NodeId node, List<Replica> earlier, Path data, Config overrides) throws IOException {
-        int raftPort = freePort();
-        int clusterPort = freePort();
+        int raftPort = Servers.freePort();
+        int clusterPort = Servers.freePort();
         String raftAddress = "127.0.0.1:" + raftPort;
         MemberFacts facts = new MemberFacts(node, Set.of(MemberFacts.STORAGE), Optional.of(raftAddress), Optional.empty(), node.value());
         Config config = overrides
@@ -118,11 +117,5 @@ final class StoreCloud implements AutoCloseable {
         cluster.manager().tell(new JoinSeedNodes(List.of(
                 earlier.isEmpty() ? cluster.selfMember().address() : Cluster.get(earlier.getFirst().system).selfMember().address())));
         return new Replica(node, raft, storeNode, system, Stores.start(system, settings, Optional.of(storeNode), Map::of));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -32,6 +32,11 @@ record ShardId(String deployment, String role, int number) {
         return deployment + "/" + role;
     }
 
+    /** By which the store finds it within its deployment. Part of the stored format. */
+    String storedName() {
+        return role + "/" + number;
+    }
+
     boolean canRunIn(InstanceKey instance, RoleKind kind) {
         return instance.deployment().equals(deployment) && instance.role().equals(role)
                 && (kind == RoleKind.ENTITY ? number < PER_ROLE : number == instance.index());

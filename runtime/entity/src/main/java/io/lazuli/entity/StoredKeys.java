@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 record StoredKeys(RoleJournals journals) {
 
     CompletionStage<StoredKey> read(String deployment, String role, String key, long beforeSequenceNr, int maxEvents) {
-        return journals.findShard(deployment, role + "/" + ShardId.ofKey(deployment, role, key).number()).thenCompose(
+        return journals.findShard(deployment, ShardId.ofKey(deployment, role, key).storedName()).thenCompose(
                 shard -> shard.map(rows -> StoredKey.read(rows, key, beforeSequenceNr, maxEvents))
                         .orElseGet(() -> CompletableFuture.completedFuture(StoredKey.EMPTY)));
     }
