@@ -13,6 +13,7 @@
     <module>runtime/role-support</module>
     <module>runtime/role-testkit</module>
     <module>runtime/kernel</module>
+    <module>runtime/net</module>
     <module>runtime/security</module>
     <module>runtime/api</module>
     <module>storage/model</module>
@@ -32,6 +33,7 @@
     <module>runtime/admin</module>
     <module>runtime/cluster</module>
     <module>runtime/entity</module>
+    <module>runtime/certs</module>
     <module>runtime/monitor</module>
     <module>storage/service</module>
     <module>runtime/cli</module>
@@ -58,6 +60,7 @@
     <jraft.version>1.4.1</jraft.version>
     <rocksdb.version>9.8.4</rocksdb.version>
     <vertx.version>5.2.3</vertx.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <jackson.version>2.23.0</jackson.version>
     <typesafe-config.version>1.4.9</typesafe-config.version>
     <picocli.version>4.7.7</picocli.version>
@@ -89,6 +92,8 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-net</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-certs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-model</artifactId><version>${project.version}</version></dependency>
@@ -131,6 +136,10 @@
       <!-- Vert.x uses Jackson 2 where it has both. The jars of Jackson 3 have the same names, by which the launcher finds them. -->
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>${vertx.version}</version>
         <exclusions><exclusion><groupId>tools.jackson.core</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>4.0.0</version></dependency>
       <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId><version>${kryo.version}</version></dependency>
       <dependency>
         <groupId>com.alipay.sofa</groupId><artifactId>jraft-core</artifactId><version>${jraft.version}</version>

@@ -18,6 +18,7 @@
       <artifactId>lazuli-kernel</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-net</artifactId></dependency>
     <dependency>
       <groupId>io.lazuli</groupId>
       <artifactId>lazuli-security</artifactId>

@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-net</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-model</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-typed_${scala.binary.version}</artifactId></dependency>
     <dependency><groupId>com.alipay.sofa</groupId><artifactId>jraft-core</artifactId></dependency>

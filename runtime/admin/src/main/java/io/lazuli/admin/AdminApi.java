@@ -8,6 +8,8 @@ import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.RouteTable;
+import io.lazuli.net.listen.ClientAcceptor;
+import io.lazuli.net.listen.Listeners;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -63,10 +65,11 @@ public final class AdminApi {
                 .setMaxHeaderSize(MAX_HEADER_BYTES)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setIdleTimeout((int) settings.idleTimeoutMillis());
-        api.bind = number -> vertx.createHttpServer(options).requestHandler(request -> {
+        ClientAcceptor acceptor = settings.port().newAcceptor("admin");
+        api.bind = number -> Listeners.http(vertx, new HttpServerOptions(options).setHost(host).setPort(number), acceptor, request -> {
             SecurityHeaders.add(request.response());
             api.router.handle(request);
-        }).listen(number, host);
+        });
         return api.bind.apply(port)
                 .map(server -> {
                     api.serverLoop = vertx.getOrCreateContext();

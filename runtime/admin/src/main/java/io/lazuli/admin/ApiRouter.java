@@ -16,6 +16,7 @@ import io.lazuli.api.Endpoint.Transport;
 import io.lazuli.api.Feed;
 import io.lazuli.api.Permission;
 import io.lazuli.api.RouteTable;
+import io.lazuli.api.gateway.GatewayApi;
 import io.lazuli.api.openapi.OpenApi;
 import io.lazuli.api.server.ServerApi;
 import io.lazuli.console.ConsoleFiles;
@@ -31,6 +32,7 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,6 +48,9 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     static final String PERMISSION = "permission";
     static final String MALFORMED = "the request is malformed; check how its path and query are encoded";
 
+    /** The metrics have a setting of their own. */
+    private static final Set<String> OPEN_IN_PLAIN = Set.of(GatewayApi.READY.path(), ServerApi.METRICS.path());
+
     /** The parts of the server that answer by themselves. None of them counts for {@code max-requests}. */
     record Parts(MetricsEndpoint metrics, StorageProxy storage, LiveStreams live) {}
 
@@ -60,10 +65,13 @@ final class ApiRouter implements Handler<HttpServerRequest> {
 
     ApiRouter(Vertx vertx, AdminSettings settings, ConsoleSetup console, RouteTable services, Parts parts) {
         this.settings = settings;
-        this.access = new AdminAccess(settings.token(), console);
+        this.access = new AdminAccess(settings.token(), settings.port(), console);
         this.answers = new Answers(services);
         this.router = Router.router(vertx);
         this.bodies = BodyHandler.create(false).setBodyLimit(settings.maxBodyBytes());
+        if (settings.port().security().requiresTls()) {
+            router.route().putMetadata(PERMISSION, Permission.NONE).handler(step(this::requireHttps));
+        }
         addMetricsAndStorage(parts);
         addConsole(new SessionRoutes(access, console.clock()));
         endpoint(ServerApi.LIVE).handler(step(parts.live()::open));
@@ -194,6 +202,19 @@ final class ApiRouter implements Handler<HttpServerRequest> {
                     .toCompletionStage();
         }
         return description;
+    }
+
+    /** A browser is sent on. A program is refused, so that its owner learns that its token has travelled in clear. */
+    private void requireHttps(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        if (!settings.port().refuses(request) || OPEN_IN_PLAIN.contains(String.valueOf(request.path()))) {
+            context.next();
+        } else if (request.method().equals(HttpMethod.GET) && request.authority() != null && request.uri().startsWith("/")
+                && !request.path().startsWith(Endpoint.BASE)) {
+            context.response().setStatusCode(308).putHeader(HttpHeaders.LOCATION, "https://" + request.authority() + request.uri()).end();
+        } else {
+            throw new ApiException(403, "HttpsRequired", "this node requires HTTPS: begin its address with https://");
+        }
     }
 
     private void admit(RoutingContext context) {

@@ -51,7 +51,7 @@ record HttpCall(RoutingContext context, long timeoutMillis, PackageUploads uploa
         }
         ConsoleOrigin origin = ConsoleOrigin.of(context.request());
         String host = origin.proxied() ? setup.announcedHost() : origin.host();
-        return ConnectionString.endpoint(account, host, setup.ports().get(known));
+        return URI.create(ConnectionString.root(setup.scheme(), host, setup.ports().get(known)) + "/" + account);
     }
 
     @Override

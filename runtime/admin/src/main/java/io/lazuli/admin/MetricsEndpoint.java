@@ -1,9 +1,12 @@
 package io.lazuli.admin;
 
 import io.lazuli.admin.access.AdminAccess;
+import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.server.ServerApi;
+import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
+import io.lazuli.net.listen.Listeners;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -13,7 +16,6 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -22,10 +24,12 @@ import java.util.function.Supplier;
 public final class MetricsEndpoint implements Handler<HttpServerRequest> {
 
     private static final String PATH = ServerApi.METRICS.path();
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final int MAX_SCRAPES = 8;
     private static final int IDLE_TIMEOUT_SECONDS = 120;
 
-    private final List<AdminAccess> ways;
+    private final AdminAccess access;
+    private final AdminPort security;
     private final Supplier<CompletionStage<String>> scrape;
     private final Semaphore scrapes = new Semaphore(MAX_SCRAPES);
 
@@ -35,16 +39,17 @@ public final class MetricsEndpoint implements Handler<HttpServerRequest> {
      * @param tokens of which a request needs one; without any, only programs of this machine are answered
      * @param scrape gives the text format of Prometheus; it does not block, and completes within a few seconds
      */
-    public MetricsEndpoint(List<String> tokens, Supplier<CompletionStage<String>> scrape) {
-        this.ways = tokens.isEmpty() ? List.of(new AdminAccess(Optional.empty()))
-                : tokens.stream().map(token -> new AdminAccess(Optional.of(token))).toList();
+    public MetricsEndpoint(List<String> tokens, AdminPort security, Clock clock, Supplier<CompletionStage<String>> scrape) {
+        this.access = new AdminAccess(tokens, security, clock);
+        this.security = security;
         this.scrape = scrape;
     }
 
     /** Completes with the port. It stays open until Vert.x is closed. */
     public CompletionStage<Integer> listen(Vertx vertx, String host, int port) {
-        HttpServerOptions options = new HttpServerOptions().setIdleTimeout(IDLE_TIMEOUT_SECONDS).setHttp2ClearTextEnabled(false);
-        return vertx.createHttpServer(options).requestHandler(this).listen(port, host).map(HttpServer::actualPort)
+        HttpServerOptions options = new HttpServerOptions().setHost(host).setPort(port).setIdleTimeout(IDLE_TIMEOUT_SECONDS)
+                .setHttp2ClearTextEnabled(false);
+        return Listeners.http(vertx, options, security.newAcceptor("metrics"), this::handle).map(HttpServer::actualPort)
                 .toCompletionStage();
     }
 
@@ -52,10 +57,15 @@ public final class MetricsEndpoint implements Handler<HttpServerRequest> {
     public void handle(HttpServerRequest request) {
         if (!PATH.equals(request.path())) {
             refuse(request, 404, "this port serves only " + PATH);
-        } else if (ways.stream().noneMatch(access -> allows(access, request))) {
-            request.response().putHeader("WWW-Authenticate", "Bearer");
-            refuse(request, 401, "send lazuli.metrics.token or lazuli.admin.token of this node as 'Authorization: Bearer TOKEN'");
-        } else if (!List.of(HttpMethod.GET, HttpMethod.HEAD).contains(request.method())) {
+        } else if (security.refuses(request)) {
+            refuse(request, 403, "this node requires HTTPS for its metrics: begin the address with https://");
+        } else if (admits(request)) {
+            scrape(request);
+        }
+    }
+
+    private void scrape(HttpServerRequest request) {
+        if (!List.of(HttpMethod.GET, HttpMethod.HEAD).contains(request.method())) {
             request.response().putHeader(HttpHeaders.ALLOW, "GET, HEAD");
             refuse(request, 405, "only GET and HEAD are possible at " + PATH);
         } else if (!scrapes.tryAcquire()) {
@@ -69,11 +79,18 @@ public final class MetricsEndpoint implements Handler<HttpServerRequest> {
         }
     }
 
-    private static boolean allows(AdminAccess access, HttpServerRequest request) {
+    /** Answers a request that it does not admit. */
+    private boolean admits(HttpServerRequest request) {
         try {
             access.check(request, ServerApi.METRICS.permission());
             return true;
         } catch (ApiException refused) {
+            if (refused.status() == TOO_MANY_REQUESTS) {
+                refuse(request, TOO_MANY_REQUESTS, refused.getMessage());
+            } else {
+                request.response().putHeader("WWW-Authenticate", "Bearer");
+                refuse(request, 401, "send lazuli.metrics.token or lazuli.admin.token of this node as 'Authorization: Bearer TOKEN'");
+            }
             return false;
         }
     }

@@ -1,14 +1,15 @@
 package io.lazuli.admin;
 
-import io.lazuli.api.RouteTable;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.api.RouteTable;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.config.ConsolePort;
+import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.StorageService;
 import io.lazuli.service.Descriptor;
@@ -21,6 +22,7 @@ import io.lazuli.service.Steps;
 import io.lazuli.service.StopStage;
 import io.lazuli.service.UploadDirectory;
 import io.vertx.core.Vertx;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,10 +59,15 @@ public final class NodeAdmin implements Service {
         Map<StorageService, Integer> storagePorts = Stream.of(StorageService.BLOB, StorageService.QUEUE, StorageService.TABLE)
                 .collect(Collectors.toMap(service -> service, service -> config.getInt("lazuli.ports." + service.label())));
         NodePlace place = node.place();
+        ClientPorts security = node.require(ClientPorts.class);
+        Map<StorageService, Integer> loopbackPorts = new EnumMap<>(StorageService.class);
+        storagePorts.keySet().forEach(service ->
+                security.of(service.label()).loopback().ifPresent(plain -> loopbackPorts.put(service, plain.number())));
         ConsoleSetup console = new ConsoleSetup(place.cloudName(), place.host(), storagePorts, ConsoleSetup.publicUrls(config),
-                node.require(AccountKeys.class), node.clock());
+                node.require(AccountKeys.class), node.clock(), loopbackPorts);
         int port = ADMIN.number(config);
-        AdminApi admin = Steps.await(AdminApi.start(node.require(Vertx.class), AdminSettings.of(config), place.bindHost(), port,
+        AdminSettings settings = AdminSettings.of(config, security.of(ADMIN.name()));
+        AdminApi admin = Steps.await(AdminApi.start(node.require(Vertx.class), settings, place.bindHost(), port,
                 routes, node.require(MetricsEndpoint.class), console), BIND_TIMEOUT_MILLIS, "the management API at port " + port);
         node.onStop(StopStage.UNBIND, admin::stop);
         if (CONSOLE.number(config) != 0) {

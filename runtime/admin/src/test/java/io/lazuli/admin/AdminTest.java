@@ -3,9 +3,12 @@ package io.lazuli.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.kernel.Clock;
+import io.lazuli.net.listen.Listeners;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -50,7 +53,7 @@ abstract class AdminTest {
 
     @BeforeAll
     static void open() {
-        vertx = Vertx.vertx();
+        vertx = Listeners.vertx();
     }
 
     @BeforeEach
@@ -68,9 +71,11 @@ abstract class AdminTest {
         get(vertx.close().toCompletionStage());
     }
 
+    private static final AdminPort PORT = AdminPort.plain(ConfigFactory.load());
+
     AdminApi start(AdminSettings settings) throws Exception {
         return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, cloud.routes(),
-                new MetricsEndpoint(List.of(), () -> CompletableFuture.completedStage("up 1\n")), console()));
+                new MetricsEndpoint(List.of(), PORT, Clock.system(), () -> CompletableFuture.completedStage("up 1\n")), console()));
     }
 
     ConsoleSetup console() {
@@ -83,7 +88,7 @@ abstract class AdminTest {
 
     AdminSettings settings(Optional<String> token, long requestTimeoutMillis, long streamLifetimeMillis) {
         return new AdminSettings(true, token, uploads, MAX_PACKAGE, MAX_BODY, 1, MAX_REQUESTS, requestTimeoutMillis, 3_600_000, 60_000, 5_000,
-                MAX_STREAMS, streamLifetimeMillis);
+                MAX_STREAMS, streamLifetimeMillis, PORT);
     }
 
     HttpResponse<String> call(String method, String path) throws Exception {

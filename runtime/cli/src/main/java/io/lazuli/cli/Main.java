@@ -6,6 +6,7 @@ import io.lazuli.cli.admin.AdminUrl;
 import io.lazuli.cli.backup.BackupCommands;
 import io.lazuli.cli.billing.BillingCommands;
 import io.lazuli.cli.blob.BlobCommand;
+import io.lazuli.cli.certs.CertsCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.command.GlobalOptions;
 import io.lazuli.cli.context.ContextChoice;
@@ -21,6 +22,7 @@ import io.lazuli.cli.entity.EntityCommands;
 import io.lazuli.cli.instance.InstanceCommands;
 import io.lazuli.cli.job.JobCommands;
 import io.lazuli.cli.job.RunCommand;
+import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.machine.MachineCommands;
 import io.lazuli.cli.node.NodeCommand;
 import io.lazuli.cli.project.ProjectCommands;
@@ -28,10 +30,15 @@ import io.lazuli.cli.queue.QueueCommand;
 import io.lazuli.cli.shell.CompletionCommand;
 import io.lazuli.cli.shell.ShellCommands;
 import io.lazuli.cli.status.StatusCommand;
+import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.top.TopCommand;
+import io.lazuli.net.certificate.Pem;
+import io.lazuli.net.client.Trust;
+import java.io.IOException;
 import java.lang.reflect.Field;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +85,7 @@ public final class Main implements Runnable, GlobalOptions {
             ShellCommands.ALL,
             BillingCommands.ALL,
             BackupCommands.ALL,
+            List.of(CertsCommand.class),
             DoctorCommands.ALL,
             List.of(DemoCommand.class),
             List.of(NodeCommand.class),
@@ -104,6 +112,10 @@ public final class Main implements Runnable, GlobalOptions {
     @Option(names = "--token", paramLabel = "TOKEN", scope = ScopeType.INHERIT,
             description = "The lazuli.admin.token of the nodes behind --endpoint (default: $LAZULI_ADMIN_TOKEN).")
     private String token;
+
+    @Option(names = "--ca", paramLabel = "FILE", scope = ScopeType.INHERIT,
+            description = "The ca.pem of the cloud behind --endpoint, trusted beside the public roots (default: $LAZULI_CA).")
+    private Path ca;
 
     @Option(names = "--context", paramLabel = "NAME", scope = ScopeType.INHERIT,
             description = "A cloud that 'lazuli context' knows, or 'local' (default: the current context).")
@@ -195,7 +207,8 @@ public final class Main implements Runnable, GlobalOptions {
 
     @Override
     public List<String> givenEndpoints() {
-        return endpoints.stream().map(AdminUrl::parse).toList();
+        boolean https = ca != null || variable("LAZULI_CA").isPresent();
+        return endpoints.stream().map(endpoint -> AdminUrl.parse(endpoint, https)).toList();
     }
 
     @Override
@@ -207,6 +220,25 @@ public final class Main implements Runnable, GlobalOptions {
     @Override
     public Optional<String> givenToken() {
         return Optional.ofNullable(token).filter(text -> !text.isBlank());
+    }
+
+    @Override
+    public Optional<Path> givenCa() {
+        Optional<Path> file = Optional.ofNullable(ca).or(() -> variable("LAZULI_CA").map(Path::of));
+        try {
+            if (file.isPresent()) {
+                Pem.certificatesOf(file.get());
+            }
+        } catch (IOException e) {
+            throw new CliException("the CA in " + e.getMessage());
+        }
+        return file.map(named -> named.toAbsolutePath().normalize());
+    }
+
+    @Override
+    public Trust trust() {
+        Optional<Path> local = Optional.of(new CloudDirectory(data()).certificates().authoritiesFile()).filter(Files::exists);
+        return Trust.PUBLIC_ROOTS.and(givenCa()).and(context().isPresent() ? context().get().context().ca() : local);
     }
 
     @Override
@@ -245,6 +277,7 @@ public final class Main implements Runnable, GlobalOptions {
         List<String> line = new ArrayList<>(List.of(command));
         line.add(context().map(choice -> "--context=" + choice.name()).orElse("--data=" + data()));
         endpoints.forEach(endpoint -> line.add("--endpoint=" + endpoint));
+        givenCa().ifPresent(file -> line.add("--ca=" + file));
         token().ifPresent(given -> line.add("--token=" + given));
         return run(console, environment, line.toArray(String[]::new));
     }

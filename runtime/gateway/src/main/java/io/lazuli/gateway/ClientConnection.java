@@ -6,18 +6,20 @@ import io.lazuli.gateway.http.Refusal;
 import io.lazuli.gateway.http.RequestDecoder;
 import io.lazuli.gateway.http.RequestHead;
 import io.lazuli.gateway.routing.RouteTable;
+import io.lazuli.net.listen.ClientAcceptor;
+import io.lazuli.net.listen.TlsChannels;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The connection of one client. It takes one request at a time, and the next when the answer has left. */
@@ -32,6 +34,7 @@ final class ClientConnection extends Connection {
 
     private final ProxyLoop loop;
     private final Channel channel;
+    private final boolean requiresTls;
     private final RequestDecoder decoder;
     private final ForwardedHeaders forwarded;
     private State state = State.IDLE;
@@ -46,14 +49,16 @@ final class ClientConnection extends Connection {
     private boolean decodingScheduled;
     private Exchange exchange;
 
-    ClientConnection(ProxyLoop loop, Channel channel) {
+    ClientConnection(ProxyLoop loop, Channel channel, boolean requiresTls) {
         this.loop = loop;
+        this.requiresTls = requiresTls;
         this.channel = channel;
         decoder = new RequestDecoder(loop.limits.headBytes());
         InetAddress address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
         forwarded = new ForwardedHeaders(address, loop.shared.settings.trustedProxies());
         progressAtNanos = loop.nowNanos();
         channel.pipeline().addLast(decoder, this);
+        ClientAcceptor.watchRequests(channel.pipeline().lastContext());
     }
 
     @Override
@@ -102,10 +107,13 @@ final class ClientConnection extends Connection {
     private void route() {
         RouteTable table = loop.shared.table;
         RouteTable.Match match = table.match(request.target().host(), request.target().path());
-        if (match == null) {
-            answer(loop.shared.pages.unrouted(request, table));
+        boolean secure = TlsChannels.isSecure(channel);
+        Optional<Page> own = secure ? Optional.empty()
+                : loop.shared.pages.ofPlainRequest(request, requiresTls && !forwarded.saysHttps(request.headers()), match != null);
+        if (own.isPresent() || match == null) {
+            answer(own.orElseGet(() -> loop.shared.pages.unrouted(request, table)));
         } else {
-            forwarded.addTo(request, match.strippedPrefix(), requestId);
+            forwarded.addTo(request, secure, match.strippedPrefix(), requestId);
             exchange = new Exchange(loop, this, request, requestId, match);
             exchange.begin();
         }
@@ -211,7 +219,7 @@ final class ClientConnection extends Connection {
     void cutAnswer() {
         exchange = null;
         state = State.LINGERING;
-        channel.flush().close();
+        TlsChannels.abort(channel.flush());
     }
 
     private void awaitRequest() {
@@ -231,7 +239,7 @@ final class ClientConnection extends Connection {
             channel.eventLoop().execute(() -> {
                 decodingScheduled = false;
                 reading(true);
-                channel.pipeline().fireChannelRead(Unpooled.EMPTY_BUFFER).fireChannelReadComplete();
+                TlsChannels.decodeAgain(channel);
             });
         }
     }
@@ -242,7 +250,7 @@ final class ClientConnection extends Connection {
             channel.config().setOption(ChannelOption.SO_LINGER, CLOSE_NORMALLY);
         }
         if (linger) {
-            ((DuplexChannel) channel).shutdownOutput();
+            TlsChannels.shutdownOutput(channel);
         } else {
             channel.close();
         }
@@ -301,7 +309,7 @@ final class ClientConnection extends Connection {
 
     private void closeIf(boolean due) {
         if (due) {
-            channel.close();
+            TlsChannels.abort(channel);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.gateway;
 
+import io.lazuli.net.listen.TlsChannels;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -51,7 +52,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         if (!(cause instanceof IOException)) {
             LOG.warn("Closing the connection with {}", context.channel().remoteAddress(), cause);
         }
-        context.close();
+        TlsChannels.abort(context.channel());
         ended();
     }
 

@@ -126,7 +126,7 @@ final class Exchange {
         }
         UpstreamConnection created = new UpstreamConnection();
         connection = created;
-        ChannelFuture connected = created.connect(loop.pool.bootstrap(upstream));
+        ChannelFuture connected = loop.pool.connect(created, upstream);
         if (connected.isDone()) {
             // If no socket could be made, a listener would be called on another thread.
             client.channel().eventLoop().execute(() -> connectEnded(created));

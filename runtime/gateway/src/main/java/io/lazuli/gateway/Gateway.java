@@ -5,7 +5,10 @@ import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NameCache;
-import io.netty.channel.Channel;
+import io.lazuli.net.listen.ChannelListener;
+import io.lazuli.net.listen.ClientAcceptor;
+import io.lazuli.net.listen.LoopbackPort;
+import io.lazuli.net.tls.ServerCertificates;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Context;
@@ -19,12 +22,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -39,8 +42,9 @@ public final class Gateway implements AutoCloseable {
     private final VertxInternal vertx;
     private final SharedState shared;
     private final Map<EventExecutor, ProxyLoop> loops = new HashMap<>();
-    private final Listener ownListener;
-    private final Optional<Listener> sharedListener;
+    private final ChannelListener ownListener;
+    private final Optional<ChannelListener> sharedListener;
+    private final Optional<ChannelListener> loopbackListener;
 
     private Gateway(GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
         shared = new SharedState(settings, place, clock, nodeReady);
@@ -53,16 +57,24 @@ public final class Gateway implements AutoCloseable {
         for (EventExecutor executor : vertx.nettyEventLoopGroup()) {
             loops.put(executor, new ProxyLoop(vertx, (EventLoop) executor, shared, random.split()));
         }
-        Consumer<Channel> accept = channel -> loops.get(channel.eventLoop()).accept(channel);
+        int connections = settings.limits().connections();
+        ClientAcceptor acceptor = new ClientAcceptor("gateway", settings.security(), connections, settings.trustedProxies(), () -> false);
         boolean shares = place.sharedPort() != 0;
         boolean samePort = shares && place.sharedPort() == place.port();
-        ownListener = new Listener(vertx, place.bindHost(), place.port(), samePort, accept);
+        ownListener = listener(place.bindHost(), place.port(), samePort, acceptor);
         sharedListener = shares && !samePort
-                ? Optional.of(new Listener(vertx, place.bindHost(), place.sharedPort(), true, accept))
+                ? Optional.of(listener(place.bindHost(), place.sharedPort(), true, acceptor))
                 : Optional.empty();
+        loopbackListener = settings.security().loopback().map(port ->
+                listener(LoopbackPort.HOST, port.number(), false, ClientAcceptor.ofLoopback(settings.security(), connections)));
         if (shares && !vertx.isNativeTransportEnabled()) {
             LOG.info("One node at a time listens on port {}: this machine has no native transport", place.sharedPort());
         }
+    }
+
+    private ChannelListener listener(String host, int port, boolean sharedWithOthers, ClientAcceptor acceptor) {
+        return new ChannelListener(vertx, "the gateway", host, port, sharedWithOthers,
+                channel -> loops.get(channel.eventLoop()).accept(channel, acceptor));
     }
 
     /**
@@ -82,7 +94,18 @@ public final class Gateway implements AutoCloseable {
      * Without the native transport a shared port that is taken is no failure: the gateway binds it when it is free.
      */
     public CompletionStage<Void> listen() {
-        return ownListener.bind();
+        shared.settings.security().loopback().ifPresent(LoopbackPort::release);
+        return loopbackListener.map(plain -> plain.bind().thenCompose(bound -> ownListener.bind())).orElseGet(ownListener::bind);
+    }
+
+    /** False while the node has yet to read the certificates that the cloud has ordered. */
+    public boolean hasCertificates() {
+        return shared.settings.security().certificates().map(ServerCertificates::isComplete).orElse(true);
+    }
+
+    /** The hosts of all routes. */
+    public Set<String> hosts() {
+        return shared.table.hosts();
     }
 
     /** Replaces the listener. */
@@ -102,7 +125,7 @@ public final class Gateway implements AutoCloseable {
 
     /** As {@link #listen} for the shared port. Does nothing if there is none, or if it is the own port. */
     public CompletionStage<Void> listenShared() {
-        return sharedListener.map(Listener::bind).orElseGet(() -> CompletableFuture.completedFuture(null));
+        return sharedListener.map(ChannelListener::bind).orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
     /**
@@ -134,7 +157,8 @@ public final class Gateway implements AutoCloseable {
     public CompletionStage<Void> stop(boolean quickly) {
         long sinceNanos = shared.clock.nanos();
         // The listeners close first: a client that is told to connect again must reach another gateway.
-        return all(Stream.concat(Stream.of(ownListener), sharedListener.stream()).map(Listener::close)).thenCompose(closed -> {
+        Stream<ChannelListener> listeners = Stream.of(Optional.of(ownListener), sharedListener, loopbackListener).flatMap(Optional::stream);
+        return all(listeners.map(ChannelListener::close)).thenCompose(closed -> {
             shared.stopping = true;
             return all(loops.values().stream().map(loop -> loop.stop(quickly, sinceNanos)));
         });

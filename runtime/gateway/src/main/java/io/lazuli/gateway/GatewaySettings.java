@@ -3,11 +3,15 @@ package io.lazuli.gateway;
 import com.typesafe.config.Config;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.net.listen.PortSecurity;
+import io.lazuli.net.tls.NodeTls;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The keys below {@code lazuli.gateway}, which {@code reference.conf} explains. */
-public record GatewaySettings(int eventLoops, List<AddressRange> trustedProxies, Limits limits, Times times) {
+public record GatewaySettings(
+        int eventLoops, List<AddressRange> trustedProxies, Limits limits, Times times, PortSecurity security, Optional<Relays> relays) {
 
     private static final int MAX_DEFAULT_EVENT_LOOPS = 8;
     private static final int MAX_COUNT = 1_000_000;
@@ -20,7 +24,19 @@ public record GatewaySettings(int eventLoops, List<AddressRange> trustedProxies,
             long instanceWaitNanos, long headNanos, long clientIdleNanos, long connectNanos, long silenceNanos,
             long streamSilenceNanos, long streamGraceNanos, long upstreamIdleNanos) {}
 
+    /**
+     * How instances are reached where nodes speak TLS.
+     *
+     * @param own the address of this node's relay; the instances behind it are reached without it
+     */
+    public record Relays(NodeTls tls, String own) {}
+
+    /** Without TLS. */
     public static GatewaySettings of(Config config) {
+        return of(config, PortSecurity.plain(config), Optional.empty());
+    }
+
+    public static GatewaySettings of(Config config, PortSecurity security, Optional<Relays> relays) {
         SettingsReader keys = new SettingsReader(config).under("lazuli.gateway");
         int loops = keys.intIn("event-loops", 0, 256);
         return new GatewaySettings(
@@ -44,7 +60,8 @@ public record GatewaySettings(int eventLoops, List<AddressRange> trustedProxies,
                         nanos(keys, "silence-timeout"),
                         nanos(keys, "stream-silence-timeout"),
                         nanos(keys, "stream-grace"),
-                        nanos(keys, "upstream-idle-timeout")));
+                        nanos(keys, "upstream-idle-timeout")),
+                security, relays);
     }
 
     private static long nanos(SettingsReader keys, String key) {

@@ -9,11 +9,13 @@ import io.lazuli.host.InstanceState;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
+import io.lazuli.net.listen.PortSecurity;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -27,14 +29,37 @@ final class Pages {
     static final Page STOPPED = Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "This gateway has stopped.");
 
     private static final String READY_PATH = "/ready";
+    private static final String CHALLENGES_PATH = "/.well-known/acme-challenge/";
     private static final int MAX_LISTED = 100;
 
     private final GatewayPlace place;
+    private final PortSecurity security;
     private final BooleanSupplier nodeReady;
 
-    Pages(GatewayPlace place, BooleanSupplier nodeReady) {
+    Pages(GatewayPlace place, PortSecurity security, BooleanSupplier nodeReady) {
         this.place = place;
+        this.security = security;
         this.nodeReady = nodeReady;
+    }
+
+    /**
+     * What a request without TLS gets instead of its usual answer, if anything. A challenge that the cloud does not answer goes
+     * to the role, which may order certificates itself.
+     *
+     * @param routed whether a role takes the request
+     */
+    Optional<Page> ofPlainRequest(RequestHead request, boolean requiresTls, boolean routed) {
+        RequestTarget target = request.target();
+        String path = target.path();
+        if (path.startsWith(CHALLENGES_PATH) && !path.contains("..") && !path.contains("%")) {
+            return security.certificates()
+                    .flatMap(certificates -> certificates.answerChallenge(target.host(), path.substring(CHALLENGES_PATH.length())))
+                    .map(answer -> new Page(HttpResponseStatus.OK, answer));
+        }
+        boolean open = !routed && (path.equals(READY_PATH) || path.equals(RouteTable.IDENTITY_PATH));
+        // One port speaks both. Only HTTP's own port has a counterpart.
+        return !requiresTls || open ? Optional.empty()
+                : Optional.of(Page.redirect("https://" + target.authority().replaceFirst(":80$", "") + target.below("")));
     }
 
     /** For a request that no role takes. */
@@ -57,7 +82,8 @@ final class Pages {
         List<String> lines = new ArrayList<>();
         for (WebRoleInfo role : table.roles()) {
             for (Route route : role.allRoutes(place.cloudDomain())) {
-                lines.add(role.deployment() + "/" + role.role() + "  http://" + route.host() + port + route.pathPrefix());
+                lines.add(role.deployment() + "/" + role.role() + "  " + security.mode().scheme() + "://" + route.host() + port
+                        + route.pathPrefix());
             }
         }
         return lines.isEmpty() ? "No web role is deployed." : "Deployed:\n" + listed(lines);

@@ -1,6 +1,8 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.MessageEncoder;
+import io.lazuli.net.listen.ClientAcceptor;
+import io.lazuli.net.listen.TlsChannels;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.vertx.core.internal.VertxInternal;
@@ -55,7 +57,7 @@ final class ProxyLoop {
         this.random = random;
         limits = shared.settings.limits();
         times = shared.settings.times();
-        pool = new ConnectionPool(vertx, eventLoop, times.connectNanos());
+        pool = new ConnectionPool(vertx, eventLoop, times.connectNanos(), shared.settings.relays());
         eventLoop.terminationFuture().addListener(ended -> stopped.complete(null));
     }
 
@@ -71,25 +73,21 @@ final class ProxyLoop {
         return HexFormat.of().toHexDigits(random.nextLong());
     }
 
-    void accept(Channel channel) {
-        if (channel.remoteAddress() == null) {
-            channel.close();
-        } else if (shared.connections.tryAcquire()) {
-            open(channel, shared.connections);
-        } else if (refusedConnections.tryAcquire()) {
-            open(channel, refusedConnections).refuse(Pages.TOO_MANY_CONNECTIONS);
+    void accept(Channel channel, ClientAcceptor acceptor) {
+        if (acceptor.admit(channel)) {
+            open(channel, acceptor);
+        } else if (channel.remoteAddress() != null && refusedConnections.tryAcquire()) {
+            channel.closeFuture().addListener(closed -> refusedConnections.release());
+            open(channel, acceptor).refuse(Pages.TOO_MANY_CONNECTIONS);
         } else {
             channel.close();
         }
     }
 
-    private ClientConnection open(Channel channel, Semaphore permits) {
-        ClientConnection client = new ClientConnection(this, channel);
+    private ClientConnection open(Channel channel, ClientAcceptor acceptor) {
+        ClientConnection client = new ClientConnection(this, channel, acceptor.security().requiresTls());
         clients.add(client);
-        channel.closeFuture().addListener(closed -> {
-            clients.remove(client);
-            permits.release();
-        });
+        channel.closeFuture().addListener(closed -> clients.remove(client));
         setTimer();
         return client;
     }
@@ -173,7 +171,7 @@ final class ProxyLoop {
         for (long left = excessBytes; left > 0 && slowest.hasNext(); ) {
             ClientConnection client = slowest.next();
             left -= client.bufferedBytes();
-            client.channel().close();
+            TlsChannels.abort(client.channel());
         }
     }
 }

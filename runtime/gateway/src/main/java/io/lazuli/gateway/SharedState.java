@@ -14,7 +14,6 @@ final class SharedState {
     final Clock clock;
     final Pages pages;
     final RequestLog log;
-    final Semaphore connections;
     final Semaphore waitingRequests;
     final AtomicLong replayBytes = new AtomicLong();
     volatile RequestObserver observer = RequestObserver.NONE;
@@ -26,9 +25,8 @@ final class SharedState {
     SharedState(GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
         this.settings = settings;
         this.clock = clock;
-        pages = new Pages(place, () -> !stopping && nodeReady.getAsBoolean());
+        pages = new Pages(place, settings.security(), () -> !stopping && nodeReady.getAsBoolean());
         log = new RequestLog(settings.limits().logEntriesPerDeployment(), settings.limits().logEntries());
-        connections = new Semaphore(settings.limits().connections());
         waitingRequests = new Semaphore(settings.limits().waitingRequests());
         table = new RouteTable(place.cloudDomain(), place.host());
     }

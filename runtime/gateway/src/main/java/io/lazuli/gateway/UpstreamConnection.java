@@ -11,6 +11,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.epoll.EpollChannelOption;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** A connection to an instance. It serves one exchange, or waits in the pool. */
 final class UpstreamConnection extends Connection {
@@ -20,10 +21,12 @@ final class UpstreamConnection extends Connection {
     private Exchange exchange;
     private long expiresAtNanos;
 
-    ChannelFuture connect(Bootstrap bootstrap) {
+    /** @param first adds the handlers that stand before HTTP */
+    ChannelFuture connect(Bootstrap bootstrap, Consumer<Channel> first) {
         ChannelFuture connected = bootstrap.handler(new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel created) {
+                first.accept(created);
                 created.pipeline().addLast(decoder, UpstreamConnection.this);
             }
         }).connect();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lazuli.net.listen.ChannelListener;
 import io.netty.channel.Channel;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.NetClient;
@@ -56,10 +57,10 @@ class ListeningTest extends GatewayFixture {
         VertxInternal vertx = (VertxInternal) plainVertx();
         port = reservePort();
         CompletableFuture<Void> reached = new CompletableFuture<>();
-        Listener holder = new Listener(vertx, LOOPBACK, port, true, Channel::close);
-        Listener leaver = new Listener(vertx, LOOPBACK, port, true, Channel::close);
-        Listener heir = new Listener(vertx, LOOPBACK, port, true, channel -> reached.complete(null));
-        for (Listener each : List.of(holder, leaver, heir)) {
+        ChannelListener holder = new ChannelListener(vertx, "the gateway", LOOPBACK, port, true, Channel::close);
+        ChannelListener leaver = new ChannelListener(vertx, "the gateway", LOOPBACK, port, true, Channel::close);
+        ChannelListener heir = new ChannelListener(vertx, "the gateway", LOOPBACK, port, true, channel -> reached.complete(null));
+        for (ChannelListener each : List.of(holder, leaver, heir)) {
             await(each.bind());
         }
         await(leaver.close());

@@ -2,7 +2,10 @@ package io.lazuli.host;
 
 import com.typesafe.config.Config;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.net.client.TrustFiles;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** {@code lazuli.host.*}; ranges and meanings are in this module's {@code reference.conf}. */
 public record HostSettings(
@@ -39,6 +42,11 @@ public record HostSettings(
 
     /** @throws io.lazuli.kernel.SettingsException if a value is missing or out of its range */
     public static HostSettings of(Config config) {
+        return of(config, Optional.empty());
+    }
+
+    /** @param trust what roles believe besides the public roots */
+    public static HostSettings of(Config config, Optional<TrustFiles> trust) {
         SettingsReader reader = new SettingsReader(config).under("lazuli.host");
         return new HostSettings(
                 reader.intIn("max-instances", 1, 10_000),
@@ -46,13 +54,13 @@ public record HostSettings(
                 restart(reader),
                 reader.millisIn("interrupt-after", 0, 10 * MINUTE),
                 reader.bytesIn("log.max-bytes", 64L << 10, 1L << 30),
-                roleHost(reader),
+                roleHost(reader, trust),
                 queue(reader),
                 ports(reader),
                 health(reader),
                 reader.millisIn("package-sweep-interval", 10, 24 * HOUR),
                 reader.millisIn("disk-check-interval", 10, MINUTE),
-                new RoleEnvironment(reader.strings("environment.inherit"), reader.strings("environment.withhold")));
+                new RoleEnvironment(reader.strings("environment.inherit"), reader.strings("environment.withhold"), trust));
     }
 
     private static PortSettings ports(SettingsReader reader) {
@@ -80,14 +88,15 @@ public record HostSettings(
                 reader.intIn("restart.failed-after", 1, 100));
     }
 
-    private static RoleHostSettings roleHost(SettingsReader reader) {
+    private static RoleHostSettings roleHost(SettingsReader reader, Optional<TrustFiles> trust) {
         long heartbeatIntervalMillis = reader.millisIn("role-host.heartbeat-interval", 100, MINUTE);
         return new RoleHostSettings(
                 reader.millisIn("role-host.start-timeout", SECOND, 10 * MINUTE),
                 heartbeatIntervalMillis,
                 reader.millisIn("role-host.heartbeat-timeout", 2 * heartbeatIntervalMillis, 10 * MINUTE),
                 reader.stringOrEmpty("role-host.class-path"),
-                reader.strings("role-host.jvm-options"));
+                // Of two equal options the owner's comes later, and holds.
+                Stream.concat(trust.stream().map(TrustFiles::javaOption), reader.strings("role-host.jvm-options").stream()).toList());
     }
 
     private static QueueSettings queue(SettingsReader reader) {

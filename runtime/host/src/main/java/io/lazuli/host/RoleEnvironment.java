@@ -4,8 +4,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.kernel.config.SecretVariables;
 import io.lazuli.kernel.config.Secrets;
+import io.lazuli.net.client.TrustFiles;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -13,11 +15,16 @@ import java.util.TreeMap;
  * Which of the node's variables its role hosts and programs get: {@code lazuli.host.environment}.
  *
  * @param inherited handed on in any case
+ * @param trust what programs are told to believe, unless the node's variables or their settings say otherwise
  */
-public record RoleEnvironment(List<String> inherited, List<String> withheld) {
+public record RoleEnvironment(List<String> inherited, List<String> withheld, Optional<TrustFiles> trust) {
 
     private static final String WITHHOLD = "lazuli.host.environment.withhold";
     private static final Set<String> FOR_PROGRAMS = Set.of("HOME", "USER", "LOGNAME", "TZ", "TMPDIR", "PATH");
+
+    public RoleEnvironment(List<String> inherited, List<String> withheld) {
+        this(inherited, withheld, Optional.empty());
+    }
 
     /** Resolves a node's configuration, and adds the variables that it takes secrets from to those that are withheld. */
     public static Config resolve(Config unresolved) {
@@ -38,6 +45,7 @@ public record RoleEnvironment(List<String> inherited, List<String> withheld) {
         Map<String, String> variables = new TreeMap<>(nodeEnvironment);
         variables.keySet().removeIf(
                 name -> !inherited.contains(name) && (!FOR_PROGRAMS.contains(name) || withheld.contains(name)));
+        trust.ifPresent(files -> files.variables().forEach(variables::putIfAbsent));
         return variables;
     }
 }

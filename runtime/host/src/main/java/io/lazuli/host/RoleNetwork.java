@@ -6,7 +6,7 @@ import java.net.URI;
 /**
  * Where the web instances of a node listen, and how its roles reach web roles.
  *
- * @param host the node's address, as gateways reach it
+ * @param host as in {@link WebInstance}
  * @param bindHost the address that web instances listen on
  * @param gateway such as {@code http://127.0.0.1:10088}, without a path
  */

@@ -29,6 +29,7 @@ public record Greeting(FormatRange understood, int level, String sender, ByteBuf
     public static final int MAX_TEXT_BYTES = 255;
     private static final byte FIRST_RELEASE = 1;
     private static final byte FORM = 2;
+    private static final byte TLS_HANDSHAKE = 0x16;
     private static final int PROTOCOL_BYTES = 4;
     private static final int HEAD_BYTES = PROTOCOL_BYTES + 1 + Short.BYTES;
     private static final int MAX_BODY_BYTES = 1 << 10;
@@ -65,7 +66,8 @@ public record Greeting(FormatRange understood, int level, String sender, ByteBuf
         byte[] expected = protocol.getBytes(StandardCharsets.US_ASCII);
         int compared = Math.min(received.length, PROTOCOL_BYTES);
         if (!Arrays.equals(received, 0, compared, expected, 0, compared)) {
-            throw new IllegalArgumentException("not a node's greeting");
+            throw new IllegalArgumentException(received[0] == TLS_HANDSHAKE
+                    ? "it speaks TLS, and lazuli.tls.nodes of this node is off" : "not a node's greeting");
         }
         if (received.length > PROTOCOL_BYTES && received[PROTOCOL_BYTES] != FORM) {
             throw new IllegalArgumentException(received[PROTOCOL_BYTES] == FIRST_RELEASE

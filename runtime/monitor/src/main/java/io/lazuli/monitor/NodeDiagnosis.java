@@ -28,6 +28,7 @@ public final class NodeDiagnosis implements Service {
         Monitoring monitoring = node.require(Monitoring.class);
         NodeReport report = new NodeReport(node.config(), node.place().directory(), node.machineClock(),
                 node.require(PeerPorts.class), monitoring::scrape, monitoring::load);
+        node.afterAllStarted(() -> node.all(Hooks.DiagnosisTopic.class).forEach(report::add));
         Informants informants = new Informants(node.system(), id, node.spawn(Informant.create(id, report), "informant"));
         ClusterView view = node.require(ClusterView.class);
         node.provide(Hooks.CloudNodes.class, () -> StatusRoutes.nodesOf(view));

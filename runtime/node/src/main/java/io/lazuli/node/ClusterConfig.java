@@ -6,6 +6,7 @@ import io.lazuli.cluster.joining.JoinCheck;
 import io.lazuli.kernel.BroadcastPace;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.net.tls.TlsSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,6 +56,9 @@ final class ClusterConfig {
             own.put("pekko.remote.artery.bind.hostname", settings.bindHost());
         }
         own.put("pekko.remote.artery.canonical.port", settings.ports().cluster());
+        if (TlsSettings.isBetweenNodes(nodeConfig)) {
+            own.put("pekko.remote.artery.transport", "tls-tcp");
+        }
         List<String> roles = new ArrayList<>(facts.toClusterRoles());
         roles.add(FormatLevel.UNDERSTOOD.toClusterRole());
         own.put("pekko.cluster.roles", roles);

@@ -7,6 +7,7 @@ import io.lazuli.kernel.NameCache;
 import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.net.client.TrustFiles;
 import io.lazuli.service.NodeStartException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,6 +83,7 @@ public final class Main implements Callable<Integer> {
             NodeRunner node = new NodeRunner(configFile, machine, order(), join);
             System.setProperty("lazuli.log.dir", node.dataDirectory().resolve("log").toString());
             System.setProperty("lazuli.log.format", new SettingsReader(node.config()).oneOf("lazuli.log.format", "text", "json"));
+            node.trustFiles().ifPresent(TrustFiles::useInThisProcess);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "node-end"));
             node.run();
             return 0;

@@ -2,16 +2,24 @@ package io.lazuli.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.certs.KeptRevocations;
 import io.lazuli.cluster.CrowdedMachine;
 import io.lazuli.cluster.directory.NodeDirectory;
 import io.lazuli.cluster.joining.JoinTarget;
 import io.lazuli.cluster.joining.Joining;
+import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.net.client.TrustFiles;
+import io.lazuli.net.tls.CloudTls;
+import io.lazuli.net.tls.TlsSettings;
 import io.lazuli.service.NodeStartException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -35,7 +43,8 @@ public final class NodeRunner {
     private final List<JoinTarget> join;
     private final Config config;
     private final NodeSettings settings;
-    private final List<String> warnings;
+    private final TlsSettings tlsSettings;
+    private final List<String> warnings = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(1);
     /** Once set it holds for every life that is still started, so that an end during a restart is not missed. */
     private Optional<Consumer<Node>> ending = Optional.empty();
@@ -57,10 +66,24 @@ public final class NodeRunner {
         this.given = given;
         this.join = join;
         this.config = NodeConfigFile.read(configFile, ConfigFactory.empty());
-        this.warnings = NodeConfigFile.warnings(configFile, config);
-        warnings.forEach(warning -> System.err.println("lazuli node: warning: " + warning));
+        NodeConfigFile.warnings(configFile, config).forEach(this::warn);
         this.settings = NodeSettings.of(config);
+        this.tlsSettings = TlsSettings.of(config);
+        if (!settings.development() && tlsSettings.betweenNodes().isEmpty()) {
+            warn("whoever reaches the ports between the nodes is a node, because lazuli.tls.nodes is not set; "
+                    + "the manual's page TLS tells how to require it, and 'off' ends this warning");
+        }
         create(settings.dataDirectory());
+    }
+
+    private void warn(String warning) {
+        warnings.add(warning);
+        System.err.println("lazuli node: warning: " + warning);
+    }
+
+    /** Empty if the cloud has no CA of its own. */
+    Optional<TrustFiles> trustFiles() {
+        return tlsSettings.authorities().map(any -> TrustFiles.in(dataDirectory()));
     }
 
     Config config() {
@@ -77,7 +100,23 @@ public final class NodeRunner {
      * @throws RuntimeException if the node cannot start or the cloud refuses it; its message says why, in one line
      */
     public void run() throws InterruptedException {
-        try (NodeDirectory directory = NodeDirectory.open(settings.dataDirectory(), settings.configuredId())) {
+        try {
+            run(new CloudTls(tlsSettings, settings.host(), Clock.system()));
+        } finally {
+            ended.countDown();
+        }
+    }
+
+    private void run(CloudTls tls) throws InterruptedException {
+        // A new node that has no name takes that of its certificate.
+        Optional<NodeId> id = settings.configuredId()
+                .or(() -> tls.nodeName().filter(any -> Files.notExists(dataDirectory().resolve("node.id"))).map(NodeId::new));
+        try (NodeDirectory directory = NodeDirectory.open(settings.dataDirectory(), id)) {
+            tls.nodeName().filter(name -> !name.equals(directory.id().value())).ifPresent(name -> {
+                throw new NodeStartException("this is node " + directory.id() + ", but its certificate is that of " + name
+                        + "; 'lazuli certs add " + directory.id() + "' makes its own");
+            });
+            tls.nodes().ifPresent(nodes -> nodes.revoke(KeptRevocations.read(directory.root())));
             warnings.forEach(warning -> log().warn("{}", warning));
             directory.requireCloud(settings.cloudName());
             directory.forgetMembersIfMoved(settings.voterName());
@@ -86,12 +125,10 @@ public final class NodeRunner {
             noteDisk(directory);
             if (isCrowded(settings, directory)) {
                 log().info("many nodes share this machine; this one uses longer time-outs");
-                live(NodeConfigFile.read(configFile, ConfigFactory.parseResources(CrowdedMachine.DEFAULTS)), directory, joining);
+                live(NodeConfigFile.read(configFile, ConfigFactory.parseResources(CrowdedMachine.DEFAULTS)), tls, directory, joining);
             } else {
-                live(config, directory, joining);
+                live(config, tls, directory, joining);
             }
-        } finally {
-            ended.countDown();
         }
     }
 
@@ -125,12 +162,12 @@ public final class NodeRunner {
         ending.ifPresent(way -> way.accept(started));
     }
 
-    private void live(Config chosen, NodeDirectory directory, Joining first) throws InterruptedException {
+    private void live(Config chosen, CloudTls tls, NodeDirectory directory, Joining first) throws InterruptedException {
         NodeSettings chosenSettings = NodeSettings.of(chosen);
         Joining joining = first;
         try {
             while (!isEnding()) {
-                Node node = new NodeStart(chosen, chosenSettings, surroundings, directory, joining, join).run();
+                Node node = new NodeStart(chosen, chosenSettings, surroundings, tls, directory, joining, join).run();
                 watch(node);
                 directory.removeOrderToForm();
                 noteDisk(directory);

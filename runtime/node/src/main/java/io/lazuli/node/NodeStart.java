@@ -7,6 +7,7 @@ import io.lazuli.cluster.joining.Arrival;
 import io.lazuli.cluster.joining.JoinCheck;
 import io.lazuli.cluster.joining.JoinTarget;
 import io.lazuli.cluster.joining.Joining;
+import io.lazuli.cluster.tls.ArteryTls;
 import io.lazuli.cluster.voters.Replicas;
 import io.lazuli.fabric.service.RoleEndpoints;
 import io.lazuli.kernel.CloudClock;
@@ -14,6 +15,10 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.PeerRoutes;
+import io.lazuli.net.client.OutsideClient;
+import io.lazuli.net.listen.ClientPorts;
+import io.lazuli.net.listen.Listeners;
+import io.lazuli.net.tls.CloudTls;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.NodeCore;
 import io.lazuli.service.NodeGuardian;
@@ -29,8 +34,6 @@ import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.local.StoreNode;
 import io.lazuli.storage.store.wiring.Stores;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
 import java.io.IOException;
 import java.net.BindException;
 import java.util.ArrayDeque;
@@ -57,6 +60,7 @@ final class NodeStart {
     private final Config config;
     private final NodeSettings settings;
     private final NodeSurroundings surroundings;
+    private final CloudTls tls;
     private final NodeDirectory directory;
     private final Arrival planned;
     private final NodePlace place;
@@ -66,8 +70,9 @@ final class NodeStart {
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
     private Optional<Node> life = Optional.empty();
 
-    NodeStart(Config config, NodeSettings settings, NodeSurroundings surroundings, NodeDirectory directory, Joining joining,
-            List<JoinTarget> named) {
+    NodeStart(Config config, NodeSettings settings, NodeSurroundings surroundings, CloudTls tls, NodeDirectory directory,
+            Joining joining, List<JoinTarget> named) {
+        this.tls = tls;
         this.config = config;
         this.settings = settings;
         this.surroundings = surroundings;
@@ -118,7 +123,13 @@ final class NodeStart {
         services.provide(ConfiguredAccounts.class, accounts);
         services.provide(PeerRoutes.class, surroundings.routes());
         services.provide(RoleEndpoints.class, settings.roleEndpoints());
-        services.provide(Vertx.class, startVertx());
+        Vertx vertx = startVertx();
+        ClientPorts ports = new ClientPorts(config, tls);
+        started.push(ports);
+        services.provide(Vertx.class, vertx);
+        services.provide(CloudTls.class, tls);
+        services.provide(ClientPorts.class, ports);
+        services.provide(OutsideClient.class, new OutsideClient(vertx, tls.trust()));
         services.start();
         LOG.info("node {} has started; it joins by way of {}", directory.id(), arrival.joining().seeds());
         return node;
@@ -126,12 +137,12 @@ final class NodeStart {
 
     private Replicas openReplicas(FormatLevel level) {
         Replicas.Needs needs = new Replicas.Needs(config, place, directory, settings.voterName(), settings.moved(), level,
-                surroundings.routes(), warnings, planned.joining().founds(), planned.others().isEmpty());
+                surroundings.routes(), tls.nodes(), warnings, planned.joining().founds(), planned.others().isEmpty());
         return Replicas.open(needs, settings.ports().raft(), started::push);
     }
 
     private ChunkNode openChunks(FormatLevel level) {
-        ChunkSettings chunkSettings = ChunkSettings.of(config);
+        ChunkSettings chunkSettings = ChunkSettings.of(config, tls.nodes());
         try {
             ChunkNode chunks = ChunkNode.start(
                     chunkSettings, settings.cloudName(), level, directory.id(), settings.bindHost(), settings.ports().chunk(),
@@ -147,8 +158,10 @@ final class NodeStart {
     private ActorSystem<NodeGuardian.Spawn<?>> createSystem(FormatLevel level, Arrival arrival) {
         try {
             int nodes = Math.max(settings.expectedNodes(), 1 + arrival.others().size());
-            return ActorSystem.create(NodeGuardian.create(), "lazuli-" + settings.cloudName(), ActorSystemSetup.create(
-                    BootstrapSetup.create(ClusterConfig.of(settings, place.facts(), nodes, config)), FormatLevels.setup(level)));
+            ActorSystemSetup setup = ActorSystemSetup.create(
+                    BootstrapSetup.create(ClusterConfig.of(settings, place.facts(), nodes, config)), FormatLevels.setup(level));
+            return ActorSystem.create(NodeGuardian.create(), "lazuli-" + settings.cloudName(),
+                    tls.nodes().map(ArteryTls::setup).map(setup::withSetup).orElse(setup));
         } catch (RuntimeException e) {
             if (NodeStartException.rootOf(e) instanceof BindException bind) {
                 throw new NodeStartException(
@@ -158,10 +171,9 @@ final class NodeStart {
         }
     }
 
-    /** The event loops of all services. Without files from the class path, Vert.x needs no cache directory or shutdown hook. */
+    /** The event loops of all services. */
     private Vertx startVertx() {
-        Vertx vertx = Vertx.vertx(new VertxOptions().setFileSystemOptions(
-                new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false)));
+        Vertx vertx = Listeners.vertx();
         started.push(() -> vertx.close().await(VERTX_CLOSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
         return vertx;
     }

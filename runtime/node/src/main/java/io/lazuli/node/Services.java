@@ -2,6 +2,8 @@ package io.lazuli.node;
 
 import io.lazuli.admin.NodeAdmin;
 import io.lazuli.backup.service.NodeBackups;
+import io.lazuli.certs.NodeCertificates;
+import io.lazuli.certs.acme.NodeAcme;
 import io.lazuli.cluster.NodeCluster;
 import io.lazuli.cluster.NodeMembership;
 import io.lazuli.cluster.voters.NodeReplicas;
@@ -9,6 +11,7 @@ import io.lazuli.entity.NodeEntities;
 import io.lazuli.fabric.service.NodeFabric;
 import io.lazuli.fabric.service.NodeRoles;
 import io.lazuli.gateway.service.NodeGateway;
+import io.lazuli.gateway.service.NodeRelay;
 import io.lazuli.meter.service.NodeBilling;
 import io.lazuli.meter.usage.NodeUsage;
 import io.lazuli.monitor.NodeDiagnosis;
@@ -29,6 +32,7 @@ public final class Services {
     public static List<Service> all() {
         return List.of(
                 new NodeReplicas(),
+                new NodeCertificates(),
                 new NodeCluster(),
                 new NodeStorage(),
                 new NodeMonitoring(),
@@ -41,7 +45,9 @@ public final class Services {
                 new NodeEvents(),
                 new NodeRoles(),
                 new NodeBackups(),
+                new NodeRelay(),
                 new NodeGateway(),
+                new NodeAcme(),
                 new NodeFrontEnds(),
                 new NodeAdmin(),
                 new NodeMembership());

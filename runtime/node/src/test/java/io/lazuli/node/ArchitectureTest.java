@@ -1,10 +1,12 @@
 package io.lazuli.node;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -17,6 +19,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
+import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.SettingsException;
 import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.ScheduledExecutorService;
@@ -31,12 +35,15 @@ class ArchitectureTest {
     private static final String NODE = "io.lazuli.node..";
     private static final String STORAGE = "io.lazuli.storage..";
     private static final String CLIENT = "io.lazuli.storage.client..";
+    private static final String NET = "io.lazuli.net..";
+    private static final String TEST_KIT = "io.lazuli.testkit..";
+    private static final String SAMPLES = "io.lazuli.samples..";
     private static final String SERVICE = "io.lazuli.service..";
     private static final String STORAGE_SERVICE = "io.lazuli.storage.service..";
     private static final String BACKUP_SERVICE = "io.lazuli.backup.service..";
     /** What every service may import. */
     private static final List<String> BASE =
-            List.of(SERVICE, "io.lazuli.api..", "io.lazuli.kernel..", "io.lazuli.storage.model..", "io.lazuli.storage.store..");
+            List.of(SERVICE, NET, "io.lazuli.api..", "io.lazuli.kernel..", "io.lazuli.storage.model..", "io.lazuli.storage.store..");
 
     private static JavaClasses ours;
 
@@ -68,9 +75,9 @@ class ArchitectureTest {
     @Test
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
         check(noClasses().that().resideInAPackage("io.lazuli.cli..").should().dependOnClassesThat(resideInAPackage(OURS)
-                .and(not(belongToAnyOf(FormatLevel.class, FormatRange.class)))
+                .and(not(belongToAnyOf(FormatLevel.class, FormatRange.class, NodeId.class, SettingsException.class)))
                 .and(not(resideInAnyPackage("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
-                        "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", CLIENT)))));
+                        "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", CLIENT, NET)))));
     }
 
     @Test
@@ -85,7 +92,7 @@ class ArchitectureTest {
     void backupKnowsNoPartOfACloudAndItsServiceNoOtherService() {
         check(noClasses().that(resideInAPackage("io.lazuli.backup..").and(not(resideInAPackage(BACKUP_SERVICE))))
                 .should().dependOnClassesThat(oursExcept(
-                        "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.kernel.files..", "io.lazuli.kernel.pacing..", CLIENT)));
+                        "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.kernel.files..", "io.lazuli.kernel.pacing..", CLIENT, NET)));
         check(importsOnlyTheBase(BACKUP_SERVICE, "io.lazuli.backup.."));
         check(noClasses().that(not(resideInAnyPackage(BACKUP_SERVICE, NODE)))
                 .should().dependOnClassesThat().resideInAPackage(BACKUP_SERVICE));
@@ -123,8 +130,31 @@ class ArchitectureTest {
     @Test
     void billsAndBudgetsNeedNoOtherService() {
         for (String rules : List.of("io.lazuli.meter.bill..", "io.lazuli.meter.budget..", "io.lazuli.meter.price..")) {
-            check(importsOnlyOurs(rules, "io.lazuli.meter..", "io.lazuli.kernel..", SERVICE));
+            check(importsOnlyOurs(rules, "io.lazuli.meter..", "io.lazuli.kernel..", SERVICE, NET));
         }
+    }
+
+    @Test
+    void netNeedsOnlyTheKernelAndCertificatesNoOtherService() {
+        check(importsOnlyOurs(NET, "io.lazuli.kernel.."));
+        check(importsOnlyTheBase("io.lazuli.certs.."));
+    }
+
+    /** A socket that is bound only to try a port is no listener. The test kit needs no module but the role API's. */
+    @Test
+    void listenersAreMadeInOnePlace() {
+        check(noClasses().that().resideOutsideOfPackages("io.lazuli.net.listen..", TEST_KIT, SAMPLES).should()
+                .callCodeUnitWhere(target(nameMatching("createHttpServer|createNetServer|httpServerBuilder"))
+                        .or(target(owner(nameMatching("io.netty.bootstrap.ServerBootstrap"))))
+                        .or(target(owner(nameMatching(".*ServerSocketChannel|com.sun.net.httpserver.Https?Server")))
+                                .and(target(nameMatching("open|create"))))));
+    }
+
+    @Test
+    void httpClientsAreMadeInOnePlace() {
+        check(noClasses().that().resideOutsideOfPackages("io.lazuli.net.client..", TEST_KIT, SAMPLES).should()
+                .callCodeUnitWhere(target(owner(nameMatching("io.vertx.core.Vertx|java.net.http.HttpClient")))
+                        .and(target(nameMatching("createHttpClient|httpClientBuilder|newBuilder|newHttpClient")))));
     }
 
     @Test
@@ -133,21 +163,21 @@ class ArchitectureTest {
     }
 
     @Test
-    void storageBelowItsServiceImportsOfTheRuntimeOnlyKernelAndSecurity() {
+    void storageBelowItsServiceImportsOfTheRuntimeOnlyKernelNetAndSecurity() {
         check(noClasses().that(resideInAPackage(STORAGE).and(not(resideInAPackage(STORAGE_SERVICE))))
-                .should().dependOnClassesThat(oursExcept(STORAGE, "io.lazuli.kernel..", "io.lazuli.security..")
+                .should().dependOnClassesThat(oursExcept(STORAGE, NET, "io.lazuli.kernel..", "io.lazuli.security..")
                         .or(resideInAPackage(STORAGE_SERVICE))));
     }
 
     @Test
     void storageClientNeedsNoLibrary() {
         check(noClasses().that().resideInAPackage(CLIENT).should().dependOnClassesThat().resideOutsideOfPackages(
-                CLIENT, "io.lazuli.kernel..", "io.lazuli.security..", "java..", "javax..", "org.w3c..", "org.xml.."));
+                CLIENT, "io.lazuli.net.client..", "io.lazuli.kernel..", "io.lazuli.security..", "java..", "javax..", "org.w3c..", "org.xml.."));
     }
 
     @Test
     void storeKnowsNothingAboveIt() {
-        check(importsOnlyOurs("io.lazuli.storage.store..", "io.lazuli.kernel..", "io.lazuli.storage.model.."));
+        check(importsOnlyOurs("io.lazuli.storage.store..", NET, "io.lazuli.kernel..", "io.lazuli.storage.model.."));
     }
 
     @Test
@@ -203,7 +233,7 @@ class ArchitectureTest {
         check(noClasses()
                 .that(not(resideInAnyPackage(
                         "io.lazuli.storage.protocol..", "io.lazuli.admin..", "io.lazuli.gateway..", "io.lazuli.console..",
-                        "io.lazuli.storage.store.raft..", "io.lazuli.monitor.metrics..", STORAGE_SERVICE, NODE)))
+                        "io.lazuli.storage.store.raft..", "io.lazuli.monitor.metrics..", STORAGE_SERVICE, NET, NODE)))
                 .should().dependOnClassesThat().resideInAPackage("io.vertx.."));
     }
 

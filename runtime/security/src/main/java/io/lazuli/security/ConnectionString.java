@@ -15,25 +15,14 @@ import java.util.TreeMap;
 public record ConnectionString(
         String account, String key, Optional<URI> blobEndpoint, Optional<URI> queueEndpoint, Optional<URI> tableEndpoint) {
 
-    /** For an account whose queue service answers at {@code http://host:port}. */
-    public static ConnectionString ofQueue(String account, String key, String host, int port) {
-        return new ConnectionString(account, key, Optional.empty(), Optional.of(endpoint(account, host, port)), Optional.empty());
-    }
-
-    /** The same account, whose table service answers at {@code http://host:port}. */
-    public ConnectionString withTables(String host, int port) {
-        return new ConnectionString(account, key, blobEndpoint, queueEndpoint, Optional.of(endpoint(account, host, port)));
-    }
-
-    /** The same account, whose blob service answers at {@code http://host:port}. */
-    public ConnectionString withBlobs(String host, int port) {
-        return new ConnectionString(account, key, Optional.of(endpoint(account, host, port)), queueEndpoint, tableEndpoint);
-    }
-
     /** The account's path-style endpoint at a service's host and port. */
     public static URI endpoint(String account, String host, int port) {
-        String literal = host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host;
-        return URI.create("http://" + literal + ":" + port + "/" + account);
+        return URI.create(root("http", host, port) + "/" + account);
+    }
+
+    /** The URL of a service, without a path. */
+    public static String root(String scheme, String host, int port) {
+        return scheme + "://" + (host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
     }
 
     /** @throws IllegalArgumentException if the text is no connection string with an account name and key; the message does not repeat it */

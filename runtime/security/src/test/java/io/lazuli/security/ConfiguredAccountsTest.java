@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.SettingsException;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +67,9 @@ class ConfiguredAccountsTest {
 
     @Test
     void connectionStringIsReadByTheOfficialSdkAndByOurselves() {
-        ConnectionString string = ConnectionString.ofQueue("acc1", KEY, "127.0.0.1", 10001).withTables("::1", 10002);
+        ConnectionString string = new ConnectionString("acc1", KEY, Optional.empty(),
+                Optional.of(ConnectionString.endpoint("acc1", "127.0.0.1", 10001)),
+                Optional.of(ConnectionString.endpoint("acc1", "::1", 10002)));
         assertEquals("acc1", StorageSharedKeyCredential.fromConnectionString(string.text()).getAccountName());
         assertEquals(string, ConnectionString.parse(string.text()));
         assertEquals(URI.create("http://127.0.0.1:10001/acc1"), string.queueEndpoint().orElseThrow());

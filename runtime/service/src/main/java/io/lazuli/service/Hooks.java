@@ -7,9 +7,11 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** What a service asks the node to call. {@link ServiceContext} registers them. None may block, unless it says so. */
 public final class Hooks {
@@ -63,6 +65,14 @@ public final class Hooks {
 
     /** Reads a service's metrics during a scrape. The reader may block, and is never called twice at a time. */
     public record MetricSource(String name, Consumer<Samples> reader) {}
+
+    /** Adds a topic to what {@code lazuli doctor} can ask a node. The answer is a record or map, and may block. */
+    public record DiagnosisTopic(String name, Supplier<Object> answer) {}
+
+    /** Names the hosts that this node's gateway routes now, in lower case. */
+    public interface RoutedHosts {
+        Set<String> hosts();
+    }
 
     /** Backs up and restores the items of one kind. */
     public record BackupItems(ItemKind kind, ItemTransfer transfer) {}

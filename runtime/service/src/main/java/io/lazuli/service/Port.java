@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.net.tls.TlsMode;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 
@@ -56,6 +57,7 @@ public record Port(String name, int usualNumber, String scheme, Optional<ToIntFu
 
     /** Where others reach it. */
     public String address(String host, Config config) {
-        return scheme + new HostPort(host, number(config));
+        String used = scheme.equals("http://") ? TlsMode.ofPort(config, name).scheme() + "://" : scheme;
+        return used + new HostPort(host, number(config));
     }
 }

@@ -1,10 +1,12 @@
 package io.lazuli.admin.access;
 
+import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.Permission;
+import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.SettingsException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -12,8 +14,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,19 +23,20 @@ import java.util.Optional;
  */
 public final class AdminAccess {
 
-    private static final String BEARER = "Bearer ";
-
-    private final Optional<String> token;
+    private final BearerTokens tokens;
+    private final AdminPort port;
     private final Optional<Sessions> sessions;
 
-    /** Without sessions. */
-    public AdminAccess(Optional<String> token) {
-        this.token = token;
+    /** Without sessions. Each of the tokens is enough. */
+    public AdminAccess(List<String> tokens, AdminPort port, Clock clock) {
+        this.tokens = new BearerTokens(tokens, port, clock);
+        this.port = port;
         this.sessions = Optional.empty();
     }
 
-    public AdminAccess(Optional<String> token, ConsoleSetup console) {
-        this.token = token;
+    public AdminAccess(Optional<String> token, AdminPort port, ConsoleSetup console) {
+        this.tokens = new BearerTokens(token.stream().toList(), port, console.clock());
+        this.port = port;
         this.sessions = token.map(secret -> new Sessions(secret, console.cloudName(), console.clock()));
     }
 
@@ -64,7 +66,7 @@ public final class AdminAccess {
     /**
      * The one check of every route.
      *
-     * @throws ApiException 401 or 403 if the request lacks the permission
+     * @throws ApiException 401 or 403 if the request lacks the permission, 429 after too many wrong tokens
      */
     public void check(HttpServerRequest request, Permission needed) {
         if (needed != Permission.NONE && !permissionOf(request).includes(needed)) {
@@ -77,12 +79,12 @@ public final class AdminAccess {
         if (hasToken(request)) {
             return Permission.OWN;
         }
-        if (token.isPresent() && !hasSession(request)) {
+        if (tokens.exist() && !hasSession(request)) {
             throw new ApiException(401, "Unauthorized", "the cloud needs the token that lazuli.admin.token of its nodes"
                     + " names: give it with --token, or as the header 'Authorization: Bearer TOKEN'");
         }
         checkOrigin(request);
-        if (token.isPresent() && !request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+        if (tokens.exist() && !request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
             ConsoleOrigin.require(request);
         }
         return Permission.OWN;
@@ -92,7 +94,7 @@ public final class AdminAccess {
     public void checkOrigin(HttpServerRequest request) {
         checkHost(request);
         ConsoleOrigin.refuseOtherSites(request);
-        if (token.isPresent() && request.headers().contains(HttpHeaders.ORIGIN)) {
+        if (tokens.exist() && request.headers().contains(HttpHeaders.ORIGIN)) {
             ConsoleOrigin.require(request);
         }
     }
@@ -107,17 +109,20 @@ public final class AdminAccess {
     }
 
     boolean hasToken(HttpServerRequest request) {
-        String given = Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION)).orElse("");
-        return given.regionMatches(true, 0, BEARER, 0, BEARER.length()) && isToken(given.substring(BEARER.length()));
+        return tokens.isCarriedBy(request);
     }
 
     boolean isToken(String given) {
-        return token.isPresent() && same(given.strip(), token.get());
+        return tokens.contains(given);
+    }
+
+    String clientOf(HttpServerRequest request) {
+        return port.clientOf(request);
     }
 
     /** @throws ApiException 403 if there is no token and the request is not from this machine's own pages or programs */
     public void checkHost(HttpServerRequest request) {
-        if (token.isPresent()) {
+        if (tokens.exist()) {
             return;
         }
         HostAndPort authority = request.authority();
@@ -132,9 +137,5 @@ public final class AdminAccess {
     private static boolean isLocalName(String host) {
         return host.equals("localhost") || host.endsWith(".localhost") || host.equals("[::1]") || host.equals("::1")
                 || host.matches("127(\\.[0-9]{1,3}){3}");
-    }
-
-    private static boolean same(String given, String expected) {
-        return MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -26,7 +26,7 @@ public record ConsoleOrigin(boolean https, String host, int port, boolean proxie
         if (authority == null) {
             throw ApiException.invalid("the request has no valid Host or X-Forwarded-Host");
         }
-        boolean https = scheme.equalsIgnoreCase("https");
+        boolean https = scheme.isEmpty() ? request.isSSL() : scheme.equalsIgnoreCase("https");
         int port = authority.port() > 0 ? authority.port() : defaultPort(https);
         boolean proxied = !scheme.isEmpty() || !forwardedHost.isEmpty();
         return new ConsoleOrigin(https, authority.host().toLowerCase(Locale.ROOT), port, proxied);

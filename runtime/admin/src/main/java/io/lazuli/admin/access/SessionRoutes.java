@@ -33,7 +33,7 @@ public final class SessionRoutes {
         }
         byte[] body = context.body().isEmpty() ? new byte[0] : context.body().buffer().getBytes();
         String token = ServerApi.Token.read(RequestReader.object(body)).token();
-        String client = request.remoteAddress().hostAddress();
+        String client = access.clientOf(request);
         if (!attempts.allows(client, clock.nanos())) {
             context.response().putHeader(HttpHeaders.RETRY_AFTER, Integer.toString(SignInAttempts.INTERVAL_SECONDS));
             throw new ApiException(429, "TooManySignIns",

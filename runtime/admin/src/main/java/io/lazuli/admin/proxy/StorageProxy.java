@@ -2,6 +2,8 @@ package io.lazuli.admin.proxy;
 
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.api.ApiException;
+import io.lazuli.net.client.HttpClients;
+import io.lazuli.net.client.Trust;
 import io.lazuli.security.KeysUnknownException;
 import io.lazuli.security.SharedKeyScheme;
 import io.lazuli.security.SharedKeySigner;
@@ -49,7 +51,7 @@ public final class StorageProxy {
     public StorageProxy(Vertx vertx, ConsoleSetup setup, String bindHost) {
         this.vertx = vertx;
         this.setup = setup;
-        this.host = bindHost.matches("0\\.0\\.0\\.0|\\[?[0:]+]?") ? LOOPBACK : bindHost;
+        this.host = !setup.loopbackPorts().isEmpty() || bindHost.matches("0\\.0\\.0\\.0|\\[?[0:]+]?") ? LOOPBACK : bindHost;
     }
 
     /**
@@ -82,7 +84,7 @@ public final class StorageProxy {
 
     /** {@code Host} is always an address, because a name may stand for an account. */
     private RequestOptions sign(HttpServerRequest request, StorageTarget target) {
-        int port = setup.ports().get(target.service());
+        int port = setup.loopbackPorts().getOrDefault(target.service(), setup.ports().get(target.service()));
         String frontEnd = "http://" + LOOPBACK + ":" + port;
         Map<String, String> headers = StorageHeaders.ofRequest(request.headers(), target, frontEnd);
         SharedKeySigner signer =
@@ -110,10 +112,10 @@ public final class StorageProxy {
     /** Made at its first use, so that a node's start does not wait for it. */
     private HttpClient client() {
         if (client == null) {
-            client = vertx.createHttpClient(
+            client = HttpClients.OnEventLoops.of(vertx,
                     new HttpClientOptions().setKeepAliveTimeout(KEEP_ALIVE_SECONDS).setMaxHeaderSize(MAX_ANSWER_HEADER_BYTES)
                             .setMaxChunkSize(MAX_PART_BYTES),
-                    new PoolOptions().setHttp1MaxSize(MAX_TRANSFERS));
+                    new PoolOptions().setHttp1MaxSize(MAX_TRANSFERS), Trust.PUBLIC_ROOTS);
         }
         return client;
     }

@@ -2,6 +2,7 @@ package io.lazuli.admin.settings;
 
 import com.typesafe.config.Config;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.net.listen.PortSecurity;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -13,12 +14,17 @@ import java.util.Optional;
 public record AdminSettings(
         boolean development, Optional<String> token, Path uploadDirectory, long maxPackageBytes, int maxBodyBytes, int maxUploads,
         int maxRequests, long requestTimeoutMillis, long uploadTimeoutMillis, long idleTimeoutMillis, long stopTimeoutMillis,
-        int maxLiveStreams, long liveStreamLifetimeMillis) {
+        int maxLiveStreams, long liveStreamLifetimeMillis, AdminPort port) {
 
     private static final int MIN_TOKEN_CHARS = 16;
 
     /** @throws io.lazuli.kernel.SettingsException if a value is missing or out of range */
     public static AdminSettings of(Config config) {
+        return of(config, PortSecurity.plain(config));
+    }
+
+    /** The same for a port that may have TLS. */
+    public static AdminSettings of(Config config, PortSecurity security) {
         SettingsReader reader = new SettingsReader(config).under("lazuli.admin");
         Optional<String> token = Optional.of(reader.stringOrEmpty("token")).filter(text -> !text.isEmpty());
         if (token.isPresent() && token.get().length() < MIN_TOKEN_CHARS) {
@@ -38,6 +44,7 @@ public record AdminSettings(
                 reader.millisIn("idle-timeout", 1_000, 3_600_000),
                 reader.millisIn("stop-timeout", 0, 60_000),
                 reader.intIn("max-live-streams", 1, 10_000),
-                reader.millisIn("live-stream-lifetime", 5_000, 3_600_000));
+                reader.millisIn("live-stream-lifetime", 5_000, 3_600_000),
+                AdminPort.of(config, security));
     }
 }

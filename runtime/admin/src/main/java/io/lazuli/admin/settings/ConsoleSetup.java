@@ -16,16 +16,28 @@ import java.util.regex.Pattern;
  * @param announcedHost at which the other nodes reach this one
  * @param ports of this node's front ends, which are bound to the same address as the management API
  * @param publicUrls at which users reach a service, where that is configured; without a slash at the end
+ * @param loopbackPorts where the front ends speak plain HTTP to this node; empty unless they require TLS
  */
 public record ConsoleSetup(
         String cloudName, String announcedHost, Map<StorageService, Integer> ports, Map<StorageService, String> publicUrls,
-        AccountKeys keys, Clock clock) {
+        AccountKeys keys, Clock clock, Map<StorageService, Integer> loopbackPorts) {
 
     private static final Pattern URL = Pattern.compile("https?://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+])(:[0-9]{1,5})?");
 
     public ConsoleSetup {
         ports = Map.copyOf(ports);
         publicUrls = Map.copyOf(publicUrls);
+    }
+
+    /** For front ends that do not require TLS. */
+    public ConsoleSetup(String cloudName, String announcedHost, Map<StorageService, Integer> ports,
+            Map<StorageService, String> publicUrls, AccountKeys keys, Clock clock) {
+        this(cloudName, announcedHost, ports, publicUrls, keys, clock, Map.of());
+    }
+
+    /** Of the front ends' addresses. */
+    public String scheme() {
+        return loopbackPorts.isEmpty() ? "http" : "https";
     }
 
     /** @throws io.lazuli.kernel.SettingsException if one of {@code lazuli.admin.public-urls} is no URL of a server */

@@ -5,6 +5,7 @@ import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.backup.work.Interrupts;
 import io.lazuli.backup.work.Retry;
 import io.lazuli.backup.work.Ticker;
+import io.lazuli.net.client.Trust;
 import io.lazuli.storage.client.AccountSignature;
 import io.lazuli.storage.client.BlobCalls;
 import io.lazuli.storage.client.BlobXml;
@@ -43,12 +44,12 @@ final class ContainerDestination implements Destination {
     private final StorageClient service;
     private volatile boolean hasAnswered;
 
-    ContainerDestination(ContainerAddress address, Optional<String> accountKey, Ticker ticker) {
+    ContainerDestination(ContainerAddress address, Optional<String> accountKey, Trust trust, Ticker ticker) {
         this.address = address;
         this.ticker = ticker;
         Credential credential = Credential.signature(
                 address.signature().isEmpty() ? signer(address, accountKey)::ofEverything : address::signature);
-        this.service = new StorageClient(List.of(address.url()), credential, CONNECT_TIMEOUT, MAX_ANSWER_BYTES);
+        this.service = new StorageClient(List.of(address.url()), credential, CONNECT_TIMEOUT, MAX_ANSWER_BYTES).trusting(trust);
     }
 
     private static AccountSignature signer(ContainerAddress address, Optional<String> accountKey) {

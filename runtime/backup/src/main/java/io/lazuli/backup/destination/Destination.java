@@ -2,6 +2,7 @@ package io.lazuli.backup.destination;
 
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.backup.work.Ticker;
+import io.lazuli.net.client.Trust;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +25,13 @@ public interface Destination extends AutoCloseable {
      * @param accountKey Base64; used for a URL without a signature
      */
     static Destination of(String text, Optional<String> accountKey) {
+        return of(text, accountKey, Trust.PUBLIC_ROOTS);
+    }
+
+    /** The same for a container whose certificate may be of a private CA. */
+    static Destination of(String text, Optional<String> accountKey, Trust trust) {
         if (ContainerAddress.resemblesOne(text)) {
-            return new ContainerDestination(ContainerAddress.parse(text), accountKey, Ticker.system());
+            return new ContainerDestination(ContainerAddress.parse(text), accountKey, trust, Ticker.system());
         }
         return FolderDestination.of(text);
     }

@@ -6,6 +6,8 @@ import io.lazuli.backup.BackupRequest;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.kernel.CronSchedule;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.net.client.Trust;
+import io.lazuli.net.tls.TlsSettings;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -37,7 +39,8 @@ public record ScheduleSettings(String id, CronSchedule schedule, Supplier<Destin
             throw settings.wrong("destination", "must be an absolute path, or the URL of a container");
         }
         Optional<String> key = optional(settings, "account-key");
-        Supplier<Destination> destination = () -> Destination.of(place, key);
+        Trust trust = Trust.PUBLIC_ROOTS.and(TlsSettings.authoritiesOf(config));
+        Supplier<Destination> destination = () -> Destination.of(place, key, trust);
         List<String> accounts = settings.strings("accounts");
         BackupRequest request =
                 new BackupRequest(accounts, optional(settings, "passphrase"), settings.bytesIn("rate", 0, Long.MAX_VALUE));

@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.backup.FakeTicker;
+import io.lazuli.net.client.Trust;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -141,7 +142,7 @@ class DestinationTest {
 
         Destination destination(String tail) {
             String url = "http://127.0.0.1:" + server.getAddress().getPort() + CONTAINER + tail;
-            return new ContainerDestination(ContainerAddress.parse(url), Optional.empty(), new FakeTicker());
+            return new ContainerDestination(ContainerAddress.parse(url), Optional.empty(), Trust.PUBLIC_ROOTS, new FakeTicker());
         }
 
         private void serve(HttpExchange exchange) throws IOException {

@@ -11,7 +11,8 @@ import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.AccountApi;
 import io.lazuli.backup.remote.RemoteCloud;
 import io.lazuli.cli.terminal.CliException;
-import io.lazuli.storage.client.StorageClient;
+import io.lazuli.net.client.HttpClients;
+import io.lazuli.net.client.Trust;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,6 +38,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * Speaks the management API of a cloud through whichever node answers first: a node that is down or not ready is passed
@@ -46,6 +48,8 @@ public final class AdminClient {
 
     /** A node on this machine or network that is up accepts a connection much faster. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    /** With TLS the time for a connection includes the handshake. */
+    public static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
     /** Longer than a cloud that is getting over the death of a node lets its clients wait. */
     private static final Duration QUICK_TIMEOUT = Duration.ofSeconds(15);
     /** For the largest package on a slow line. {@link FileBody} ends an upload that stands still. */
@@ -59,6 +63,7 @@ public final class AdminClient {
     private final HttpClient http;
     private final List<String> endpoints;
     private final Optional<String> token;
+    private final Trust trust;
     private final String whoseCloud;
     private final Duration quickTimeout;
 
@@ -68,14 +73,21 @@ public final class AdminClient {
      * @param whoseCloud for messages, e.g. a directory
      */
     public AdminClient(List<String> endpoints, Optional<String> token, String whoseCloud) {
-        this(endpoints, token, whoseCloud, QUICK_TIMEOUT,
-                StorageClient.builderFor(endpoints).connectTimeout(CONNECT_TIMEOUT).build());
+        this(endpoints, token, Trust.PUBLIC_ROOTS, whoseCloud);
+    }
+
+    /** The same for a cloud that may have a CA of its own. */
+    public AdminClient(List<String> endpoints, Optional<String> token, Trust trust, String whoseCloud) {
+        this(endpoints, token, trust, whoseCloud, QUICK_TIMEOUT, HttpClients.blocking(endpoints, trust).connectTimeout(
+                endpoints.stream().anyMatch(url -> url.startsWith("https:")) ? HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT).build());
         synchronized (OPEN) {
             OPEN.add(http);
         }
     }
 
-    private AdminClient(List<String> endpoints, Optional<String> token, String whoseCloud, Duration quickTimeout, HttpClient http) {
+    private AdminClient(List<String> endpoints, Optional<String> token, Trust trust, String whoseCloud, Duration quickTimeout,
+            HttpClient http) {
+        this.trust = trust;
         this.http = http;
         this.endpoints = List.copyOf(endpoints);
         this.token = token;
@@ -85,7 +97,7 @@ public final class AdminClient {
 
     /** The same client, which waits only so long for each answer (uploads excepted). */
     public AdminClient impatient(Duration timeout) {
-        return new AdminClient(endpoints, token, whoseCloud, timeout, http);
+        return new AdminClient(endpoints, token, trust, whoseCloud, timeout, http);
     }
 
     /** Before the process exits. The JVM would wait 300 ms for the threads that watch the connections. */
@@ -202,6 +214,11 @@ public final class AdminClient {
         return http.sendAsync(request.method(TransferApi.CALL.method(), body).build(), BodyHandlers.ofByteArray());
     }
 
+    /** Also for the cloud's other ports. */
+    public Trust trust() {
+        return trust;
+    }
+
     public List<String> endpoints() {
         return endpoints;
     }
@@ -236,6 +253,8 @@ public final class AdminClient {
                 unavailable = e;
             } catch (ConnectException | HttpConnectTimeoutException e) {
                 failures.add(endpoint + " does not answer");
+            } catch (SSLHandshakeException e) {
+                failures.add(endpoint + ": " + handshakeFailure(e));
             } catch (IOException e) {
                 if (method.equals("POST")) {
                     throw new CliException("the connection to " + endpoint + " was lost: " + reason(e)
@@ -304,6 +323,11 @@ public final class AdminClient {
         } catch (UncheckedIOException noJson) {
             return MissingNode.getInstance();
         }
+    }
+
+    private static String handshakeFailure(SSLHandshakeException failure) {
+        return reason(failure).contains("PKIX path building failed")
+                ? "its certificate is of a CA that is not trusted here; --ca names the cloud's ca.pem" : reason(failure);
     }
 
     private static String reason(IOException e) {

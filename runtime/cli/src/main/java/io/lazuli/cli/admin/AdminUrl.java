@@ -16,9 +16,14 @@ public final class AdminUrl {
 
     /** The base URL. Without a scheme it is HTTP, and then the port is {@value #DEFAULT_PORT} unless another is named. */
     public static String parse(String text) {
+        return parse(text, false);
+    }
+
+    /** @param https whether an address without a scheme means HTTPS */
+    public static String parse(String text, boolean https) {
         boolean hasScheme = text.contains("://");
         try {
-            URI url = new URI(hasScheme ? text.strip() : "http://" + text.strip());
+            URI url = new URI(hasScheme ? text.strip() : (https ? "https://" : "http://") + text.strip());
             String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
             if (!Set.of("http", "https").contains(scheme) || url.getHost() == null || url.getPort() > MAX_PORT
                     || url.getRawAuthority().endsWith(":") || url.getRawQuery() != null || url.getRawFragment() != null) {

@@ -31,7 +31,7 @@ abstract class RepositoryCommand extends CloudCommand {
         AtomicReference<String> cause = new AtomicReference<>("interrupted");
         return Interruption.guard(() -> {
             Optional<String> key = SecretText.of(keyFile, options().environment().get("LAZULI_BACKUP_KEY"));
-            try (Destination destination = Destination.of(place, key)) {
+            try (Destination destination = Destination.of(place, key, options().trust())) {
                 return work.apply(new Repository(destination));
             } catch (BackupException e) {
                 // After Ctrl-C the exception is not shown, but it tells what a restore has replaced.

@@ -1,7 +1,9 @@
 package io.lazuli.cli.blob;
 
+import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.net.client.Trust;
 import io.lazuli.storage.client.AccountSignature;
 import io.lazuli.storage.client.BlobCalls;
 import io.lazuli.storage.client.BlobXml;
@@ -47,11 +49,13 @@ final class BlobClient {
     private final AtomicInteger givenUpRequests = new AtomicInteger();
 
     /** Each endpoint has the account, as in {@code http://127.0.0.1:10000/devstoreaccount1}. */
-    BlobClient(List<String> endpoints, AccountSignature signature) {
+    BlobClient(List<String> endpoints, AccountSignature signature, Trust trust) {
         this.firstEndpoint = endpoints.getFirst();
         this.signature = signature;
         this.token = signature.ofEverything();
-        this.service = new StorageClient(endpoints, Credential.signature(() -> token), CONNECT_TIMEOUT, MAX_ANSWER_BYTES);
+        this.service = new StorageClient(endpoints, Credential.signature(() -> token),
+                firstEndpoint.startsWith("https:") ? AdminClient.HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT, MAX_ANSWER_BYTES)
+                .trusting(trust);
     }
 
     /** The digest is Base64, and null if the blob has none. */

@@ -106,7 +106,7 @@ public final class BlobCommand implements Runnable {
             if (endpoints.isEmpty() || key.isEmpty()) {
                 throw new CliException("no node that serves the blobs of " + account + " is up; 'lazuli status' shows the nodes");
             }
-            return new BlobClient(endpoints, new AccountSignature(account, key));
+            return new BlobClient(endpoints, new AccountSignature(account, key), admin.trust());
         }
 
         /** Nodes of earlier releases do not tell it. */

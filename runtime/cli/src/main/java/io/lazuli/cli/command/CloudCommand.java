@@ -51,7 +51,7 @@ public abstract class CloudCommand implements Callable<Integer> {
     public final AdminClient admin() {
         List<String> given = options().endpoints();
         if (!given.isEmpty()) {
-            return new AdminClient(given, options().token(), String.join(", ", given));
+            return new AdminClient(given, options().token(), options().trust(), String.join(", ", given));
         }
         CloudDirectory directory = directory();
         List<LocalNode> nodes = directory.nodes();

@@ -3,6 +3,7 @@ package io.lazuli.cli.command;
 import io.lazuli.cli.context.ContextChoice;
 import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.net.client.Trust;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,12 @@ public interface GlobalOptions {
     Optional<String> token();
 
     Optional<String> givenToken();
+
+    /** The file that the command line names with the certificates of the cloud's CA. */
+    Optional<Path> givenCa();
+
+    /** The public roots, and the CA of the command line, of the context, or of the cloud of this machine. */
+    Trust trust();
 
     /** Empty if the command works on the cloud of this machine, or on that of {@code --endpoint}. */
     Optional<ContextChoice> context();

@@ -58,7 +58,8 @@ public record ContextFile(Path path) {
         if (endpoints.isEmpty()) {
             throw new CliException("the context '" + entry.getKey() + "' in " + path + " has no list of 'endpoints'");
         }
-        return new Context(endpoints, Optional.ofNullable(entry.getValue().path("token").textValue()));
+        return new Context(endpoints, Optional.ofNullable(entry.getValue().path("token").textValue()),
+                Optional.ofNullable(entry.getValue().path("ca").textValue()).map(Path::of));
     }
 
     /** Replaces the file as a whole. Changes of several processes wait for each other. */
@@ -89,6 +90,7 @@ public record ContextFile(Path path) {
             ObjectNode one = all.putObject(name);
             context.endpoints().forEach(one.putArray("endpoints")::add);
             context.token().ifPresent(token -> one.put("token", token));
+            context.ca().ifPresent(file -> one.put("ca", file.toString()));
         });
         return json;
     }

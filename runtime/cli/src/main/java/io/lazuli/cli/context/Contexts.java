@@ -2,6 +2,7 @@ package io.lazuli.cli.context;
 
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.config.Spelling;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +21,12 @@ public record Contexts(String current, Map<String, Context> byName) {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 
-    /** A cloud's management API. */
-    public record Context(List<String> endpoints, Optional<String> token) {
+    /**
+     * A cloud's management API.
+     *
+     * @param ca the file of the cloud's own roots. It is read at each use, so it follows a replacement of the CA
+     */
+    public record Context(List<String> endpoints, Optional<String> token, Optional<Path> ca) {
 
         public Context {
             endpoints = List.copyOf(endpoints);

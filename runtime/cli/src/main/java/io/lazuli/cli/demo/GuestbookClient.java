@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.net.client.HttpClients;
+import io.lazuli.net.client.Trust;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -141,7 +143,7 @@ final class GuestbookClient implements AutoCloseable {
     }
 
     private static HttpClient newClient() {
-        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        return HttpClients.blocking(List.of(), Trust.PUBLIC_ROOTS).build();
     }
 
     @Override

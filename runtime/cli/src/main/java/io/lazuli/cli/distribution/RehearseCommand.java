@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.CloudDirectory;
+import io.lazuli.net.listen.BlockingListeners;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -27,8 +28,8 @@ public final class RehearseCommand extends CloudCommand {
 
     @Override
     public Integer call() throws IOException {
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", RehearseCommand::answer);
+        HttpServer server = BlockingListeners.http(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", RehearseCommand::answer);
         server.start();
         try {
             String endpoint = " --endpoint=http://127.0.0.1:" + server.getAddress().getPort();

@@ -1,6 +1,8 @@
 package io.lazuli.cli.doctor;
 
 import io.lazuli.kernel.files.DiskProbe;
+import io.lazuli.net.certificate.KeyStores;
+import io.lazuli.net.client.Trust;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,21 +15,19 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /** Reads certificates from a file, or from the handshake of a server. No request is sent. */
@@ -44,9 +44,9 @@ final class CertificateProbe {
         return source.toLowerCase(Locale.ROOT).startsWith("https://");
     }
 
-    static Facts.Certificate read(String source) {
+    static Facts.Certificate read(String source, Trust trust) {
         try {
-            return isHttps(source) ? ofServer(source) : firstToEnd(source, ofFile(Path.of(source)), "");
+            return isHttps(source) ? ofServer(source, trust) : firstToEnd(source, ofFile(Path.of(source)), "");
         } catch (NoSuchFileException e) {
             return Facts.Certificate.unreadable(source, "there is no such file");
         } catch (UnknownHostException e) {
@@ -73,17 +73,14 @@ final class CertificateProbe {
                 .stream().map(X509Certificate.class::cast).toList();
     }
 
-    private static Facts.Certificate ofServer(String source) throws IOException, GeneralSecurityException {
+    private static Facts.Certificate ofServer(String source, Trust trust) throws IOException, GeneralSecurityException {
         URI uri = URI.create(source);
         if (uri.getHost() == null) {
             throw new IOException("the address names no host");
         }
         int port = uri.getPort() < 0 ? HTTPS_PORT : uri.getPort();
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init((KeyStore) null);
-        Witness witness = new Witness((X509TrustManager) trust.getTrustManagers()[0]);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, new TrustManager[] {witness}, null);
+        Witness witness = new Witness(trust);
+        SSLContext context = KeyStores.context(Optional.empty(), witness);
         try (Socket plain = new Socket()) {
             plain.connect(new InetSocketAddress(uri.getHost(), port), TIMEOUT_MILLIS);
             plain.setSoTimeout(TIMEOUT_MILLIS);

@@ -4,8 +4,10 @@ import static io.lazuli.cli.doctor.Finding.Severity.FAILURE;
 import static io.lazuli.cli.doctor.Finding.Severity.NOTE;
 import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
 
+import io.lazuli.api.certs.CertificateApi;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 
 /** Whether the certificates of proxies are valid, and for how long. Short-lived ones are warned of later. */
 final class CertificateRules {
@@ -18,7 +20,8 @@ final class CertificateRules {
     private CertificateRules() {}
 
     static void judge(Facts facts, Diagnosis diagnosis) {
-        if (facts.certificates().isEmpty()) {
+        facts.tls().forEach(tls -> judge(tls, facts, diagnosis));
+        if (facts.certificates().isEmpty() && facts.tls().stream().allMatch(tls -> tls.report().certificates().isEmpty())) {
             diagnosis.unchecked("", "name those of your proxy with --certificate", Check.CERTIFICATES);
         }
         for (Facts.Certificate certificate : facts.certificates()) {
@@ -29,6 +32,25 @@ final class CertificateRules {
                         "no certificate can be read from " + certificate.source() + ": " + certificate.failure(),
                         "nobody is warned before it ends", "name a PEM or DER file, or an https address that answers");
             }
+        }
+    }
+
+    /** A node warns by itself of certificates that end soon. */
+    private static void judge(Facts.Tls tls, Facts facts, Diagnosis diagnosis) {
+        tls.report().certificates().stream().min(Comparator.comparingLong(CertificateApi.Certificate::notAfterMillis))
+                .ifPresent(first -> diagnosis.checked(Check.CERTIFICATES,
+                        tls.node() + ": the first ends " + Instant.ofEpochMilli(first.notAfterMillis())));
+        for (CertificateApi.ExposedInstance exposed : tls.exposed()) {
+            diagnosis.add(WARNING, Check.PORTS, tls.node(),
+                    exposed.instance() + " on " + tls.node() + " listens on all addresses, at port " + exposed.port(),
+                    "anybody in the network can call it, past the gateway and with any header",
+                    "let the program listen on $HOST, which is 127.0.0.1");
+        }
+        boolean production = facts.cloud().filter(Facts.Cloud::production).isPresent();
+        if (production && tls.equals(facts.tls().getFirst()) && "off".equals(tls.report().modes().get("nodes"))) {
+            diagnosis.add(NOTE, Check.CERTIFICATES, "", "the nodes speak no TLS with each other",
+                    "whoever reaches their cluster, Raft or chunk ports is a node",
+                    "keep those ports in a private network, or set lazuli.tls.nodes = required");
         }
     }
 

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import io.lazuli.cli.doctor.Facts.Obstacle;
 import io.lazuli.cli.local.PortPlan;
+import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.ConfigWarnings;
 import io.lazuli.kernel.config.Redactor;
@@ -13,6 +14,8 @@ import io.lazuli.kernel.config.Secrets;
 import io.lazuli.kernel.config.TextEncoding;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DiskProbe;
+import io.lazuli.net.tls.TlsMode;
+import io.lazuli.net.tls.TlsSettings;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -79,7 +82,7 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
             problem = path + " does not exist";
         } catch (IOException e) {
             problem = path + " cannot be read: " + DiskProbe.reason(e);
-        } catch (ConfigException e) {
+        } catch (ConfigException | SettingsException e) {
             problem = e.getMessage();
         }
         List<String> secrets = secretWords(textOf(path) + "\n" + options.replaceAll("\\s+", "\n"));
@@ -147,6 +150,8 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
                 .forEach(key -> config.getString("lazuli." + key));
         config.getStringList("lazuli.node.roles");
         config.getBytes("lazuli.store.reserve");
+        TlsMode.ofPort(config, "admin");
+        TlsSettings.authoritiesOf(config);
         List.of("shared-gateway", "metrics").forEach(name -> config.getInt("lazuli.ports." + name));
         PortPlan.ports(1, 0).keySet().forEach(name -> config.getInt("lazuli.ports." + name));
     }

@@ -1,6 +1,5 @@
 package io.lazuli.cli.doctor;
 
-import io.lazuli.cli.admin.Reply;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.monitor.DiagnosisApi;
 import io.lazuli.api.monitor.DiagnosisApi.Members;
@@ -9,7 +8,9 @@ import io.lazuli.api.monitor.StatusApi.Node;
 import io.lazuli.api.monitor.StatusApi.Status;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.net.client.Trust;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -59,9 +60,9 @@ final class Contacts {
     }
 
     /** @throws CliException if none answers and one refuses the token, which says nothing of the cloud's health */
-    static Contacts ask(Map<String, Optional<String>> tokensByEndpoint) {
+    static Contacts ask(Map<String, Optional<String>> tokensByEndpoint, Trust trust) {
         List<Contact> all = inParallel(
-                List.copyOf(tokensByEndpoint.keySet()), endpoint -> contact(endpoint, tokensByEndpoint.get(endpoint)));
+                List.copyOf(tokensByEndpoint.keySet()), endpoint -> contact(endpoint, tokensByEndpoint.get(endpoint), trust));
         Contacts contacts = new Contacts(all);
         if (contacts.answering.isEmpty() && all.stream().anyMatch(Contact::refused)) {
             throw new CliException(contacts.silence);
@@ -79,8 +80,8 @@ final class Contacts {
         }
     }
 
-    private static Contact contact(String endpoint, Optional<String> token) {
-        AdminClient client = new AdminClient(List.of(endpoint), token, endpoint).impatient(TIMEOUT);
+    private static Contact contact(String endpoint, Optional<String> token, Trust trust) {
+        AdminClient client = new AdminClient(List.of(endpoint), token, trust, endpoint).impatient(TIMEOUT);
         try {
             Reply<Status> status = client.ask(StatusApi.STATUS);
             return status.json().has("nodes") ? new Contact(client, status, members(client), "", false)

@@ -3,6 +3,8 @@ package io.lazuli.cli.doctor;
 import static java.util.Objects.requireNonNullElse;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.api.certs.CertificateApi;
+import io.lazuli.api.certs.CertificateApi.NodeTlsReport;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.cli.admin.AdminClient;
@@ -11,6 +13,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.files.DiskProbe;
+import io.lazuli.net.client.Trust;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,14 +36,16 @@ final class Examination {
     private record Patient(Facts.Member member, Optional<NodeSite> site) {}
 
     private final Contacts contacts;
+    private final Trust trust;
     private final List<NodeSite> sites;
     private final List<String> certificates;
     /** Is written nowhere, so the digests of secrets cannot be tried against guesses afterwards. */
     private final String salt = UUID.randomUUID().toString();
     private final Redactor redactor = new Redactor(ConfigFactory.empty(), Map.of(), List.of());
 
-    Examination(Contacts contacts, List<NodeSite> sites, List<String> certificates) {
+    Examination(Contacts contacts, Trust trust, List<NodeSite> sites, List<String> certificates) {
         this.contacts = contacts;
+        this.trust = trust;
         this.sites = sites;
         this.certificates = certificates;
     }
@@ -75,8 +80,22 @@ final class Examination {
         patients.sort(Comparator.comparing(patient -> patient.member().id()));
         Optional<Facts.Cloud> cloud = contacts.status().map(status -> cloud(status.value()));
         List<Facts.Node> nodes = Contacts.inParallel(patients, this::examine);
-        List<Facts.Certificate> read = Contacts.inParallel(certificates, CertificateProbe::read);
-        return new Facts(System.currentTimeMillis(), cloud, contacts.silence(), nodes, read);
+        List<Facts.Certificate> read = Contacts.inParallel(certificates, source -> CertificateProbe.read(source, trust));
+        return new Facts(System.currentTimeMillis(), cloud, contacts.silence(), nodes, read,
+                Contacts.inParallel(nodes.stream().filter(Facts.Node::answered).toList(), this::tls).stream()
+                        .flatMap(Optional::stream).toList());
+    }
+
+    /** Empty for a node of a version without TLS. */
+    private Optional<Facts.Tls> tls(Facts.Node node) {
+        try {
+            NodeTlsReport report = contacts.ask(node.id(), CertificateApi.TLS_TOPIC, "", 0, NodeTlsReport.class);
+            boolean relays = "required".equals(report.modes().get("nodes")) && node.member().roles().contains("compute");
+            return Optional.of(new Facts.Tls(node.id(), report, !relays ? List.of()
+                    : contacts.ask(node.id(), CertificateApi.EXPOSED_TOPIC, "", 0, CertificateApi.Exposed.class).instances()));
+        } catch (AdminException | CliException untold) {
+            return Optional.empty();
+        }
     }
 
     private Facts.Cloud cloud(StatusApi.Status status) {

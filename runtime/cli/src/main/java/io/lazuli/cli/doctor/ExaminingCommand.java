@@ -2,6 +2,7 @@ package io.lazuli.cli.doctor;
 
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.net.client.Trust;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -40,7 +41,11 @@ abstract class ExaminingCommand extends CloudCommand {
         // At the port of a node that does not run, another cloud may answer.
         sites.stream().filter(NodeSite::running).forEach(site -> site.adminEndpoint()
                 .ifPresent(endpoint -> tokens.putIfAbsent(endpoint, site.adminToken().or(options()::givenToken))));
-        return new Examination(Contacts.ask(tokens), sites,
+        Trust trust = options().trust();
+        for (NodeSite site : sites) {
+            trust = trust.and(site.ca());
+        }
+        return new Examination(Contacts.ask(tokens, trust), trust, sites,
                 Stream.concat(endpoints.stream().filter(CertificateProbe::isHttps), certificates.stream()).distinct().toList());
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.cli.doctor;
 
+import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.monitor.StatusApi.Group;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.files.DiskProbe;
@@ -14,7 +15,16 @@ import java.util.Set;
  * @param cloud empty if no management API answers
  * @param silence why none answers; empty also if none was asked
  */
-record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates) {
+record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates,
+        List<Tls> tls) {
+
+    /** Of nodes that tell nothing of TLS. */
+    Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates) {
+        this(nowMillis, cloud, silence, nodes, certificates, List.of());
+    }
+
+    /** @param exposed instances that listen beyond loopback although they were told not to */
+    record Tls(String node, CertificateApi.NodeTlsReport report, List<CertificateApi.ExposedInstance> exposed) {}
 
     /**
      * @param older whether every management API that answers is of a version without a diagnosis

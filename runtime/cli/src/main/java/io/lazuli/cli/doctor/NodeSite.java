@@ -16,6 +16,8 @@ import io.lazuli.kernel.files.MembersFile;
 import io.lazuli.kernel.files.MirroredFile;
 import io.lazuli.kernel.files.SystemErrors;
 import io.lazuli.kernel.files.VoterName;
+import io.lazuli.net.tls.TlsMode;
+import io.lazuli.net.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -121,7 +123,13 @@ record NodeSite(String id, ConfFile conf, Optional<Path> data, List<Obstacle> ob
 
     /** Empty for a node without the duty {@code edge}. */
     Optional<String> adminEndpoint() {
-        return Optional.ofNullable(member().endpoints().get("admin")).map(address -> "http://" + address);
+        return Optional.ofNullable(member().endpoints().get("admin"))
+                .map(address -> TlsMode.ofPort(conf.config().orElseThrow(), "admin").scheme() + "://" + address);
+    }
+
+    /** The file of the cloud's own roots. */
+    Optional<Path> ca() {
+        return conf.config().flatMap(TlsSettings::authoritiesOf);
     }
 
     Optional<String> adminToken() {

@@ -124,7 +124,7 @@ public final class Rollout {
         Pod asked = pods.all().reversed().stream().filter(Pod::ready).findFirst()
                 .orElseThrow(() -> new CliException("no pod is ready"));
         return Reply.read(json("exec", asked.name(), "--container", "node", "--",
-                "lazuli", "status", "--json", "--endpoint", "http://localhost:10080"), StatusApi.Status.class).value();
+                "lazuli", "status", "--json", "--endpoint", "localhost:10080"), StatusApi.Status.class).value();
     }
 
     private JsonNode json(String... arguments) {

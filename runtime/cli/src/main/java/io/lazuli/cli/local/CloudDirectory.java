@@ -3,6 +3,8 @@ package io.lazuli.cli.local;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.net.certificate.CaDirectory;
+import io.lazuli.net.client.Trust;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -32,6 +34,11 @@ public final class CloudDirectory {
 
     public Path root() {
         return root;
+    }
+
+    /** The cloud's own CA. It may not exist. */
+    public CaDirectory certificates() {
+        return new CaDirectory(root.resolve(LocalTls.DIRECTORY));
     }
 
     /** The nodes in the order of their numbers; empty if there is no cloud here. */
@@ -80,7 +87,8 @@ public final class CloudDirectory {
     public static AdminClient admin(List<LocalNode> nodes, String whoseCloud) {
         return new AdminClient(
                 nodes.stream().map(node -> node.conf().adminEndpoint()).toList(),
-                nodes.stream().findFirst().flatMap(node -> node.conf().adminToken()), whoseCloud);
+                nodes.stream().findFirst().flatMap(node -> node.conf().adminToken()),
+                Trust.PUBLIC_ROOTS.and(nodes.stream().findFirst().flatMap(node -> node.conf().tls().ca())), whoseCloud);
     }
 
     /** @param nodes how many the cloud will have */

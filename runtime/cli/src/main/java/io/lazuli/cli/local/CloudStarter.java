@@ -48,6 +48,7 @@ public final class CloudStarter {
     private final CloudDirectory cloud;
     private final NodeLauncher launcher;
     private final Consumer<String> progress;
+    private LocalTls tls = LocalTls.UNCHANGED;
     /** By node. Each has threads of its own, and a node is asked many times. */
     private final Map<String, AdminClient> clients = new HashMap<>();
 
@@ -56,6 +57,12 @@ public final class CloudStarter {
         this.cloud = cloud;
         this.launcher = launcher;
         this.progress = progress;
+    }
+
+    /** What the next start changes. */
+    public CloudStarter with(LocalTls wanted) {
+        tls = wanted;
+        return this;
     }
 
     /**
@@ -70,7 +77,7 @@ public final class CloudStarter {
     @SuppressWarnings("try") // the lock is only held
     public Result start(OptionalInt nodes, OptionalInt portOffset, long timeoutMillis) {
         try (CloudDirectory.Lock ignored = cloud.lock()) {
-            return startLocked(nodes, portOffset, timeoutMillis);
+            return startLocked(nodes, portOffset, false, timeoutMillis);
         }
     }
 
@@ -81,7 +88,7 @@ public final class CloudStarter {
             List<String> warnings = new ArrayList<>(LostConf.restore(cloud, portOffset));
             List<LocalNode> former = cloud.nodes();
             if (former.isEmpty()) {
-                return startLocked(nodes, portOffset, timeoutMillis);
+                return startLocked(nodes, portOffset, false, timeoutMillis);
             }
             former.stream().filter(node -> node.process().isPresent()).findFirst().ifPresent(node -> {
                 throw new CliException(node.id() + " is running; stop the cloud with 'lazuli down' before you begin a new one");
@@ -93,17 +100,20 @@ public final class CloudStarter {
             } catch (IOException e) {
                 throw new CliException("cannot move the former cloud aside: " + e);
             }
-            Result founded = startLocked(size, offset, timeoutMillis);
+            Result founded = startLocked(size, offset, true, timeoutMillis);
             warnings.addAll(founded.warnings());
             return new Result(founded.nodes(), founded.started(), founded.millis(), warnings);
         }
     }
 
-    private Result startLocked(OptionalInt nodes, OptionalInt portOffset, long timeoutMillis) {
+    /** @param succeeds whether a new cloud takes the place of a former one */
+    private Result startLocked(OptionalInt nodes, OptionalInt portOffset, boolean succeeds, long timeoutMillis) {
         long begin = System.nanoTime();
         List<String> warnings = new ArrayList<>(LostConf.restore(cloud, portOffset));
+        tls.configure(cloud, cloud.nodes(), succeeds);
         List<LocalNode> existing = cloud.nodes();
         List<LocalNode> all = withNewNodes(existing, nodes, portOffset);
+        warnings.addAll(LocalTls.provide(cloud, all, existing.isEmpty()));
         warnings.addAll(LostConf.missing(cloud));
         List<LocalNode> missing = all.stream().filter(node -> node.process().isEmpty()).toList();
         if (!existing.isEmpty()) {

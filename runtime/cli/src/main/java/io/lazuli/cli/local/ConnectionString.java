@@ -26,13 +26,14 @@ public final class ConnectionString {
             return "Azure Storage clients: 'lazuli account connection-string NAME' prints what they need.";
         }
         boolean asEmulator = List.of("127.0.0.1", "localhost").contains(node.conf().host()) && Stream.of("blob", "queue", "table")
-                .allMatch(service -> node.conf().ports().get(service).equals(PortPlan.ports(1, 0).get(service)));
+                .allMatch(service -> node.conf().ports().get(service).equals(PortPlan.ports(1, 0).get(service)))
+                && node.conf().scheme("blob").equals("http");
         return "Azure Storage clients:" + (asEmulator ? " UseDevelopmentStorage=true, or" : "") + "\n  " + development(node);
     }
 
     /** @param queueEndpoint {@code http://host:port}, so also the others */
     public static String of(String account, String key, String queueEndpoint, Optional<String> tableEndpoint, Optional<String> blobEndpoint) {
-        return "DefaultEndpointsProtocol=http;AccountName=" + account + ";AccountKey=" + key + ";"
+        return "DefaultEndpointsProtocol=" + (queueEndpoint.startsWith("https:") ? "https" : "http") + ";AccountName=" + account + ";AccountKey=" + key + ";"
                 + blobEndpoint.map(endpoint -> "BlobEndpoint=" + endpoint + "/" + account + ";").orElse("") + "QueueEndpoint=" + queueEndpoint + "/" + account
                 + ";" + tableEndpoint.map(endpoint -> "TableEndpoint=" + endpoint + "/" + account + ";").orElse("");
     }

@@ -4,11 +4,14 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.net.tls.TlsMode;
+import io.lazuli.net.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What the command line needs to know of a node's {@code node.conf}. It is written once, when the node is added, and
@@ -33,7 +37,7 @@ import java.util.Optional;
  */
 public record NodeConf(
         String id, String dataDirectory, String host, List<String> roles, List<String> join, Map<String, Integer> ports,
-        int sharedGatewayPort, Optional<String> adminToken, List<String> moved, boolean development) {
+        int sharedGatewayPort, Optional<String> adminToken, List<String> moved, boolean development, Tls tls) {
 
     /** Beside the files of a recovered cloud's nodes, which include it: the cloud's name, accounts and settings. */
     public static final String CLOUD_FILE = "cloud.conf";
@@ -44,6 +48,21 @@ public record NodeConf(
     private static final int FEW_NODES = 8;
     /** Ports that speak no HTTP. */
     private static final List<String> BETWEEN_NODES = List.of("cluster", "raft", "chunk");
+
+    /**
+     * What {@code lazuli.tls} says.
+     *
+     * @param modes by the names of the ports for clients
+     * @param ca the file of the cloud's roots
+     */
+    public record Tls(Map<String, TlsMode> modes, boolean betweenNodes, Optional<Path> ca) {
+
+        static Tls of(Config config) {
+            return new Tls(PortPlan.ports(1, 0).keySet().stream().filter(port -> !BETWEEN_NODES.contains(port))
+                    .collect(Collectors.toMap(port -> port, port -> TlsMode.ofPort(config, port))),
+                    TlsSettings.isBetweenNodes(config), TlsSettings.authoritiesOf(config));
+        }
+    }
 
     public NodeConf {
         roles = List.copyOf(roles);
@@ -56,7 +75,7 @@ public record NodeConf(
     }
 
     public String consoleUrl() {
-        return "http://" + host + ":" + ConsolePort.of(ports.get("admin")) + "/";
+        return scheme("admin") + "://" + host + ":" + ConsolePort.of(ports.get("admin")) + "/";
     }
 
     public String clusterAddress() {
@@ -73,7 +92,12 @@ public record NodeConf(
     }
 
     private String url(String port) {
-        return "http://" + host + ":" + ports.get(port);
+        return scheme(port) + "://" + host + ":" + ports.get(port);
+    }
+
+    /** Of the addresses of a port for clients. */
+    public String scheme(String port) {
+        return tls.modes().get(port).scheme();
     }
 
     /** @throws CliException if the file cannot be read or says something impossible */
@@ -102,8 +126,9 @@ public record NodeConf(
                     config.getString("lazuli.node.id"), config.getString("lazuli.node.data-dir"), config.getString("lazuli.node.host"),
                     config.getStringList("lazuli.node.roles"), config.getStringList("lazuli.join"), ports, shared,
                     Optional.of(config.getString("lazuli.admin.token")).filter(token -> !token.isBlank()),
-                    config.getStringList(MovedAddresses.KEY), config.getString("lazuli.mode").equals("development"));
-        } catch (ConfigException e) {
+                    config.getStringList(MovedAddresses.KEY), config.getString("lazuli.mode").equals("development"),
+                    Tls.of(config));
+        } catch (ConfigException | SettingsException e) {
             throw new CliException("cannot use " + file + ": " + e.getMessage());
         }
     }
@@ -139,6 +164,7 @@ public record NodeConf(
         StringBuilder text = new StringBuilder("""
                 # Written by 'lazuli up' when it added this node; edit it freely, it is never overwritten.
                 # Every key and its default: runtime/docs/settings.md.
+                %s
                 lazuli {
                   mode = development
                   node {
@@ -149,7 +175,7 @@ public record NodeConf(
                     roles = [storage, compute, edge]
                   }
                   ports {
-                """.formatted(id, DataDirectory.HERE));
+                """.formatted(LocalTls.INCLUDE, id, DataDirectory.HERE));
         ports.forEach((name, port) -> text.append("    ").append(name).append(" = ").append(port).append('\n'));
         text.append("    shared-gateway = ").append(usualSharedPort(directory, ports)).append('\n');
         text.append("""

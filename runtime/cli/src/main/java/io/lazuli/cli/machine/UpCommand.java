@@ -9,12 +9,16 @@ import io.lazuli.cli.local.CloudStopper;
 import io.lazuli.cli.local.ConnectionString;
 import io.lazuli.cli.local.Interruption;
 import io.lazuli.cli.local.LocalNode;
+import io.lazuli.cli.local.LocalTls;
+import io.lazuli.cli.local.NodeConf;
 import io.lazuli.cli.local.NodeLauncher;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.local.StartArchive;
 import io.lazuli.cli.terminal.Table;
+import io.lazuli.net.tls.TlsMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -36,6 +40,14 @@ public final class UpCommand extends CloudCommand {
             + "Not needed to start a cloud again.")
     private boolean found;
 
+    @Option(names = "--tls", negatable = true,
+            description = "Use mutual TLS between the nodes (default: as before, or no). A change needs a stopped cloud.")
+    private Boolean tls;
+
+    @Option(names = "--https", paramLabel = "MODE",
+            description = "HTTPS for clients: off, optional or required (default: as before, or optional).")
+    private TlsMode https;
+
     @Option(names = "--foreground", description = "Stay in this terminal until Ctrl-C, which stops the cloud.")
     private boolean foreground;
 
@@ -50,7 +62,8 @@ public final class UpCommand extends CloudCommand {
     public Integer call() {
         CloudDirectory cloud = directoryOnly();
         StartArchive.recordIfMissing(console()::note);
-        CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(options().environment()), console()::progress);
+        CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(options().environment()), console()::progress)
+                .with(new LocalTls(Optional.ofNullable(tls), Optional.ofNullable(https)));
         Supplier<CloudStarter.Result> start = () -> found
                 ? starter.found(optional(nodes), optional(portOffset), timeoutSeconds * 1000L)
                 : starter.start(optional(nodes), optional(portOffset), timeoutSeconds * 1000L);
@@ -85,7 +98,11 @@ public final class UpCommand extends CloudCommand {
         console().print("Console: " + result.nodes().getFirst().conf().consoleUrl());
         int gatewayPort = result.nodes().getFirst().conf().sharedGatewayPort();
         if (gatewayPort != 0) {
-            console().print("Web roles: http://NAME.localhost:" + gatewayPort + "/");
+            console().print("Web roles: " + result.nodes().getFirst().conf().scheme("gateway") + "://NAME.localhost:" + gatewayPort + "/");
+        }
+        NodeConf.Tls secured = result.nodes().getFirst().conf().tls();
+        if (cloud.certificates().exists() && secured.modes().values().stream().anyMatch(mode -> mode != TlsMode.OFF)) {
+            console().print("HTTPS: on the same ports; 'lazuli certs trust' tells how to trust the cloud's CA.");
         }
         console().print(ConnectionString.advice(result.nodes().getFirst()));
     }

@@ -63,7 +63,7 @@ public final class ContextCommand extends CloudCommand {
     }
 
     @Command(name = "add", description = {
-        "Stores --endpoint and --token under a name, or replaces what that name stands for.",
+        "Stores --endpoint, --token and the place of --ca under a name, or replaces what that name stands for.",
         "'--token -' reads the token from standard input."})
     static final class Add extends CloudCommand {
 
@@ -79,7 +79,7 @@ public final class ContextCommand extends CloudCommand {
                 throw new CliException("a context needs at least one --endpoint, for example http://host:10080");
             }
             Optional<String> token = options().givenToken().map(given -> given.equals("-") ? standardInput() : given);
-            options().contextFile().change(contexts -> contexts.with(name, new Context(endpoints, token)));
+            options().contextFile().change(contexts -> contexts.with(name, new Context(endpoints, token, options().givenCa())));
             console().print("Stored " + name + " in " + options().contextFile().path() + ". Use it with '--context " + name
                     + "' or 'lazuli context use " + name + "'.");
             return 0;

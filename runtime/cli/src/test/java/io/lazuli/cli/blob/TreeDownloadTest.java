@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.net.client.Trust;
 import io.lazuli.storage.client.AccountSignature;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -64,7 +65,8 @@ class TreeDownloadTest {
         server.start();
         try (ExecutorService workers = Executors.newFixedThreadPool(4)) {
             BlobClient client = new BlobClient(
-                    List.of("http://127.0.0.1:" + server.getAddress().getPort()), new AccountSignature("account", "a2V5"));
+                    List.of("http://127.0.0.1:" + server.getAddress().getPort()), new AccountSignature("account", "a2V5"),
+                    Trust.PUBLIC_ROOTS);
             PrintStream out = new PrintStream(output, true, UTF_8);
             new TreeDownload(client, BlobAddress.parse("c/"), new TargetDirectory(root.resolve("to")), workers, 4,
                     new Console(out, out, false, 80)).run();

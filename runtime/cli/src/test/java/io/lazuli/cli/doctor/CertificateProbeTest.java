@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.lazuli.net.client.Trust;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +51,7 @@ class CertificateProbeTest {
                 + Base64.getMimeEncoder().encodeToString(certificate.getEncoded()) + "\r\n-----END CERTIFICATE-----\r\n";
         for (byte[] bytes : List.of(
                 certificate.getEncoded(), pem.getBytes(StandardCharsets.UTF_8), pem.getBytes(StandardCharsets.UTF_16))) {
-            Facts.Certificate read = CertificateProbe.read(Files.write(files.resolve("proxy.crt"), bytes).toString());
+            Facts.Certificate read = read(Files.write(files.resolve("proxy.crt"), bytes).toString());
             assertEquals("", read.failure());
             assertEquals(certificate.getNotAfter().getTime(), read.notAfterMillis());
         }
@@ -58,10 +59,10 @@ class CertificateProbeTest {
 
     @Test
     void whatIsNoCertificateSaysSo() throws IOException {
-        assertEquals("there is no such file", CertificateProbe.read(files.resolve("none").toString()).failure());
+        assertEquals("there is no such file", read(files.resolve("none").toString()).failure());
         for (String text : List.of("", "hello")) {
             assertEquals("it holds no certificate as PEM or DER",
-                    CertificateProbe.read(Files.writeString(files.resolve("text"), text).toString()).failure());
+                    read(Files.writeString(files.resolve("text"), text).toString()).failure());
         }
     }
 
@@ -75,12 +76,16 @@ class CertificateProbeTest {
         server.setHttpsConfigurator(new HttpsConfigurator(context));
         server.start();
         try {
-            Facts.Certificate read = CertificateProbe.read("https://127.0.0.1:" + server.getAddress().getPort() + "/path");
+            Facts.Certificate read = read("https://127.0.0.1:" + server.getAddress().getPort() + "/path");
             assertEquals("'CN=proxy'", read.subject(), read.failure());
             assertEquals(certificate.getNotAfter().getTime(), read.notAfterMillis());
             assertFalse(read.distrust().isEmpty());
         } finally {
             server.stop(0);
         }
+    }
+
+    private static Facts.Certificate read(String source) {
+        return CertificateProbe.read(source, Trust.PUBLIC_ROOTS);
     }
 }

@@ -8,6 +8,7 @@ import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.files.DamagedFileException;
 import io.lazuli.kernel.files.VoterName;
+import io.lazuli.net.tls.NodeTls;
 import io.lazuli.service.NodePlace;
 import io.lazuli.service.NodeStartException;
 import io.lazuli.storage.store.StoreSettings;
@@ -18,6 +19,7 @@ import io.lazuli.storage.store.raft.RaftHost;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import io.lazuli.storage.store.raft.transport.Starts;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +34,8 @@ public record Replicas(StoreNode store, RaftHost raft, VoterWatch voters) {
      * @param alone whether it knows no other node
      */
     public record Needs(Config config, NodePlace place, NodeDirectory directory, VoterName voter, MovedAddresses moved,
-            FormatLevel level, PeerRoutes routes, NodeWarnings warnings, boolean founds, boolean alone) {}
+            FormatLevel level, PeerRoutes routes, Optional<NodeTls> tls, NodeWarnings warnings, boolean founds,
+            boolean alone) {}
 
     /**
      * @param owner closes what is opened, the last one first
@@ -46,7 +49,7 @@ public record Replicas(StoreNode store, RaftHost raft, VoterWatch voters) {
             StoreSettings settings = StoreSettings.of(needs.config());
             StoreRoom room = StoreRoom.of(directory.store(), settings);
             Starts starts = new StoreDirectory(directory.store()).countStart(room, needs.level(), needs.alone());
-            RaftHost raft = RaftHost.start(raftSettings, room::hasRoomFor, starts);
+            RaftHost raft = RaftHost.start(raftSettings, room::hasRoomFor, starts, needs.tls());
             owner.accept(raft);
             raft.routeBy(needs.routes());
             StoreNode store = StoreNode.start(

@@ -1,7 +1,9 @@
 package io.lazuli.fabric.service;
 
+import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.HostSettings;
+import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.RunListener;
@@ -10,13 +12,23 @@ import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.exit.NodeExits;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.packages.PackageSource;
+import io.lazuli.host.program.ExposedPorts;
 import io.lazuli.kernel.Asking;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.DataDisk;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.net.client.TrustFiles;
+import io.lazuli.net.listen.ClientPorts;
+import io.lazuli.net.listen.LoopbackPort;
+import io.lazuli.net.tls.TlsMode;
 import io.lazuli.security.ConfiguredAccounts;
+import io.lazuli.security.ConnectionString;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.NodePlace;
 import io.lazuli.service.NodeStartException;
+import io.lazuli.service.RelayPort;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.Steps;
@@ -25,12 +37,16 @@ import io.lazuli.service.usage.Meter;
 import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.disk.StoreRoom;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -54,13 +70,43 @@ public final class NodeRoles implements Service {
         FabricService fabric = node.require(FabricService.class);
         RoleEndpoints endpoints = node.require(RoleEndpoints.class);
         NodeExits.watch(place.id(), hostDirectory(node).resolve("exits"), fabric::noteExit, node.machineClock());
+        RoleEndpoints.Urls urls = (port, endpoint) -> url(node, port, endpoint);
+        URI gateway = URI.create(urls.of("gateway", endpoints.gateway()));
+        Optional<HostPort> relay = RelayPort.address(node);
+        RoleNetwork network = relay.map(address -> new RoleNetwork(address.toString(), LoopbackPort.HOST, gateway))
+                .orElseGet(() -> new RoleNetwork(place.host(), place.bindHost(), gateway));
         ActorRef<NodeAgentProtocol.Command> agent = node.spawn(NodeAgent.create(
-                HostSettings.of(node.config()), place.id(), place.facts().faultDomain(), place.directory(),
-                node.require(PackageSource.class), endpoints.storageAccess(node.require(ConfiguredAccounts.class).home()),
-                new RoleNetwork(place.host(), place.bindHost(), URI.create("http://" + endpoints.gateway())),
+                HostSettings.of(node.config(), node.all(TrustFiles.class).stream().findAny()), place.id(),
+                place.facts().faultDomain(), place.directory(), node.require(PackageSource.class),
+                endpoints.storageAccess(node.require(ConfiguredAccounts.class).home(), urls), network,
                 node.require(NodeServices.class), node.require(RunListener.class), disk(node, fabric)), "agent");
+        if (relay.isPresent()) {
+            node.provide(Hooks.DiagnosisTopic.class,
+                    new Hooks.DiagnosisTopic(CertificateApi.EXPOSED_TOPIC, () -> exposed(node.system(), agent)));
+        }
         node.provide(LocalAgent.class, new LocalAgent(agent));
         node.onStop(StopStage.HAND_OVER, () -> stop(node.system(), agent));
+    }
+
+    /** Where TLS is required, roles speak plain HTTP only to their own node, on loopback. */
+    private static String url(ServiceContext node, String port, HostPort endpoint) {
+        boolean own = node.place().hasRole(MemberFacts.EDGE)
+                && endpoint.equals(new HostPort(node.place().host(), node.config().getInt("lazuli.ports." + port)));
+        Optional<LoopbackPort> loopback = own ? node.require(ClientPorts.class).of(port).loopback() : Optional.empty();
+        return loopback.map(plain -> ConnectionString.root("http", LoopbackPort.HOST, plain.number())).orElseGet(
+                () -> ConnectionString.root(TlsMode.ofPort(node.config(), port).scheme(), endpoint.host(), endpoint.port()));
+    }
+
+    private static CertificateApi.Exposed exposed(ActorSystem<?> system, ActorRef<NodeAgentProtocol.Command> agent) {
+        List<InstanceStatus> instances =
+                Blocking.await(Asking.ask(agent, NodeAgentProtocol.Report::new, STOP_TIMEOUT, system)).instances();
+        try {
+            Set<Integer> ports = ExposedPorts.among(instances.stream().map(InstanceStatus::port).collect(Collectors.toSet()));
+            return new CertificateApi.Exposed(instances.stream().filter(instance -> ports.contains(instance.port()))
+                    .map(instance -> new CertificateApi.ExposedInstance(instance.key().toString(), instance.port())).toList());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static Path hostDirectory(ServiceContext node) {

@@ -4,8 +4,10 @@ import io.lazuli.host.StorageAccess;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Where the roles of one node reach the cloud.
@@ -14,14 +16,16 @@ import java.util.Optional;
  */
 public record RoleEndpoints(List<HostPort> queues, Optional<HostPort> tables, Optional<HostPort> blobs, HostPort gateway) {
 
-    StorageAccess storageAccess(ConfiguredAccounts.Credential home) {
-        List<ConnectionString> connections = queues.stream()
-                .map(endpoint -> ConnectionString.ofQueue(home.account(), home.key(), endpoint.host(), endpoint.port())).toList();
-        ConnectionString first = connections.getFirst();
-        ConnectionString second = tables.map(endpoint -> first.withTables(endpoint.host(), endpoint.port())).orElse(first);
-        ConnectionString all = blobs.map(endpoint -> second.withBlobs(endpoint.host(), endpoint.port())).orElse(second);
-        return new StorageAccess(all.text(),
-                connections.stream().map(connection -> connection.queueEndpoint().orElseThrow()).toList(), home.account(),
-                home.key());
+    /** Turns an endpoint into the URL that roles use, without a path. */
+    interface Urls {
+        String of(String port, HostPort endpoint);
+    }
+
+    StorageAccess storageAccess(ConfiguredAccounts.Credential home, Urls urls) {
+        BiFunction<String, HostPort, URI> ofAccount = (port, endpoint) -> URI.create(urls.of(port, endpoint) + "/" + home.account());
+        List<URI> queueUrls = queues.stream().map(endpoint -> ofAccount.apply("queue", endpoint)).toList();
+        ConnectionString all = new ConnectionString(home.account(), home.key(), blobs.map(endpoint -> ofAccount.apply("blob", endpoint)),
+                Optional.of(queueUrls.getFirst()), tables.map(endpoint -> ofAccount.apply("table", endpoint)));
+        return new StorageAccess(all.text(), queueUrls, home.account(), home.key());
     }
 }

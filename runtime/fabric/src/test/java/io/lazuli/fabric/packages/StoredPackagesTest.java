@@ -32,6 +32,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.net.listen.Listeners;
 import io.lazuli.security.AccountName;
 import io.lazuli.security.AccountSas;
 import io.lazuli.security.ConfiguredAccounts;
@@ -213,7 +214,7 @@ class StoredPackagesTest {
     void noClientOfTheBlobServiceReachesAPackage() throws Exception {
         assertFalse(AccountName.isValid(PackageBlobs.ACCOUNT));
         String digest = store(FormatLevel.UPDATES, jar(CONF, 0));
-        Vertx vertx = Vertx.vertx();
+        Vertx vertx = Listeners.vertx();
         RemoteSources remote = new RemoteSources(vertx, CopySourceSettings.of(CONFIG), CLOCK);
         try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             String root = "http://" + HOST + ":" + await(BlobFrontEnd.start(vertx, HttpEdgeSettings.of(CONFIG), HOST, 0,

@@ -179,7 +179,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private boolean isInformed() {
         Set<NodeId> computeNodes = computeNodes();
         if (ticksAsMember < MAX_WAITING_TICKS) {
-            return reports.covers(computeNodes);
+            return reports.covers(computeNodes) && gateway.hasCertificates();
         }
         return reports.covers(Set.of()) || computeNodes.isEmpty()
                 || !FormatLevels.of(getContext().getSystem()).hasReached(FormatLevel.WEB_ROLES);

@@ -24,6 +24,7 @@ public final class ForwardedHeaders {
     private static final AsciiString PREFIX = AsciiString.cached("X-Forwarded-Prefix");
     /** With underscores too: CGI and WSGI servers give both spellings the same name. */
     private static final Pattern CLAIM = Pattern.compile("(?i)x[-_](forwarded[-_].*|real[-_]ip|request[-_]id)");
+    private static final Pattern BY_HTTPS = Pattern.compile("(?i)([^,]*;)?\\s*proto=\"?https");
     private static final Pattern USABLE_ID = Pattern.compile("[!-~]{1,64}");
     private static final Pattern QUOTABLE = Pattern.compile("[A-Za-z0-9._~:\\[\\]-]+");
 
@@ -40,26 +41,36 @@ public final class ForwardedHeaders {
         return trusted && USABLE_ID.matcher(headers.get(REQUEST_ID, "")).matches() ? headers.get(REQUEST_ID) : newId;
     }
 
-    /** @param strippedPrefix what the gateway takes off the path; may be empty */
-    public void addTo(RequestHead request, String strippedPrefix, String requestId) {
+    /** Whether a trusted proxy has got the request by HTTPS. */
+    public boolean saysHttps(HttpHeaders headers) {
+        return trusted && (headers.contains(PROTO) ? first(headers, PROTO, "").equalsIgnoreCase("https")
+                : BY_HTTPS.matcher(headers.get(FORWARDED, "")).lookingAt());
+    }
+
+    /**
+     * @param secure whether the connection has TLS
+     * @param strippedPrefix what the gateway takes off the path; may be empty
+     */
+    public void addTo(RequestHead request, boolean secure, String strippedPrefix, String requestId) {
         HttpHeaders headers = request.headers();
         RequestTarget target = request.target();
+        String scheme = secure ? "https" : "http";
         if (!trusted) {
             removeClaims(headers);
         }
         boolean described = headers.contains(PROTO) || headers.contains(HOST) || headers.contains(FORWARDED);
         if (!headers.contains(FORWARDED) && (described || headers.contains(FOR))) {
-            headers.add(FORWARDED, elementOfProxy(headers, target));
+            headers.add(FORWARDED, elementOfProxy(headers, target, scheme));
         }
-        append(headers, FORWARDED, element(address, target.authority(), "http"));
+        append(headers, FORWARDED, element(address, target.authority(), scheme));
         append(headers, FOR, address);
         if (!headers.contains(HOST)) {
             headers.add(HOST, target.authority());
         }
         if (!described) {
-            headers.add(PROTO, "http");
+            headers.add(PROTO, scheme);
             if (!headers.contains(PORT)) {
-                headers.add(PORT, target.port().isEmpty() ? "80" : target.port());
+                headers.add(PORT, target.port().isEmpty() ? secure ? "443" : "80" : target.port());
             }
         }
         if (!strippedPrefix.isEmpty() && !headers.contains(PREFIX)) {
@@ -69,8 +80,8 @@ public final class ForwardedHeaders {
     }
 
     /** An application that prefers {@code Forwarded} must learn of HTTPS also from a proxy that sends the other headers. */
-    private static String elementOfProxy(HttpHeaders headers, RequestTarget target) {
-        String proto = first(headers, PROTO, "").equalsIgnoreCase("https") ? "https" : "http";
+    private static String elementOfProxy(HttpHeaders headers, RequestTarget target, String scheme) {
+        String proto = first(headers, PROTO, scheme).equalsIgnoreCase("https") ? "https" : "http";
         return element(first(headers, FOR, "unknown"), first(headers, HOST, target.authority()), proto);
     }
 

@@ -6,8 +6,21 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
 
-/** An answer of the gateway itself. It is plain text, so nothing in it can be taken for markup. */
-public record Page(HttpResponseStatus status, String text) {
+/**
+ * An answer of the gateway itself. It is plain text, so nothing in it can be taken for markup.
+ *
+ * @param location empty unless it is a redirect
+ */
+public record Page(HttpResponseStatus status, String text, String location) {
+
+    public Page(HttpResponseStatus status, String text) {
+        this(status, text, "");
+    }
+
+    /** The client repeats its request there, with its method and body. */
+    public static Page redirect(String location) {
+        return new Page(HttpResponseStatus.PERMANENT_REDIRECT, "This gateway requires HTTPS.\n", location);
+    }
 
     public static Page error(HttpResponseStatus status, String explanation) {
         return new Page(status, status + "\n\n" + explanation + "\n");
@@ -30,6 +43,9 @@ public record Page(HttpResponseStatus status, String text) {
                 .add("Cache-Control", "no-store");
         if (status.equals(HttpResponseStatus.SERVICE_UNAVAILABLE)) {
             head.headers().add("Retry-After", "1");
+        }
+        if (!location.isEmpty()) {
+            head.headers().add("Location", location);
         }
         return head;
     }

@@ -153,6 +153,10 @@ public final class RouteTable {
         return role != null ? role : ServedRole.withoutInstances(info);
     }
 
+    public Set<String> hosts() {
+        return Set.copyOf(entriesByHost.keySet());
+    }
+
     /** Sorted by name. */
     public List<WebRoleInfo> roles() {
         return roles.values().stream().map(ServedRole::info).toList();

@@ -15,10 +15,15 @@ import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.WebUrls;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.net.listen.ClientPorts;
+import io.lazuli.net.listen.PortSecurity;
+import io.lazuli.net.tls.CloudTls;
+import io.lazuli.net.tls.TlsMode;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.NodePlace;
 import io.lazuli.service.Port;
+import io.lazuli.service.RelayPort;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.Steps;
@@ -37,6 +42,7 @@ public final class NodeGateway implements Service {
     private static final Port PORT = Port.http("gateway", 10_088);
     private static final long START_TIMEOUT_MILLIS = 60_000;
     private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
 
     @Override
     public Descriptor describe() {
@@ -53,8 +59,12 @@ public final class NodeGateway implements Service {
         GatewayPlace place = new GatewayPlace(own.id().value(), process, own.host(), own.bindHost(), PORT.number(node.config()),
                 sharedPort, node.require(CloudDomain.class).name(), own.development());
         EdgeState state = new EdgeState(own.id());
+        PortSecurity security = node.require(ClientPorts.class).of(PORT.name());
+        Optional<GatewaySettings.Relays> relays = node.require(CloudTls.class).nodes()
+                .map(tls -> new GatewaySettings.Relays(tls, RelayPort.address(node).orElseThrow().toString()));
+        GatewaySettings settings = GatewaySettings.of(node.config(), security, relays);
         Gateway gateway = node.own(Steps.await(
-                Gateway.start(GatewaySettings.of(node.config()), place, node.clock(), () -> state.obstacle().isEmpty()),
+                Gateway.start(settings, place, node.clock(), () -> state.obstacle().isEmpty()),
                 START_TIMEOUT_MILLIS, "the gateway"));
         node.onStop(StopStage.HAND_OVER, () -> {
             state.leave();
@@ -66,12 +76,13 @@ public final class NodeGateway implements Service {
         gateway.shortcut(node.require(EntityShortcut.class));
         node.spawn(GatewayFeed.create(gateway, state, node.warnings()), "gateway");
         node.provide(Hooks.KnownDrains.class, state::isDrained);
-        GatewayView view = new View(node.system(), place, state);
+        GatewayView view = new View(node.system(), place, security.mode(), state);
+        node.provide(Hooks.RoutedHosts.class, gateway::hosts);
         node.provide(WebUrls.class, view::urls);
         node.routes(routes -> new GatewayRoutes(view).addTo(routes));
     }
 
-    private record View(ActorSystem<?> system, GatewayPlace place, EdgeState state) implements GatewayView {
+    private record View(ActorSystem<?> system, GatewayPlace place, TlsMode tls, EdgeState state) implements GatewayView {
 
         @Override
         public Optional<String> obstacle() {
@@ -81,8 +92,9 @@ public final class NodeGateway implements Service {
         @Override
         public List<String> urls(WebRoleInfo role) {
             int port = place.sharedPort() == 0 ? place.port() : place.sharedPort();
+            boolean usual = port == HTTP_PORT || port == HTTPS_PORT && tls == TlsMode.REQUIRED;
             return role.allRoutes(place.cloudDomain()).stream()
-                    .map(route -> "http://" + route.host() + (port == HTTP_PORT ? "" : ":" + port) + route.pathPrefix()).toList();
+                    .map(route -> tls.scheme() + "://" + route.host() + (usual ? "" : ":" + port) + route.pathPrefix()).toList();
         }
 
         @Override

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.lazuli.host.log.CurrentRequest;
 import io.lazuli.host.log.InstanceLog;
+import io.lazuli.net.listen.BlockingListeners;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -56,7 +57,8 @@ final class HandlerServer {
 
     /** @param name of the threads that call the handler */
     static HandlerServer start(InetSocketAddress address, String name, HttpHandler handler, InstanceLog log) throws IOException {
-        HandlerServer started = new HandlerServer(HttpServer.create(address, BACKLOG_CONNECTIONS), name, handler, log);
+        HandlerServer started = new HandlerServer(
+                BlockingListeners.http(address, BACKLOG_CONNECTIONS), name, handler, log);
         started.server.createContext("/", started::serve);
         started.server.setExecutor(started.requests);
         started.server.start();

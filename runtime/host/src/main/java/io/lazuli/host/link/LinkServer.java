@@ -2,6 +2,7 @@ package io.lazuli.host.link;
 
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
+import io.lazuli.net.listen.BlockingListeners;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -45,7 +46,7 @@ public final class LinkServer implements AutoCloseable {
     public LinkServer(NodeServices services) {
         this.services = services;
         try {
-            this.listener = new ServerSocket(0, MAX_HANDSHAKES, LinkAddress.LOOPBACK);
+            this.listener = BlockingListeners.loopback(LinkAddress.LOOPBACK, MAX_HANDSHAKES);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot listen for role code on the loopback address", e);
         }

@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import io.lazuli.host.HostSettings.RoleHostSettings;
 import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.net.client.Trust;
 import io.lazuli.role.Role;
 import io.lazuli.security.SharedKeySigner;
 import io.lazuli.storage.client.StorageClient;
@@ -46,7 +47,7 @@ final class RoleHostCommandLine {
 
     /** One class of every jar that a role host may load classes from. */
     private static final List<Class<?>> ANCHORS = List.of(
-            RoleHostMain.class, Role.class, NodeId.class, SharedKeySigner.class, StorageClient.class, Config.class,
+            RoleHostMain.class, Role.class, NodeId.class, SharedKeySigner.class, StorageClient.class, Trust.class, Config.class,
             ActorSystem.class, org.apache.pekko.actor.Actor.class, Slf4jLogger.class, scala.Option.class, Logger.class,
             LoggerContext.class, Context.class);
 

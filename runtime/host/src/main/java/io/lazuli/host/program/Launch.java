@@ -4,6 +4,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.ProgramVariables;
+import io.lazuli.net.client.TrustFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,11 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         if (!ProgramCommand.isJava(command)) {
             return new Launch(expand(command.getFirst(), environment), arguments, environment);
         }
+        // A JVM reports this variable in the role's log. Its own option needs no such line.
+        TrustFiles.javaOptionIn(environment.getOrDefault(TrustFiles.JAVA_VARIABLE, "")).ifPresent(option -> {
+            environment.remove(TrustFiles.JAVA_VARIABLE);
+            arguments.addFirst(option);
+        });
         arguments.addAll(0, List.of(
                 "-Xmx" + code.memoryMib() + "m", "-XX:+ExitOnOutOfMemoryError",
                 "-Djava.io.tmpdir=" + code.place().workDirectory().toAbsolutePath().resolve(JAVA_TEMPORARY_DIRECTORY)));

@@ -27,7 +27,9 @@ public final class ConfigWarnings {
     private static final int MAX_WARNINGS = 20;
     private static final char REPLACEMENT = 0xFFFD;
     /** The reference has no elements of lists to learn from. */
-    private static final Map<String, Set<String>> ELEMENT_KEYS = Map.of("lazuli.accounts", Set.of("name", "key1", "key2"));
+    private static final Map<String, Set<String>> ELEMENT_KEYS = Map.of(
+            "lazuli.accounts", Set.of("name", "key1", "key2"),
+            "lazuli.tls.certificates", Set.of("certificate", "key", "password"));
 
     private final String unresolvedText;
     private final List<String> ourPaths = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.lazuli.meter.budget;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lazuli.meter.MeterException;
 import io.lazuli.meter.bill.Bill;
 import io.lazuli.meter.bill.Scope;
@@ -16,8 +17,10 @@ import java.util.stream.Stream;
  * @param warnAt percentages of the amount; 100 is always among them
  * @param webhook a URL, which may hold a secret; empty for none
  * @param stop whether the scope's deployments are stopped at 100 percent
+ * @param webhookIsJudged whether the rules on addresses hold for it; false for one that an earlier version has stored
  */
-public record Budget(Scope scope, BigDecimal amount, String currency, List<Integer> warnAt, String webhook, boolean stop) {
+public record Budget(Scope scope, BigDecimal amount, String currency, List<Integer> warnAt, String webhook, boolean stop,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean webhookIsJudged) {
     static final int FULL_PERCENT = 100;
     private static final int MAX_PERCENT = 1_000;
     private static final int MAX_THRESHOLDS = 10;
@@ -40,7 +43,12 @@ public record Budget(Scope scope, BigDecimal amount, String currency, List<Integ
         }
     }
 
-    private static boolean isWebAddress(String text) {
+    /** As an earlier version has stored it. */
+    public Budget(Scope scope, BigDecimal amount, String currency, List<Integer> warnAt, String webhook, boolean stop) {
+        this(scope, amount, currency, warnAt, webhook, stop, false);
+    }
+
+    static boolean isWebAddress(String text) {
         try {
             URI uri = new URI(text);
             return text.length() <= MAX_URL_CHARS && text.matches("(?i)https?:.*") && uri.getHost() != null

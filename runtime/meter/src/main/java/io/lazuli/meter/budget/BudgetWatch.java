@@ -28,12 +28,13 @@ public final class BudgetWatch {
     private List<String> shown = List.of();
 
     /** {@code inCharge} is true on one node of the cloud. */
-    public BudgetWatch(Budgets budgets, Deployments deployments, NodeWarnings warnings, BooleanSupplier inCharge, Clock clock) {
+    public BudgetWatch(Budgets budgets, Deployments deployments, WebhookClient client, NodeWarnings warnings,
+            BooleanSupplier inCharge, Clock clock) {
         this.budgets = budgets;
         this.deployments = deployments;
         this.warnings = warnings;
         this.inCharge = inCharge;
-        this.webhooks = new Webhooks(budgets.book(), clock);
+        this.webhooks = new Webhooks(budgets.book(), client, clock);
     }
 
     /** Without budgets it reads one row. */

@@ -35,6 +35,11 @@ public final class Budgets {
                 change.apply(Optional.ofNullable(all.budgets().get(name)).map(BudgetBook.Entry::budget))));
     }
 
+    public boolean hasWebhook(String name, String webhook) {
+        BudgetBook.Entry entry = book.read().budgets().get(name);
+        return entry != null && entry.budget().webhook().equals(webhook);
+    }
+
     public void remove(String name) {
         book.update(all -> all.without(name));
     }

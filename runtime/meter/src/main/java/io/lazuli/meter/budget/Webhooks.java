@@ -2,13 +2,8 @@ package io.lazuli.meter.budget;
 
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.Failures;
 import io.lazuli.meter.JsonDocument;
 import io.lazuli.meter.MeterJson;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,21 +12,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 
 /** Posts each reached percentage to the budget's webhook, at least once. One thread, which may block. */
 final class Webhooks {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** Retries end with the month. */
     private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
     private record Failure(Budget budget, long atNanos, String warning) {}
 
     private final JsonDocument<BudgetBook> document;
+    private final WebhookClient client;
     private final Clock clock;
     private final Map<String, Failure> failures = new TreeMap<>();
 
-    Webhooks(JsonDocument<BudgetBook> document, Clock clock) {
+    Webhooks(JsonDocument<BudgetBook> document, WebhookClient client, Clock clock) {
+        this.client = client;
         this.document = document;
         this.clock = clock;
     }
@@ -59,24 +54,9 @@ final class Webhooks {
     }
 
     private void postAll(Map<BudgetStatus, Budget> due) {
-        HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        try {
-            Map<BudgetStatus, CompletionStage<String>> problems = new HashMap<>();
-            due.forEach((status, budget) -> problems.put(status, post(client, budget.webhook(), status)));
-            due.forEach((status, budget) -> note(status, budget, Blocking.await(problems.get(status))));
-        } finally {
-            client.shutdownNow();
-        }
-    }
-
-    /** Completes with what went wrong, or an empty text. Messages of exceptions are left out: they may hold the URL. */
-    private static CompletionStage<String> post(HttpClient client, String url, BudgetStatus status) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(url)).header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(MeterJson.write(status))).build();
-        return client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
-                .thenApply(response -> response.statusCode() / 100 == 2 ? "" : "HTTP status " + response.statusCode())
-                .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> Failures.cause(failure).getClass().getSimpleName());
+        Map<BudgetStatus, CompletionStage<String>> problems = new HashMap<>();
+        due.forEach((status, budget) -> problems.put(status, client.post(budget, MeterJson.write(status))));
+        due.forEach((status, budget) -> note(status, budget, Blocking.await(problems.get(status))));
     }
 
     private void note(BudgetStatus status, Budget budget, String problem) {

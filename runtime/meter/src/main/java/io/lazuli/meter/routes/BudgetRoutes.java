@@ -14,8 +14,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Budgets. Requests are read on the event loop, and answered from another thread. */
-public record BudgetRoutes(BillingOperations operations, KnownOwners owners) {
+/**
+ * Budgets. Requests are read on the event loop, and answered from another thread.
+ *
+ * @param webhookCheck refuses a new webhook by an exception; it may block
+ */
+public record BudgetRoutes(BillingOperations operations, KnownOwners owners, Consumer<String> webhookCheck) {
 
     private static final List<Integer> DEFAULT_WARN_AT = List.of(80);
 
@@ -35,6 +39,9 @@ public record BudgetRoutes(BillingOperations operations, KnownOwners owners) {
                 Optional.ofNullable(change.warnAt()).map(texts -> texts.stream().map(BudgetRoutes::percentage).toList());
         return operations.call(() -> {
             scope.flatMap(Scope::owner).ifPresent(owner -> owners.require(owner, operations.billing()));
+            if (change.webhook() != null && !operations.budgets().hasWebhook(name, change.webhook())) {
+                webhookCheck.accept(change.webhook());
+            }
             String currency = operations.budgets().currency();
             operations.budgets().set(name, present -> {
                 Budget former = present.orElse(new Budget(Scope.ALL, amount, currency, DEFAULT_WARN_AT, "", false));
@@ -42,8 +49,9 @@ public record BudgetRoutes(BillingOperations operations, KnownOwners owners) {
                 if (stop) {
                     scope.ifPresent(Scope::requireValueForStop);
                 }
-                return new Budget(scope.orElse(former.scope()), amount, currency, warnAt.orElse(former.warnAt()),
-                        Objects.requireNonNullElse(change.webhook(), former.webhook()), stop);
+                String webhook = Objects.requireNonNullElse(change.webhook(), former.webhook());
+                return new Budget(scope.orElse(former.scope()), amount, currency, warnAt.orElse(former.warnAt()), webhook, stop,
+                        webhook.equals(former.webhook()) ? former.webhookIsJudged() : !webhook.isEmpty());
             });
             return list();
         });

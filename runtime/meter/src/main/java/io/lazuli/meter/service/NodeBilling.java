@@ -8,10 +8,13 @@ import io.lazuli.meter.backup.BillingTransfer;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.budget.BudgetWatch;
 import io.lazuli.meter.budget.Budgets;
+import io.lazuli.meter.budget.WebhookClient;
 import io.lazuli.meter.routes.BillingRoutes;
 import io.lazuli.meter.routes.BudgetRoutes;
 import io.lazuli.meter.routes.KnownOwners;
 import io.lazuli.meter.usage.HourlyRows;
+import io.lazuli.net.client.OutsideClient;
+import io.lazuli.net.client.OutsideHosts;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.Service;
@@ -36,7 +39,10 @@ public final class NodeBilling implements Service {
         Billing billing = new Billing(new HourlyRows(node.rows()), node.documents(), node.clock());
         Budgets budgets = new Budgets(billing, node.documents());
         FabricService fabric = node.require(FabricService.class);
-        BudgetWatch watch = new BudgetWatch(budgets, new FabricDeployments(fabric), node.warnings(),
+        OutsideHosts hosts = OutsideHosts.of(node.config(), WebhookClient.KEY);
+        WebhookClient webhooks =
+                new WebhookClient(node.require(OutsideClient.class), node.place().development() ? OutsideHosts.ANY : hosts);
+        BudgetWatch watch = new BudgetWatch(budgets, new FabricDeployments(fabric), webhooks, node.warnings(),
                 () -> node.formatLevel().hasReached(FormatLevel.ROLE_STATE) && node.leadsStore(), node.clock());
         long checkMillis = new SettingsReader(node.config()).millisIn("lazuli.billing.check-interval", 100, 3_600_000);
         node.repeat(new Periodic.OnEveryNode("budget-check", Duration.ofMillis(checkMillis), watch::check));
@@ -46,7 +52,7 @@ public final class NodeBilling implements Service {
         node.routes(routes -> {
             KnownOwners owners = node.require(KnownOwners.class);
             new BillingRoutes(calls, owners).addTo(routes);
-            new BudgetRoutes(calls, owners).addTo(routes);
+            new BudgetRoutes(calls, owners, webhooks::requireAllowed).addTo(routes);
         });
     }
 }

@@ -11,9 +11,14 @@ import io.lazuli.meter.MeterException;
 import io.lazuli.meter.MeterJson;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.bill.Scope;
+import io.lazuli.net.client.OutsideClient;
+import io.lazuli.net.client.OutsideHosts;
+import io.lazuli.net.client.Trust;
+import io.lazuli.net.listen.Listeners;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;
 import io.lazuli.service.usage.UsageKey;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.InetSocketAddress;
@@ -25,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +38,8 @@ import org.junit.jupiter.api.Test;
 class BudgetWatchTest implements Deployments {
     private static final Map<String, Integer> RUNNING = Map.of("web", 3, "worker", 2);
     private static final Map<String, Integer> STOPPED = Map.of("web", 0, "worker", 0);
+
+    private static final Vertx VERTX = Listeners.vertx();
 
     private final MemoryCloud cloud = new MemoryCloud();
     private final Billing billing = new Billing(cloud, cloud, cloud.clock);
@@ -44,6 +52,11 @@ class BudgetWatchTest implements Deployments {
     private boolean inCharge = true;
     private boolean answersAreLost;
     private boolean updating;
+
+    @AfterAll
+    static void endEventLoops() {
+        VERTX.close().await();
+    }
 
     @BeforeEach
     void use() {
@@ -165,7 +178,8 @@ class BudgetWatchTest implements Deployments {
     }
 
     private BudgetWatch newWatch() {
-        return new BudgetWatch(budgets, this, warnings, () -> inCharge, cloud.clock);
+        return new BudgetWatch(budgets, this, new WebhookClient(new OutsideClient(VERTX, Trust.PUBLIC_ROOTS), OutsideHosts.PUBLIC),
+                warnings, () -> inCharge, cloud.clock);
     }
 
     private void set(String name, int amount, String webhook, boolean stop) {

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
+import io.lazuli.net.listen.Listeners;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.AccountSas;
 import io.lazuli.security.SigningKey;
@@ -87,7 +88,7 @@ class MeteringTest {
         stack = new StorageStack(directory.resolve("node"), clock, Optional.empty());
         store = stack.stores.rowStore();
         gate = new QuotaGate(store, CLOCK);
-        vertx = Vertx.vertx();
+        vertx = Listeners.vertx();
         http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         HttpEdgeSettings edge = HttpEdgeSettings.of(ConfigFactory.load());
         AccountKeys keys = name -> List.of(KEY);

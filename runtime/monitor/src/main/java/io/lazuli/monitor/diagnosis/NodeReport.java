@@ -12,6 +12,7 @@ import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DiskProbe;
 import io.lazuli.kernel.files.LogFiles;
 import io.lazuli.monitor.load.LoadCounters;
+import io.lazuli.service.Hooks;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -33,6 +35,7 @@ public final class NodeReport {
     private final Supplier<Collection<String>> peerAddresses;
     private final Supplier<CompletionStage<String>> metrics;
     private final Function<Path, LoadCounters> load;
+    private final Map<String, Supplier<Object>> topics = new ConcurrentHashMap<>();
     private final LogFiles logs;
     private final RoomHistory room = new RoomHistory();
     private final Snapshots snapshots;
@@ -58,6 +61,11 @@ public final class NodeReport {
         this.snapshots = new Snapshots(machineClock);
     }
 
+    /** Answers one topic more, of another service. */
+    public void add(Hooks.DiagnosisTopic topic) {
+        topics.put(topic.name(), topic.answer());
+    }
+
     /** The first call also notes the build, before an upgrade can replace its files. */
     void sample() {
         build();
@@ -80,7 +88,7 @@ public final class NodeReport {
             case "environment" -> snapshots.page(id, offset, this::environment);
             case "metrics" -> snapshots.page(id, offset, () -> Blocking.await(metrics.get()));
             case "threads" -> snapshots.page(id, offset, () -> redactor().scrub(ThreadDump.take(Snapshots.MAX_CHARS)));
-            default -> null;
+            default -> topics.containsKey(topic) ? topics.get(topic).get() : null;
         };
         return answer == null ? Optional.empty() : Optional.of(Json.MAPPER.writeValueAsString(answer));
     }

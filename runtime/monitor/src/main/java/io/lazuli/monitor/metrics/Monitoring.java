@@ -2,6 +2,7 @@ package io.lazuli.monitor.metrics;
 
 import com.typesafe.config.Config;
 import io.lazuli.admin.MetricsEndpoint;
+import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.gateway.RequestObserver;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.kernel.Asking;
@@ -11,6 +12,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.monitor.load.LoadCounters;
+import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.service.Hooks;
 import io.lazuli.storage.chunk.node.ChunkNode;
 import io.lazuli.storage.protocol.http.RequestListener;
@@ -48,6 +50,7 @@ public final class Monitoring implements AutoCloseable {
     private static final Duration SOURCE_TIMEOUT = Duration.ofSeconds(5);
 
     private final MonitoringSettings settings;
+    private final String scheme;
     private final Clock clock;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmMeters jvm = new JvmMeters(registry);
@@ -60,6 +63,12 @@ public final class Monitoring implements AutoCloseable {
 
     /** Throws a {@link SettingsException} if a setting is wrong. */
     public Monitoring(Config config, String cloudName, NodeId node, Clock clock) {
+        this(config, cloudName, node, PortSecurity.plain(config), clock);
+    }
+
+    /** The same for metrics that may have TLS. */
+    public Monitoring(Config config, String cloudName, NodeId node, PortSecurity security, Clock clock) {
+        this.scheme = security.mode().scheme();
         this.clock = clock;
         settings = MonitoringSettings.of(config);
         tracing = settings.otlp().map(otlp -> OtlpTracing.start(otlp, cloudName, node)).orElse(Tracing.OFF);
@@ -76,7 +85,7 @@ public final class Monitoring implements AutoCloseable {
         });
         scraper.add("node", samples -> samples.gauge(
                 "lazuli.node.info", "Names the node", 1, "cloud", cloudName, "node", node.value()));
-        endpoint = new MetricsEndpoint(settings.tokens(), scraper::scrape);
+        endpoint = new MetricsEndpoint(settings.tokens(), AdminPort.of(config, security), clock, scraper::scrape);
     }
 
     public RequestListener storageRequests() {
@@ -147,7 +156,7 @@ public final class Monitoring implements AutoCloseable {
         String host = guarded ? bindHost : InetAddress.getLoopbackAddress().getHostAddress();
         int port = configured ? settings.port() : Math.min(clusterPort + PORT_DISTANCE, MonitoringSettings.MAX_PORT);
         CompletionStage<Void> open = endpoint.listen(vertx, host, port)
-                .thenRun(() -> LOG.info("metrics are at http://{}:{}/metrics", host, port));
+                .thenRun(() -> LOG.info("metrics are at {}://{}:{}/metrics", scheme, host, port));
         return configured ? open : open.exceptionally(failure -> {
             LOG.warn("no metrics at port {}: {}; set lazuli.ports.metrics", port, Failures.cause(failure).getMessage());
             return null;

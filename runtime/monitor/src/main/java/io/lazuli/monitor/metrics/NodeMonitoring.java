@@ -4,6 +4,7 @@ import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.fabric.service.LocalAgent;
 import io.lazuli.gateway.RequestObserver;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.NodePlace;
@@ -29,7 +30,8 @@ public final class NodeMonitoring implements Service {
     @Override
     public void start(ServiceContext node) {
         NodePlace place = node.place();
-        Monitoring monitoring = node.own(new Monitoring(node.config(), place.cloudName(), place.id(), node.clock()));
+        Monitoring monitoring = node.own(new Monitoring(
+                node.config(), place.cloudName(), place.id(), node.require(ClientPorts.class).of("metrics"), node.clock()));
         monitoring.watchCluster(node.system(), node.warnings());
         if (place.hasRole(MemberFacts.STORAGE)) {
             monitoring.watchStorage(node.system(), node.require(StoreNode.class), node.require(ChunkNode.class), node.rows());

@@ -17,6 +17,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.net.listen.Listeners;
 import io.lazuli.role.RoleQueue;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.storage.partition.StorageStack;
@@ -71,7 +72,7 @@ class MonitoringTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        vertx = Vertx.vertx();
+        vertx = Listeners.vertx();
         http = HttpClient.newHttpClient();
         stack = new StorageStack(directory.resolve("node-1"), Clock.system(), Optional.empty());
     }

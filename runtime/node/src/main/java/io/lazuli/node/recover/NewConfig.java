@@ -54,6 +54,8 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
                     .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
             String name = newName(known);
             Config cloud = second ? old.withoutPath("lazuli.backup") : old;
+            // The old nodes' certificates are not those of the new node, and their places may be gone.
+            cloud = cloud.withoutPath("lazuli.tls");
             for (String path : OF_ONE_NODE) {
                 cloud = cloud.withoutPath(path);
             }

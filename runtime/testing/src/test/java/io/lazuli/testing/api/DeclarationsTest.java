@@ -15,6 +15,7 @@ import io.lazuli.api.Endpoint.Transport;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Reveals;
 import io.lazuli.api.server.ServerApi;
+import io.lazuli.net.listen.Listeners;
 import io.lazuli.testing.TestCloud;
 import io.swagger.v3.oas.models.SpecVersion;
 import io.swagger.v3.parser.OpenAPIV3Parser;
@@ -53,7 +54,7 @@ class DeclarationsTest {
 
     @BeforeAll
     static void start(@TempDir Path uploads) throws IOException {
-        vertx = Vertx.vertx();
+        vertx = Listeners.vertx();
         cloud = new ScriptedCloud(vertx, uploads);
         endpoints = cloud.api.endpoints();
         URI address = URI.create("http://127.0.0.1:" + cloud.api.port() + ServerApi.OPENAPI.path());

@@ -3,6 +3,7 @@ package io.lazuli.testing.api;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lazuli.net.listen.Listeners;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ class GoldenApiTest {
 
     @BeforeAll
     static void open() {
-        vertx = Vertx.vertx();
+        vertx = Listeners.vertx();
     }
 
     @AfterAll

@@ -1,8 +1,10 @@
 package io.lazuli.testing.api;
 
 import com.sun.net.httpserver.HttpServer;
+import com.typesafe.config.ConfigFactory;
 import io.lazuli.admin.AdminApi;
 import io.lazuli.admin.MetricsEndpoint;
+import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.api.RouteTable;
@@ -70,9 +72,11 @@ final class ScriptedCloud implements AutoCloseable {
                 Map.of(StorageService.BLOB, port, StorageService.QUEUE, port, StorageService.TABLE, port),
                 Map.of(StorageService.TABLE, "https://tables.example"),
                 account -> account.equals("shop") ? List.of(SigningKey.ofBase64(ScriptedStorage.KEY)) : List.of(), clock);
+        AdminPort plain = AdminPort.plain(ConfigFactory.load());
         AdminSettings settings = new AdminSettings(
-                true, Optional.of(TOKEN), uploads, 10_000, 80_000, 4, 64, 600_000, 600_000, 600_000, 0, 4, 600_000);
-        MetricsEndpoint metrics = new MetricsEndpoint(List.of(TOKEN), () -> CompletableFuture.completedStage("up 1\n"));
+                true, Optional.of(TOKEN), uploads, 10_000, 80_000, 4, 64, 600_000, 600_000, 600_000, 0, 4, 600_000, plain);
+        MetricsEndpoint metrics =
+                new MetricsEndpoint(List.of(TOKEN), plain, clock, () -> CompletableFuture.completedStage("up 1\n"));
         ScriptedFabric fabric = new ScriptedFabric(script);
         ScriptedStorage storage = new ScriptedStorage(script);
         ScriptedMonitor monitor = new ScriptedMonitor(script);
@@ -102,7 +106,7 @@ final class ScriptedCloud implements AutoCloseable {
         new PartitionRoutes(storage.partitions(), storage.chunks()).addTo(routes);
         new QuotaRoutes(ScriptedMeter.quotas(script), owners).addTo(routes);
         new BillingRoutes(meter, owners).addTo(routes);
-        new BudgetRoutes(meter, owners).addTo(routes);
+        new BudgetRoutes(meter, owners, webhook -> { }).addTo(routes);
         transfers.addTo(routes);
         api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console).toCompletableFuture().join();
     }

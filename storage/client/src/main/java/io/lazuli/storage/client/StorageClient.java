@@ -1,11 +1,12 @@
 package io.lazuli.storage.client;
 
+import io.lazuli.net.client.HttpClients;
+import io.lazuli.net.client.Trust;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,10 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.TrustManager;
 
 /**
  * Signs requests and sends them to a service that speaks Azure's storage protocol. Each new try goes to the next endpoint, and
@@ -40,6 +37,7 @@ public final class StorageClient implements AutoCloseable {
     private final Duration connectTimeout;
     private final int maxAnswerBytes;
     private final Executor executor;
+    private Trust trust = Trust.PUBLIC_ROOTS;
     private final ReentrantLock making = new ReentrantLock();
     /** Made for the first request, because many role hosts never send one. */
     private volatile HttpClient http;
@@ -58,6 +56,12 @@ public final class StorageClient implements AutoCloseable {
         this.credential = credential;
         this.connectTimeout = connectTimeout;
         this.maxAnswerBytes = maxAnswerBytes;
+    }
+
+    /** Whom it believes besides the JVM's roots. To be called before the first request. */
+    public StorageClient trusting(Trust servers) {
+        trust = servers;
+        return this;
     }
 
     /**
@@ -182,25 +186,7 @@ public final class StorageClient implements AutoCloseable {
     }
 
     private HttpClient newHttpClient() {
-        return builderFor(endpoints).connectTimeout(connectTimeout).executor(executor).build();
-    }
-
-    /** Of a client for HTTP/1.1 to these URLs alone. It starts faster if none of them needs TLS. */
-    public static HttpClient.Builder builderFor(List<String> endpoints) {
-        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-        boolean plain = endpoints.stream().allMatch(endpoint -> endpoint.startsWith("http:"));
-        return plain ? builder.sslContext(trustingNobody()).sslParameters(new SSLParameters()) : builder;
-    }
-
-    /** A client wants a context also for plain HTTP, and the default one reads every root certificate. */
-    private static SSLContext trustingNobody() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[0], new TrustManager[0], null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has TLS", e);
-        }
+        return HttpClients.blocking(endpoints, trust).connectTimeout(connectTimeout).executor(executor).build();
     }
 
     /** Ends the connections, and the requests under way. */

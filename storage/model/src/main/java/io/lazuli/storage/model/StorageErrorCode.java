@@ -13,6 +13,7 @@ public enum StorageErrorCode {
     AUTHENTICATION_FAILED("AuthenticationFailed", 403, "Server failed to authenticate the request. Make sure the value of the Authorization header is formed correctly including the signature."),
     AUTHORIZATION_FAILURE("AuthorizationFailure", 403, "This request is not authorized to perform this operation."),
     AUTHORIZATION_PERMISSION_MISMATCH("AuthorizationPermissionMismatch", 403, "This request is not authorized to perform this operation using this permission."),
+    ACCOUNT_REQUIRES_HTTPS("AccountRequiresHttps", 400, "The account being accessed does not support http."),
     AUTHORIZATION_PROTOCOL_MISMATCH("AuthorizationProtocolMismatch", 403, "This request is not authorized to perform this operation using this protocol."),
     AUTHORIZATION_RESOURCE_TYPE_MISMATCH("AuthorizationResourceTypeMismatch", 403, "This request is not authorized to perform this operation using this resource type."),
     AUTHORIZATION_SERVICE_MISMATCH("AuthorizationServiceMismatch", 403, "This request is not authorized to perform this operation using this service."),

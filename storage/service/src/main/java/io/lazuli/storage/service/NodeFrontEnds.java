@@ -2,6 +2,7 @@ package io.lazuli.storage.service;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Port;
@@ -21,7 +22,7 @@ import io.lazuli.storage.protocol.queue.QueueFrontEnd;
 import io.lazuli.storage.protocol.table.TableFrontEnd;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntFunction;
+import java.util.function.BiFunction;
 
 /** The ports at which an edge node speaks Azure's storage protocol. Each {@link RequestListener} that is provided sees all. */
 public final class NodeFrontEnds implements Service {
@@ -47,18 +48,21 @@ public final class NodeFrontEnds implements Service {
         RequestListener[] listeners = node.all(RequestListener.class).toArray(RequestListener[]::new);
         Partitions.Services services = node.require(Partitions.Services.class);
         Vertx vertx = node.require(Vertx.class);
-        HttpEdgeSettings edge = HttpEdgeSettings.of(node.config());
         String host = node.place().bindHost();
-        listen(node, BLOB, port -> BlobFrontEnd.start(
+        listen(node, BLOB, (edge, port) -> BlobFrontEnd.start(
                 vertx, edge, host, port, services.blobs(), accounts, node.require(RemoteSources.class), clock, listeners));
-        listen(node, QUEUE, port -> QueueFrontEnd.start(vertx, edge, host, port, services.queues(), accounts, clock, listeners));
-        listen(node, TABLE, port -> TableFrontEnd.start(vertx, edge, host, port, services.tables(), accounts, clock, listeners));
+        listen(node, QUEUE, (edge, port) ->
+                QueueFrontEnd.start(vertx, edge, host, port, services.queues(), accounts, clock, listeners));
+        listen(node, TABLE, (edge, port) ->
+                TableFrontEnd.start(vertx, edge, host, port, services.tables(), accounts, clock, listeners));
     }
 
-    private static void listen(ServiceContext node, Port port, IntFunction<CompletionStage<HttpEdge>> start) {
+    private static void listen(ServiceContext node, Port port,
+            BiFunction<HttpEdgeSettings, Integer, CompletionStage<HttpEdge>> start) {
         int number = port.number(node.config());
-        HttpEdge edge = Steps.await(start.apply(number), BIND_TIMEOUT_MILLIS, "the " + port.name() + " service at port "
-                + number);
+        HttpEdgeSettings settings = HttpEdgeSettings.of(node.config(), node.require(ClientPorts.class).of(port.name()));
+        HttpEdge edge = Steps.await(
+                start.apply(settings, number), BIND_TIMEOUT_MILLIS, "the " + port.name() + " service at port " + number);
         node.onStop(StopStage.UNBIND, edge::stop);
     }
 }

@@ -3,6 +3,8 @@ package io.lazuli.storage.service;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.PeerRoutes;
+import io.lazuli.net.client.OutsideClient;
+import io.lazuli.net.tls.CloudTls;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -39,7 +41,6 @@ import io.lazuli.storage.service.routes.PartitionRoutes;
 import io.lazuli.storage.service.routes.QueueRoutes;
 import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.recovery.RecoveredStore;
-import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -73,12 +74,14 @@ public final class NodeStorage implements Service {
     @Override
     public void start(ServiceContext node) {
         LeaderBoard leaders = node.stores().leaderBoard();
-        Chunks chunks = Chunks.start(node.system(), ChunkSettings.of(node.config()), node.place().cloudName(), node.place().id(),
-                leaders, node.all(ChunkNode.class).stream().findAny(), node.require(PeerRoutes.class), node.clock());
+        CloudTls tls = node.require(CloudTls.class);
+        Chunks chunks = Chunks.start(node.system(), ChunkSettings.of(node.config(), tls.nodes()), node.place().cloudName(),
+                node.place().id(), leaders, node.all(ChunkNode.class).stream().findAny(), node.require(PeerRoutes.class),
+                node.clock());
         node.closeBeforeActors(chunks);
         CopySourceSettings copying = CopySourceSettings.of(node.config());
         RemoteSources copySources = new RemoteSources(
-                node.require(Vertx.class), node.place().development() ? copying.fromAnywhere() : copying, node.clock());
+                node.require(OutsideClient.class), node.place().development() ? copying.fromAnywhere() : copying, node.clock());
         node.own(copySources);
         PartitionSettings settings = PartitionSettings.of(node.config());
         Partitions.Services services =

@@ -2,15 +2,20 @@ package io.lazuli.storage.chunk.transport;
 
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.net.listen.AddressShares;
+import io.lazuli.net.listen.BlockingListeners;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.NodeChunks;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +37,7 @@ public final class ChunkServer implements AutoCloseable {
     private final ServerSocketChannel server;
     private final ServerContext context;
     private final Set<InboundConnection> connections = ConcurrentHashMap.newKeySet();
+    private final AddressShares handshakes;
     private long nextWarningNanos = System.nanoTime();
     private long warningsSuppressed;
 
@@ -51,6 +57,8 @@ public final class ChunkServer implements AutoCloseable {
     private ChunkServer(ServerSocketChannel server, ServerContext context) {
         this.server = server;
         this.context = context;
+        this.handshakes = new AddressShares(
+                context.settings().tls().map(tls -> tls.limits().maxHandshakes()).orElse(Integer.MAX_VALUE), List.of());
     }
 
     /**
@@ -62,14 +70,7 @@ public final class ChunkServer implements AutoCloseable {
     public static ChunkServer start(
             String host, int port, String cloudName, FormatLevel level, NodeChunks chunks, ChunkBuffers buffers,
             TransportSettings settings, CallTimer timer) throws IOException {
-        ServerSocketChannel channel = ServerSocketChannel.open();
-        try {
-            channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-            channel.bind(new InetSocketAddress(host, port), BACKLOG);
-        } catch (IOException | RuntimeException e) {
-            channel.close();
-            throw e;
-        }
+        ServerSocketChannel channel = BlockingListeners.tcp(new InetSocketAddress(host, port), BACKLOG);
         ChunkServer started = new ChunkServer(
                 channel, new ServerContext(cloudName, level, chunks, buffers, settings, timer, new Semaphore(1)));
         Thread.ofVirtual().name("lazuli-chunk-port").start(started::accept);
@@ -103,7 +104,13 @@ public final class ChunkServer implements AutoCloseable {
                 }
                 channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
                 channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-                serve(new InboundConnection(channel, context, connections::remove));
+                InetAddress caller = channel.socket().getInetAddress();
+                if (handshakes.tryAcquire(caller)) {
+                    serve(new InboundConnection(channel, context, connections::remove), caller);
+                } else {
+                    warn(String.valueOf(caller), "too many handshakes are in progress");
+                    channel.close();
+                }
             } catch (ClosedChannelException e) {
                 LOG.debug("the chunk port or a fresh connection to it is closed");
             } catch (IOException e) {
@@ -113,19 +120,24 @@ public final class ChunkServer implements AutoCloseable {
         }
     }
 
-    private void serve(InboundConnection connection) {
+    private void serve(InboundConnection connection, InetAddress caller) {
         connections.add(connection);
         if (!server.isOpen()) {
             connection.end("this node closes");
         }
         Thread.ofVirtual().name("lazuli-chunk-inbound").start(() -> {
             var deadline = context.timer().after(HANDSHAKE_TIMEOUT_MILLIS, () -> connection.end("no handshake"));
+            CompletableFuture<Void> handshake = new CompletableFuture<>();
+            handshake.thenRun(() -> {
+                deadline.cancel(false);
+                handshakes.release(caller);
+            });
             try {
-                connection.run(() -> deadline.cancel(false));
+                connection.run(() -> handshake.complete(null));
             } catch (ProtocolViolation e) {
                 warn(connection.remote(), e.getMessage());
             } finally {
-                deadline.cancel(false);
+                handshake.complete(null);
             }
         });
     }

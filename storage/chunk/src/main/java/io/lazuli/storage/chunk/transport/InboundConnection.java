@@ -20,6 +20,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -28,6 +29,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,10 +55,10 @@ final class InboundConnection {
 
     private static final Reply END = new Reply(FrameType.DONE, 0, new byte[0], null, 0);
 
-    private final SocketChannel channel;
+    private final ChunkChannel channel;
     private final ServerContext context;
     private final Consumer<InboundConnection> onEnd;
-    private final FrameInput input;
+    private FrameInput input;
     private final String remote;
     private final Semaphore room;
     private final LinkedBlockingQueue<Reply> replies = new LinkedBlockingQueue<>();
@@ -64,10 +66,9 @@ final class InboundConnection {
     private volatile long writingSinceNanos = WRITING_NOTHING;
 
     InboundConnection(SocketChannel channel, ServerContext context, Consumer<InboundConnection> onEnd) {
-        this.channel = channel;
+        this.channel = new ChunkChannel(channel);
         this.context = context;
         this.onEnd = onEnd;
-        this.input = new FrameInput(channel);
         this.remote = String.valueOf(channel.socket().getRemoteSocketAddress());
         this.room = new Semaphore((int) (context.settings().maxInFlightBytes() / PERMIT_BYTES));
     }
@@ -80,9 +81,12 @@ final class InboundConnection {
     /** Serves until the connection ends. */
     void run(Runnable onHandshake) throws ProtocolViolation {
         try {
+            ChunkChannel.Streams streams = channel.open(context.settings().tls(), Optional.empty());
+            input = streams.input();
             Greeting caller = ChunkHandshake.read(input, context.cloudName());
+            channel.requireCertificateOf(caller);
             onHandshake.run();
-            FrameOutput output = new FrameOutput(channel);
+            FrameOutput output = streams.output();
             // Also to a node that is refused, which then knows why.
             output.writeRaw(ChunkHandshake.encode(context.cloudName(), context.level(), context.self()));
             ChunkHandshake.requireTogether(caller, context.level());
@@ -93,6 +97,10 @@ final class InboundConnection {
         } catch (ProtocolViolation e) {
             throw e;
         } catch (IOException e) {
+            // Probes of ports hang up before a handshake.
+            if (input == null && e instanceof SSLException && !(e.getCause() instanceof IOException)) {
+                throw new ProtocolViolation(e.getMessage());
+            }
             LOG.debug("a connection to the chunk port ended: {}", e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -111,11 +119,7 @@ final class InboundConnection {
         }
         LOG.debug("ending a connection to the chunk port: {}", why);
         onEnd.accept(this);
-        try {
-            channel.close();
-        } catch (IOException e) {
-            LOG.debug("closing a connection", e);
-        }
+        channel.close();
     }
 
     void endIfStalled() {

@@ -2,6 +2,7 @@ package io.lazuli.storage.chunk.transport;
 
 import io.lazuli.kernel.Greeting;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.net.tls.NodeTls;
 import io.lazuli.storage.chunk.Lane;
 import io.lazuli.storage.chunk.PeerUnreachableException;
 import io.lazuli.storage.chunk.Slices;
@@ -14,6 +15,7 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -43,7 +45,7 @@ final class PeerConnection {
     private final LinkedBlockingQueue<Sent> queue = new LinkedBlockingQueue<>();
     private final Map<Integer, Call> pending = new ConcurrentHashMap<>();
     private final AtomicInteger numbers = new AtomicInteger();
-    private volatile SocketChannel channel;
+    private volatile ChunkChannel channel;
     private volatile FrameInput input;
     private volatile Throwable ended;
 
@@ -89,7 +91,9 @@ final class PeerConnection {
             ended = why instanceof PeerUnreachableException ? why : new PeerUnreachableException(node, why.toString());
         }
         onEnd.accept(why);
-        close(channel);
+        if (channel != null) {
+            channel.close();
+        }
         queue.add(END);
         List<Integer> left = new ArrayList<>(pending.keySet());
         for (int number : left) {
@@ -136,22 +140,26 @@ final class PeerConnection {
     private void connectAndWrite() {
         try {
             SocketChannel opened = SocketChannel.open();
-            channel = opened;
+            channel = new ChunkChannel(opened);
             if (ended != null) {
-                close(opened);
+                channel.close();
                 return;
             }
             opened.setOption(StandardSocketOptions.TCP_NODELAY, true);
             opened.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+            Optional<NodeTls> tls = context.settings().tls();
             Future<?> deadline = context.timer().after(
-                    context.settings().connectTimeoutMillis(), () -> end(new PeerUnreachableException(node, "no connection in time")));
+                    context.settings().connectTimeoutMillis() + (tls.isPresent() ? NodeTls.HANDSHAKE_ALLOWANCE_MILLIS : 0),
+                    () -> end(new PeerUnreachableException(node, "no connection in time")));
             InetSocketAddress route = context.routes().to(address);
             opened.connect(new InetSocketAddress(route.getHostString(), route.getPort()));
-            FrameOutput output = new FrameOutput(opened);
+            ChunkChannel.Streams streams = channel.open(tls, Optional.of(address.getHostString()));
+            FrameOutput output = streams.output();
             output.writeRaw(ChunkHandshake.encode(context.cloudName(), context.level(), context.self()));
-            FrameInput received = new FrameInput(opened);
+            FrameInput received = streams.input();
             Greeting there = ChunkHandshake.read(received, context.cloudName());
             deadline.cancel(false);
+            channel.requireCertificateOf(there);
             ChunkHandshake.requireTogether(there, context.level());
             if (!there.sender().equals(node.value())) {
                 throw new ProtocolViolation("node " + there.sender() + " answers at the address of node " + node);
@@ -225,15 +233,5 @@ final class PeerConnection {
         System.arraycopy(fixed, 0, head, 0, fixed.length);
         System.arraycopy(checksums, 0, head, fixed.length, checksums.length);
         return new Call.Answer(FrameType.PART, head);
-    }
-
-    private static void close(SocketChannel channel) {
-        if (channel != null) {
-            try {
-                channel.close();
-            } catch (IOException e) {
-                // it is of no use any more
-            }
-        }
     }
 }

@@ -40,6 +40,7 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -127,7 +128,7 @@ class ChunkStrangersTest {
         settings = TransportSettings.of(new SettingsReader(ConfigFactory.parseString("""
                 lazuli.chunk.transport { max-connections = 8, max-in-flight-bytes = 4 MiB, write-timeout = 60 s, read-timeout = 60 s,
                   upkeep-timeout = 60 s, connect-timeout = 20 s }
-                """).withFallback(ConfigFactory.parseResources("reference.conf")).resolve()).under("lazuli.chunk.transport"));
+                """).withFallback(ConfigFactory.parseResources("reference.conf")).resolve()).under("lazuli.chunk.transport"), Optional.empty());
         server = ChunkServer.start("127.0.0.1", 0, "ours", LEVEL, chunks, buffers, settings, timer);
         client = client(SERVER, "ours", server.port());
     }

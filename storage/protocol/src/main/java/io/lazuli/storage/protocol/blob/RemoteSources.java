@@ -1,6 +1,10 @@
 package io.lazuli.storage.protocol.blob;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.net.client.HttpClients;
+import io.lazuli.net.client.OutsideClient;
+import io.lazuli.net.client.OutsideHosts;
+import io.lazuli.net.client.Trust;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.BlobHeaders;
@@ -24,9 +28,6 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.SocketAddress;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +41,7 @@ import java.util.function.Supplier;
 
 /**
  * Reads copies' sources from addresses that are not of this cloud, as they come: a source is paused while what came is being written. Follows no
- * redirects, and goes only where {@link CopySourceHosts} allows, whoever asks: a client's request, or a node that takes a copy up. Bounded:
+ * redirects, and goes only where {@link OutsideHosts} allows, whoever asks: a client's request, or a node that takes a copy up. Bounded:
  * sources under way, connections to each host, those waiting for one, times until an answer and without progress, bytes. Any thread.
  */
 public final class RemoteSources implements OutsideSources, AutoCloseable {
@@ -58,6 +59,7 @@ public final class RemoteSources implements OutsideSources, AutoCloseable {
     private static final int MAX_ETAG_CHARS = 256;
     private static final List<String> CONDITIONS = List.of("If-Match", "If-None-Match", "If-Modified-Since", "If-Unmodified-Since");
 
+    private final OutsideClient outside;
     private final Vertx vertx;
     private final CopySourceSettings settings;
     private final long unreadMillis;
@@ -67,21 +69,26 @@ public final class RemoteSources implements OutsideSources, AutoCloseable {
 
     /** @param vertx stays the caller's */
     public RemoteSources(Vertx vertx, CopySourceSettings settings, Clock clock) {
-        this(vertx, settings, settings.timeoutMillis(), clock);
+        this(new OutsideClient(vertx, Trust.PUBLIC_ROOTS), settings, clock);
+    }
+
+    public RemoteSources(OutsideClient outside, CopySourceSettings settings, Clock clock) {
+        this(outside, settings, settings.timeoutMillis(), clock);
     }
 
     /** @param unreadMillis for how long a source stays open that nobody reads */
-    RemoteSources(Vertx vertx, CopySourceSettings settings, long unreadMillis, Clock clock) {
-        this.vertx = vertx;
+    RemoteSources(OutsideClient outside, CopySourceSettings settings, long unreadMillis, Clock clock) {
+        this.outside = outside;
+        this.vertx = outside.vertx();
         this.settings = settings;
         this.unreadMillis = unreadMillis;
         this.clock = clock;
-        this.http = vertx.createHttpClient(
+        this.http = HttpClients.OnEventLoops.of(vertx,
                 new HttpClientOptions()
                         .setConnectTimeout(CONNECT_TIMEOUT_MILLIS)
                         .setIdleTimeout(IDLE_CONNECTION_MILLIS)
                         .setIdleTimeoutUnit(TimeUnit.MILLISECONDS),
-                new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(MAX_WAITING));
+                new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(MAX_WAITING), outside.trust());
     }
 
     /** As {@link CopySources#open}. */
@@ -203,17 +210,10 @@ public final class RemoteSources implements OutsideSources, AutoCloseable {
         return answered.future();
     }
 
-    /** The addresses that are judged are those that are connected to: asked a second time, a name could have others. */
     private Future<RequestOptions> resolve(RequestOptions options) {
-        if (settings.hosts() == CopySourceHosts.NONE) {
-            return Future.failedFuture(new StorageException(StorageErrorCode.COPY_SOURCE_NOT_ALLOWED));
-        }
-        return vertx.executeBlocking(() -> List.of(InetAddress.getAllByName(options.getHost())), false).map(addresses -> {
-            if (!settings.hosts().allows(addresses)) {
-                throw new StorageException(StorageErrorCode.COPY_SOURCE_NOT_ALLOWED);
-            }
-            return options.setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(addresses.getFirst(), options.getPort())));
-        });
+        return outside.pin(options, settings.hosts()).recover(failure -> Future.failedFuture(
+                failure instanceof OutsideClient.NotAllowedException
+                        ? new StorageException(StorageErrorCode.COPY_SOURCE_NOT_ALLOWED) : failure));
     }
 
     /** Paused on its own event loop, before any of its body comes. @param over whose failure means that nobody waits any more */

@@ -1,5 +1,7 @@
 package io.lazuli.storage.protocol.http;
 
+import io.lazuli.net.listen.TlsChannels;
+import io.netty.channel.ChannelHandlerContext;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
 
@@ -34,6 +36,11 @@ final class ClientConnection {
 
     /** Closes without sending what is still to be sent: an ordinary close would wait for a client that does not read. */
     static void cut(HttpConnection connection) {
-        ((ConnectionBase) connection).channelHandlerContext().close();
+        ChannelHandlerContext context = ((ConnectionBase) connection).channelHandlerContext();
+        if (TlsChannels.isSecure(context.channel())) {
+            TlsChannels.abort(context.channel());
+        } else {
+            context.close();
+        }
     }
 }

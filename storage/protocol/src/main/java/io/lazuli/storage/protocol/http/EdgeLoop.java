@@ -1,6 +1,9 @@
 package io.lazuli.storage.protocol.http;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.net.listen.ClientAcceptor;
+import io.lazuli.net.listen.Listeners;
+import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.security.HttpDates;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
@@ -10,6 +13,7 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,7 +48,7 @@ final class EdgeLoop extends VerticleBase {
     private final Set<Exchange> underWay = new LinkedHashSet<>();
     private final Map<HttpConnection, ClientConnection> connections = new HashMap<>();
     private final BufferBudget buffers;
-    private HttpServer server;
+    private final List<HttpServer> servers = new ArrayList<>();
     private String date = "";
     private long dateSecond = Long.MIN_VALUE;
 
@@ -58,43 +62,51 @@ final class EdgeLoop extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        HttpEdgeSettings settings = edge.settings();
-        server = vertx.createHttpServer(new HttpServerOptions()
-                        .setMaxInitialLineLength(settings.maxUriBytes())
-                        .setMaxHeaderSize(settings.maxHeaderBytes())
-                        .setMaxChunkSize(MAX_PART_BYTES)
-                        .setDecoderInitialBufferSize(DECODER_INITIAL_BYTES)
-                        .setIdleTimeout((int) settings.idleTimeoutMillis())
-                        .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
-                        .setTcpNoDelay(true)
-                        .setHttp2ClearTextEnabled(false)
-                        .setHandle100ContinueAutomatically(false))
-                .connectionHandler(this::connected)
-                .invalidRequestHandler(this::invalid)
-                .requestHandler(this::handle);
         vertx.setPeriodic(SWEEP_INTERVAL_MILLIS, timer -> sweep());
-        return server.listen(listenPort, edge.host()).onSuccess(listening -> edge.boundTo(listening.actualPort()));
+        return listen(edge.host(), listenPort, edge.acceptor()).onSuccess(listening -> edge.boundTo(listening.actualPort()))
+                .compose(listening -> settings().security().loopback()
+                        .map(port -> listen(LoopbackPort.HOST, port.release(), edge.loopbackAcceptor()))
+                        .orElseGet(Future::succeededFuture));
+    }
+
+    private Future<HttpServer> listen(String host, int port, ClientAcceptor acceptor) {
+        HttpEdgeSettings settings = edge.settings();
+        HttpServerOptions options = new HttpServerOptions().setHost(host).setPort(port)
+                .setMaxInitialLineLength(settings.maxUriBytes())
+                .setMaxHeaderSize(settings.maxHeaderBytes())
+                .setMaxChunkSize(MAX_PART_BYTES)
+                .setDecoderInitialBufferSize(DECODER_INITIAL_BYTES)
+                .setIdleTimeout((int) settings.idleTimeoutMillis())
+                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
+                .setTcpNoDelay(true)
+                .setHttp2ClearTextEnabled(false)
+                .setHandle100ContinueAutomatically(false);
+        return Listeners.http(vertx, options, acceptor, new Listeners.HttpHandlers() {
+            @Override
+            public void request(HttpServerRequest http) {
+                new Exchange(EdgeLoop.this, http, requestIds.next()).begin(acceptor.security().requiresTls());
+            }
+
+            @Override
+            public void invalid(HttpServerRequest http) {
+                EdgeLoop.this.invalid(http);
+            }
+
+            @Override
+            public void connected(HttpConnection connection) {
+                connections.put(connection, new ClientConnection(connection, inNanos(settings.headTimeoutMillis())));
+                connection.closeHandler(closed -> connections.remove(connection));
+            }
+        }).map(server -> {
+            servers.add(server);
+            return server;
+        });
     }
 
     /** Accepts no more, lets what is under way end, and closes the connections; after the time-out whatever is under way. */
     Future<Void> shutdown() {
-        return server.shutdown(edge.settings().stopTimeoutMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    private void connected(HttpConnection connection) {
-        if (edge.connections().enter()) {
-            connections.put(connection, new ClientConnection(connection, inNanos(settings().headTimeoutMillis())));
-            connection.closeHandler(closed -> {
-                connections.remove(connection);
-                edge.connections().leave();
-            });
-        } else {
-            connection.close();
-        }
-    }
-
-    private void handle(HttpServerRequest http) {
-        new Exchange(this, http, requestIds.next()).begin();
+        return Future.join(servers.stream()
+                .map(server -> server.shutdown(edge.settings().stopTimeoutMillis(), TimeUnit.MILLISECONDS)).toList()).mapEmpty();
     }
 
     /** What the HTTP decoder could not read. The connection is of no more use. */

@@ -83,7 +83,7 @@ final class Exchange {
     }
 
     /** A client that pipelines requests and does not read the answers waits until it does, so that answers do not pile up. */
-    void begin() {
+    void begin(boolean requiresHttps) {
         begun = true;
         loop.began(http.connection());
         HttpServerResponse response = http.response();
@@ -91,14 +91,14 @@ final class Exchange {
             http.pause();
             response.drainHandler(drained -> {
                 http.resume();
-                plan();
+                plan(requiresHttps);
             });
         } else {
-            plan();
+            plan(requiresHttps);
         }
     }
 
-    private void plan() {
+    private void plan(boolean requiresHttps) {
         try {
             loop.admit();
             admitted = true;
@@ -108,6 +108,9 @@ final class Exchange {
             request = new ServiceRequest(http, requestId, loop.hosts(), loop.settings().trustedProxies());
             times.headRead(request);
             writer.headRead(request);
+            if (requiresHttps && !request.isHttps()) {
+                throw new StorageException(StorageErrorCode.ACCOUNT_REQUIRES_HTTPS);
+            }
             if (body.framing().isLengthMissing()) {
                 throw new StorageException(StorageErrorCode.MISSING_CONTENT_LENGTH_HEADER);
             }

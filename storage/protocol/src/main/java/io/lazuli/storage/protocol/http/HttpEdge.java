@@ -1,6 +1,8 @@
 package io.lazuli.storage.protocol.http;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.net.listen.AddressShares;
+import io.lazuli.net.listen.ClientAcceptor;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -28,7 +31,8 @@ public final class HttpEdge {
     private final Runnable afterwards;
     private final List<RequestListener> listeners;
     private final Admission requests;
-    private final Admission connections;
+    private final ClientAcceptor acceptor;
+    private final ClientAcceptor loopbackAcceptor;
     private final Admission waits;
     private final List<EdgeLoop> loops = new CopyOnWriteArrayList<>();
     private volatile int port;
@@ -36,7 +40,8 @@ public final class HttpEdge {
     private volatile String deploymentId;
 
     private HttpEdge(
-            Vertx vertx, HttpEdgeSettings settings, String host, Clock clock, Runnable afterwards, List<RequestListener> listeners) {
+            Vertx vertx, HttpEdgeSettings settings, String host, int port, Clock clock, Runnable afterwards,
+            List<RequestListener> listeners) {
         this.listeners = listeners;
         this.vertx = vertx;
         this.settings = settings;
@@ -44,7 +49,10 @@ public final class HttpEdge {
         this.clock = clock;
         this.afterwards = afterwards;
         this.requests = new Admission(settings.maxInFlight());
-        this.connections = new Admission(settings.maxConnections());
+        BooleanSupplier busy = () -> AddressShares.isNearlyFull(requests.inside(), settings.maxInFlight());
+        this.acceptor = new ClientAcceptor(
+                "storage (" + port + ")", settings.security(), settings.maxConnections(), settings.trustedProxies(), busy);
+        this.loopbackAcceptor = ClientAcceptor.ofLoopback(settings.security(), settings.maxConnections());
         this.waits = new Admission(settings.maxInFlight() / 2);
     }
 
@@ -65,7 +73,7 @@ public final class HttpEdge {
     public static CompletionStage<HttpEdge> start(
             Vertx vertx, HttpEdgeSettings settings, String host, int port, Supplier<StorageProtocol> protocols, Clock clock, Runnable afterwards,
             RequestListener... listeners) {
-        HttpEdge edge = new HttpEdge(vertx, settings, host, clock, afterwards, List.of(listeners));
+        HttpEdge edge = new HttpEdge(vertx, settings, host, port, clock, afterwards, List.of(listeners));
         int listenPort = port > 0 ? port : -nextSharedPort.incrementAndGet();
         return vertx.deployVerticle(
                         () -> {
@@ -141,8 +149,12 @@ public final class HttpEdge {
         return requests;
     }
 
-    Admission connections() {
-        return connections;
+    ClientAcceptor acceptor() {
+        return acceptor;
+    }
+
+    ClientAcceptor loopbackAcceptor() {
+        return loopbackAcceptor;
     }
 
     /** Requests that wait for an event: at most half of all, so that there is room for those that make it happen. */

@@ -3,6 +3,7 @@ package io.lazuli.storage.protocol.http;
 import com.typesafe.config.Config;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.net.listen.PortSecurity;
 import java.util.List;
 import java.util.Map;
 
@@ -15,7 +16,7 @@ public record HttpEdgeSettings(
         int eventLoops, int maxInFlight, long retryAfterMillis, int maxConnections, int maxUriBytes, int maxHeaderBytes,
         long maxBufferedBytes, long idleTimeoutMillis, long headTimeoutMillis, long bodyTimeoutMillis, long requestTimeoutMillis, long writeMillisPerMib,
         long readMillisPerMib, long slowMillis, long stopTimeoutMillis, Map<String, HostAccount> customDomains,
-        List<AddressRange> trustedProxies) {
+        List<AddressRange> trustedProxies, PortSecurity security) {
 
     private static final int MAX_EVENT_LOOPS = 256;
     private static final long SECOND_MILLIS = 1_000;
@@ -23,6 +24,11 @@ public record HttpEdgeSettings(
 
     /** @throws io.lazuli.kernel.SettingsException if a value is missing or out of its range */
     public static HttpEdgeSettings of(Config config) {
+        return of(config, PortSecurity.plain(config));
+    }
+
+    /** The same for a port that may have TLS. */
+    public static HttpEdgeSettings of(Config config, PortSecurity security) {
         SettingsReader reader = new SettingsReader(config).under("lazuli.http");
         int eventLoops = reader.intIn("event-loops", 0, MAX_EVENT_LOOPS);
         HttpEdgeSettings settings = new HttpEdgeSettings(
@@ -42,7 +48,7 @@ public record HttpEdgeSettings(
                 reader.millisIn("slow-after", 10, HOUR_MILLIS),
                 reader.millisIn("stop-timeout", 0, HOUR_MILLIS),
                 HostAccount.customDomains(reader),
-                AddressRange.listOf(reader, "trusted-proxies"));
+                AddressRange.listOf(reader, "trusted-proxies"), security);
         if (settings.idleTimeoutMillis <= settings.requestTimeoutMillis) {
             throw reader.wrong("idle-timeout", "must be longer than request-timeout");
         }

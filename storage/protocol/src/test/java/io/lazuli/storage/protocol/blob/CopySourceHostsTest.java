@@ -10,6 +10,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.net.client.OutsideClient;
+import io.lazuli.net.client.OutsideHosts;
+import io.lazuli.net.client.Trust;
+import io.lazuli.net.listen.Listeners;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.protocol.http.BodyStream;
@@ -35,10 +39,10 @@ class CopySourceHostsTest {
                 "127.0.0.1", "127.8.8.8", "0.0.0.0", "10.0.0.1", "100.64.0.1", "169.254.169.254", "172.16.0.1", "172.31.255.255", "192.168.1.1",
                 "192.0.0.8", "198.18.0.1", "224.0.0.1", "255.255.255.255", "::", "::1", "::ffff:127.0.0.1", "fe80::1", "fc00::1", "fd12::1", "ff02::1",
                 "2002:7f00:1::", "2001::1", "2001:db8::1", "64:ff9b::7f00:1", "::7f00:1")) {
-            assertFalse(CopySourceHosts.isPublic(InetAddress.getByName(address)), address);
+            assertFalse(OutsideHosts.isPublic(InetAddress.getByName(address)), address);
         }
         for (String address : List.of("8.8.8.8", "100.128.0.1", "172.32.0.1", "192.1.0.1", "2606:4700::1111", "2001:4860:4860::8888")) {
-            assertTrue(CopySourceHosts.isPublic(InetAddress.getByName(address)), address);
+            assertTrue(OutsideHosts.isPublic(InetAddress.getByName(address)), address);
         }
     }
 
@@ -46,18 +50,18 @@ class CopySourceHostsTest {
     void aHostIsPublicIfAllItsAddressesAre() throws Exception {
         InetAddress open = InetAddress.getByName("8.8.8.8");
         InetAddress own = InetAddress.getByName("127.0.0.1");
-        assertTrue(CopySourceHosts.PUBLIC.allows(List.of(open)));
-        assertFalse(CopySourceHosts.PUBLIC.allows(List.of(open, own)));
-        assertFalse(CopySourceHosts.PUBLIC.allows(List.of()));
-        assertTrue(CopySourceHosts.ANY.allows(List.of(own)));
-        assertFalse(CopySourceHosts.NONE.allows(List.of(open)));
+        assertTrue(OutsideHosts.PUBLIC.allows(List.of(open)));
+        assertFalse(OutsideHosts.PUBLIC.allows(List.of(open, own)));
+        assertFalse(OutsideHosts.PUBLIC.allows(List.of()));
+        assertTrue(OutsideHosts.ANY.allows(List.of(own)));
+        assertFalse(OutsideHosts.NONE.allows(List.of(open)));
     }
 
     @Test
     void onlyPublicOnesAreAllowedUnlessToldOtherwise() {
-        assertEquals(CopySourceHosts.PUBLIC, CopySourceHosts.of(ConfigFactory.load()));
+        assertEquals(OutsideHosts.PUBLIC, CopySourceSettings.of(ConfigFactory.load()).hosts());
         Config wrong = ConfigFactory.parseString("lazuli.blob.copy-sources = internal");
-        assertThrows(SettingsException.class, () -> CopySourceHosts.of(wrong));
+        assertThrows(SettingsException.class, () -> CopySourceSettings.of(wrong));
     }
 
     @Test
@@ -71,7 +75,7 @@ class CopySourceHostsTest {
         });
         other.start();
         try (FakeBlobServer server = new FakeBlobServer(
-                0, Clock.system(), Integer.MAX_VALUE, new CopySourceSettings(CopySourceHosts.PUBLIC, 20_000))) {
+                0, Clock.system(), Integer.MAX_VALUE, new CopySourceSettings(OutsideHosts.PUBLIC, 20_000))) {
             BlobWire wire = new BlobWire(server.port());
             wire.put("/box?restype=container", "").is(201);
             for (String host : List.of("127.0.0.1", "localhost", "2130706433", "[::ffff:127.0.0.1]")) {
@@ -125,8 +129,9 @@ class CopySourceHostsTest {
             exchange.close();
         });
         other.start();
-        Vertx vertx = Vertx.vertx();
-        try (RemoteSources sources = new RemoteSources(vertx, new CopySourceSettings(CopySourceHosts.ANY, 20_000), 1, Clock.system())) {
+        Vertx vertx = Listeners.vertx();
+        try (RemoteSources sources = new RemoteSources(
+                new OutsideClient(vertx, Trust.PUBLIC_ROOTS), new CopySourceSettings(OutsideHosts.ANY, 20_000), 1, Clock.system())) {
             String url = "http://127.0.0.1:" + other.getAddress().getPort() + "/a";
             BlobCall call = new BlobCall(FakeHead.of("PUT", ""), ServiceVersion.DEFAULT, "account", "http://x", null, null, 0);
             BodyStream unread = sources.open(call, url, null, 10).toCompletableFuture().get(60, TimeUnit.SECONDS).bytes();

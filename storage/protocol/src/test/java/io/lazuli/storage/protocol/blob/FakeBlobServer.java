@@ -1,6 +1,7 @@
 package io.lazuli.storage.protocol.blob;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.net.client.OutsideHosts;
 import io.lazuli.storage.partition.properties.ServiceProperties;
 import io.lazuli.storage.partition.properties.ServiceProperties.BlobSettings;
 import io.lazuli.storage.partition.properties.ServiceProperties.Retention;
@@ -19,7 +20,7 @@ public final class FakeBlobServer extends FakeServer<FakeBlobService> {
 
     /** @param maxPageEntries of the pages of lists */
     public FakeBlobServer(int port, Clock clock, int maxPageEntries) {
-        this(port, clock, maxPageEntries, new CopySourceSettings(CopySourceHosts.ANY, 20_000));
+        this(port, clock, maxPageEntries, new CopySourceSettings(OutsideHosts.ANY, 20_000));
     }
 
     FakeBlobServer(int port, Clock clock, int maxPageEntries, CopySourceSettings copySources) {

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.ManualClock;
+import io.lazuli.net.client.OutsideHosts;
+import io.lazuli.net.listen.Listeners;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.OutsideSources;
@@ -33,7 +35,7 @@ import org.junit.jupiter.api.Test;
 /** Sources that drip, hang or break off, at the level of bytes. */
 class RemoteSourcesTest {
 
-    private static final CopySourceSettings ANYWHERE = new CopySourceSettings(CopySourceHosts.ANY, 20_000);
+    private static final CopySourceSettings ANYWHERE = new CopySourceSettings(OutsideHosts.ANY, 20_000);
     private static final long PATIENCE_SECONDS = 60;
     private static final String BLOCK_BLOB = "x-ms-blob-type: BlockBlob";
 
@@ -49,7 +51,7 @@ class RemoteSourcesTest {
 
     @BeforeEach
     void start() throws IOException {
-        vertx = Vertx.vertx();
+        vertx = Listeners.vertx();
         source = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     }
 
@@ -221,7 +223,7 @@ class RemoteSourcesTest {
     @Test
     void sourceThatNeverAnswersIsAnErrorOfTheSource() throws Exception {
         String url = answering((head, client) -> { });
-        CopySourceSettings impatient = new CopySourceSettings(CopySourceHosts.ANY, 100);
+        CopySourceSettings impatient = new CopySourceSettings(OutsideHosts.ANY, 100);
         try (FakeBlobServer server = new FakeBlobServer(0, Clock.system(), Integer.MAX_VALUE, impatient)) {
             BlobWire wire = new BlobWire(server.port());
             wire.put("/box?restype=container", "").is(201);

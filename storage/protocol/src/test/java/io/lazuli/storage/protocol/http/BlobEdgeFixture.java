@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.ManualClock;
+import io.lazuli.net.client.OutsideHosts;
+import io.lazuli.net.listen.Listeners;
 import io.lazuli.security.AccountSas;
 import io.lazuli.security.HttpDates;
 import io.lazuli.security.KeysUnknownException;
 import io.lazuli.security.SigningKey;
 import io.lazuli.storage.protocol.blob.BlobFrontEnd;
-import io.lazuli.storage.protocol.blob.CopySourceHosts;
 import io.lazuli.storage.protocol.blob.CopySourceSettings;
 import io.lazuli.storage.protocol.blob.FakeBlobService;
 import io.lazuli.storage.protocol.blob.RemoteSources;
@@ -31,8 +32,8 @@ abstract class BlobEdgeFixture {
     final ManualClock clock = new ManualClock(1_800_000_000_000L);
     volatile boolean accountsKnown = true;
 
-    private final Vertx vertx = Vertx.vertx();
-    private final RemoteSources remote = new RemoteSources(vertx, new CopySourceSettings(CopySourceHosts.NONE, 20_000), clock);
+    private final Vertx vertx = Listeners.vertx();
+    private final RemoteSources remote = new RemoteSources(vertx, new CopySourceSettings(OutsideHosts.NONE, 20_000), clock);
     private int port;
 
     static String sas(String resourceTypes, String permissions) {

@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.net.listen.Listeners;
 import io.vertx.core.Vertx;
 import java.util.HashSet;
 import java.util.Set;
@@ -188,7 +189,7 @@ class HttpEdgeTest extends EchoEdgeTest {
     @Test
     void takenPortFailsTheStart() throws Exception {
         start("").close();
-        Vertx other = Vertx.vertx();
+        Vertx other = Listeners.vertx();
         assertThrows(Exception.class, () -> HttpEdge.start(
                         other, HttpEdgeSettings.of(ConfigFactory.load()), "127.0.0.1", edge.port(), EchoProtocol::new, Clock.system())
                 .toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS));

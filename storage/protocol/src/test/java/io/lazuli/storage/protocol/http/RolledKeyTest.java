@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
+import io.lazuli.net.listen.Listeners;
 import io.lazuli.security.AccountSas;
 import io.lazuli.security.SharedAccessSignature;
 import io.lazuli.security.SigningKey;
@@ -36,7 +37,7 @@ class RolledKeyTest {
 
     @BeforeEach
     void start() throws Exception {
-        vertx = Vertx.vertx();
+        vertx = Listeners.vertx();
         TableService busy = (TableService) Proxy.newProxyInstance(
                 TableService.class.getClassLoader(), new Class<?>[] {TableService.class},
                 (proxy, method, arguments) -> CompletableFuture.failedStage(new StorageException(StorageErrorCode.SERVER_BUSY)));

@@ -1,6 +1,7 @@
 package io.lazuli.storage.protocol.service;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.net.listen.Listeners;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
@@ -44,7 +45,7 @@ public abstract class FakeServer<S> implements AutoCloseable {
         CompletionStage<HttpEdge> start(Vertx vertx, HttpEdgeSettings settings, S service, AccountKeys accounts);
     }
 
-    private final Vertx vertx = Vertx.vertx();
+    private final Vertx vertx = Listeners.vertx();
     private final ExecutorService executor = Executors.newSingleThreadExecutor();
     private final S service;
     private final HttpEdge edge;

@@ -2,6 +2,7 @@ package io.lazuli.storage.store.raft;
 
 import com.alipay.sofa.jraft.NodeManager;
 import io.lazuli.kernel.PeerRoutes;
+import io.lazuli.net.tls.NodeTls;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
 import io.lazuli.storage.store.raft.transport.LogRoom;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -47,8 +49,13 @@ public final class RaftHost implements AutoCloseable {
 
     /** Opens the Raft port. @param starts of the store whose replicas are opened here */
     public static RaftHost start(RaftSettings settings, LogRoom room, Starts starts) throws IOException {
+        return start(settings, room, starts, Optional.empty());
+    }
+
+    /** Opens the Raft port. @param tls empty for plain TCP */
+    public static RaftHost start(RaftSettings settings, LogRoom room, Starts starts, Optional<NodeTls> tls) throws IOException {
         JRaftProcess.prepare(settings, room);
-        RaftTransport transport = RaftTransport.start(settings, room, starts);
+        RaftTransport transport = RaftTransport.start(settings, room, starts, tls);
         NodeManager.getInstance().addAddress(transport.self());
         RaftHost host = new RaftHost(settings, transport);
         transport.onEnded(peer -> host.groups.values().forEach(group -> group.ended(peer)));

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +69,7 @@ final class PeerLink {
     private final Endpoint address;
     private final String selfAddress;
     private final RaftSettings settings;
+    private final long greetingTimeoutMillis;
     private final Vertx vertx;
     private final Function<Endpoint, Future<NetSocket>> connector;
     private final Starts starts;
@@ -86,12 +88,13 @@ final class PeerLink {
     private long complainedNanos;
 
     PeerLink(
-            Endpoint peer, String selfAddress, RaftSettings settings, Vertx vertx, Function<Endpoint, Future<NetSocket>> connector,
-            Starts starts, Executor fallback, Events events) {
+            Endpoint peer, String selfAddress, RaftSettings settings, long greetingTimeoutMillis, Vertx vertx,
+            Function<Endpoint, Future<NetSocket>> connector, Starts starts, Executor fallback, Events events) {
         this.peer = peer;
         this.address = RaftTransport.endpoint(settings.moved().addressOf(peer.toString()));
         this.selfAddress = selfAddress;
         this.settings = settings;
+        this.greetingTimeoutMillis = greetingTimeoutMillis;
         this.vertx = vertx;
         this.connector = connector;
         this.starts = starts;
@@ -266,10 +269,15 @@ final class PeerLink {
             socket.setWriteQueueMaxSize(RaftTransport.MAX_QUEUED_BYTES);
             socket.handler(this::received);
             socket.closeHandler(closed -> end("closed by the peer"));
-            socket.exceptionHandler(failure -> end(failure.toString()));
+            socket.exceptionHandler(failure -> {
+                if (failure instanceof SSLException && !ended) {
+                    complain(failure.getMessage());
+                }
+                end(failure.toString());
+            });
             socket.write(Handshake.encode(settings.cloudName(), starts.formatLevel(), selfAddress, told, false));
             // The peer may never answer: a stopped process still accepts connections.
-            attempt.orTimeout(settings.connectTimeoutMillis(), TimeUnit.MILLISECONDS).whenComplete((connected, failure) -> {
+            attempt.orTimeout(greetingTimeoutMillis, TimeUnit.MILLISECONDS).whenComplete((connected, failure) -> {
                 if (failure != null) {
                     // Whoever hangs up is there.
                     silent = failure instanceof TimeoutException;

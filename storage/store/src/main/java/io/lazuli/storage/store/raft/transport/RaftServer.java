@@ -17,10 +17,15 @@ import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.google.protobuf.Message;
 import io.lazuli.kernel.Greeting;
+import io.lazuli.net.listen.Acceptor;
+import io.lazuli.net.listen.Listeners;
+import io.lazuli.net.listen.PeerAcceptor;
+import io.lazuli.net.tls.NodeTls;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
@@ -62,7 +67,8 @@ final class RaftServer {
     private final Executor appenders;
     private final Executor workers;
     private final Consumer<String> onLost;
-    private final NetServer server;
+    private final Optional<NodeTls> tls;
+    private volatile NetServer server;
     private final Map<FrameType, RpcProcessor<Message>> processors = new EnumMap<>(FrameType.class);
     private final ConcurrentMap<String, SerialLane> lanes = new ConcurrentHashMap<>();
     private final ConcurrentMap<String, GroupEndpoint> endpoints = new ConcurrentHashMap<>();
@@ -76,7 +82,8 @@ final class RaftServer {
 
     /** @param onLost told the address of a peer whose connection has ended, on the event loop */
     RaftServer(
-            Vertx vertx, RaftSettings settings, LogRoom room, Starts starts, Executor appenders, Executor workers, Consumer<String> onLost) {
+            Vertx vertx, RaftSettings settings, LogRoom room, Starts starts, Optional<NodeTls> tls, Executor appenders,
+            Executor workers, Consumer<String> onLost) {
         this.vertx = vertx;
         this.settings = settings;
         this.room = room;
@@ -84,12 +91,7 @@ final class RaftServer {
         this.appenders = appenders;
         this.workers = workers;
         this.onLost = onLost;
-        this.server = vertx.createNetServer(new NetServerOptions()
-                .setHost(settings.bindHost())
-                .setPort(settings.port())
-                .setTcpNoDelay(true)
-                .setTcpKeepAlive(true)
-                .setReuseAddress(true));
+        this.tls = tls;
         processor(FrameType.APPEND_ENTRIES, new AppendEntriesProcessor());
         processor(FrameType.REQUEST_VOTE, new RequestVoteRequestProcessor(null));
         processor(FrameType.TIMEOUT_NOW, new TimeoutNowRequestProcessor(null));
@@ -106,7 +108,11 @@ final class RaftServer {
 
     /** @return the port that is bound */
     Future<Integer> listen() {
-        return server.connectHandler(this::accept).listen().map(listening -> {
+        NetServerOptions options = new NetServerOptions().setHost(settings.bindHost()).setPort(settings.port())
+                .setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true);
+        Acceptor acceptor = tls.<Acceptor>map(own -> new PeerAcceptor("Raft", own)).orElse(Acceptor.ALL);
+        return Listeners.tcp(vertx, options, acceptor, this::accept).map(listening -> {
+            server = listening;
             selfAddress = settings.name(listening.actualPort());
             return listening.actualPort();
         });
@@ -114,7 +120,7 @@ final class RaftServer {
 
     /** Refuses new connections and ends those that are open. */
     Future<Void> close() {
-        return server.close();
+        return server == null ? Future.succeededFuture() : server.close();
     }
 
     void openGroup(String groupId, GroupEndpoint endpoint) {
@@ -253,6 +259,9 @@ final class RaftServer {
 
         /** A new start of the peer's store is written down before it is answered. */
         private void meet(Greeting peer) throws ProtocolViolation {
+            if (tls.isPresent()) {
+                requireCertificateOf(peer.sender());
+            }
             StoreStart start = Handshake.start(peer);
             Starts.Verdict verdict = starts.judge(peer.sender(), start);
             if (verdict != Starts.Verdict.NEW) {
@@ -274,6 +283,15 @@ final class RaftServer {
                     end(e.getMessage());
                 }
             });
+        }
+
+        /** One node must not speak for another. */
+        private void requireCertificateOf(String voter) throws ProtocolViolation {
+            String host = settings.moved().addressOf(voter).replaceFirst(":[0-9]*$", "");
+            if (PeerAcceptor.peerOf(((NetSocketInternal) socket).channelHandlerContext().channel())
+                    .filter(peer -> peer.hasHost(host)).isEmpty()) {
+                throw new ProtocolViolation("it greets as " + voter + " with the certificate of another host");
+            }
         }
 
         private void greeted(Greeting peer, Starts.Verdict verdict) throws ProtocolViolation {

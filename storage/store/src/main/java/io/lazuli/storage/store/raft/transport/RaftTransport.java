@@ -7,19 +7,24 @@ import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import com.alipay.sofa.jraft.util.concurrent.FixedThreadsExecutorGroup;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.NameCache;
 import io.lazuli.kernel.PeerRoutes;
+import io.lazuli.net.listen.Listeners;
+import io.lazuli.net.listen.PeerAcceptor;
+import io.lazuli.net.tls.NodeTls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
-import io.vertx.core.file.FileSystemOptions;
+import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -65,6 +70,7 @@ public final class RaftTransport implements AutoCloseable {
     private final RaftSettings settings;
     private final LogRoom room;
     private final Starts starts;
+    private final Optional<NodeTls> tls;
     private final Vertx vertx;
     private final NetClient client;
     private final ThreadPoolExecutor appenders;
@@ -80,7 +86,8 @@ public final class RaftTransport implements AutoCloseable {
     private volatile PeerRoutes routes = PeerRoutes.DIRECT;
     private volatile Runnable onOutdated = () -> {};
 
-    private RaftTransport(RaftSettings settings, LogRoom room, Starts starts) throws IOException {
+    private RaftTransport(RaftSettings settings, LogRoom room, Starts starts, Optional<NodeTls> tls) throws IOException {
+        this.tls = tls;
         this.settings = settings;
         this.room = room;
         this.starts = starts;
@@ -92,18 +99,17 @@ public final class RaftTransport implements AutoCloseable {
         workers.allowCoreThreadTimeOut(true);
         this.replicateExecutors = DefaultFixedThreadsExecutorGroupFactory.INSTANCE.newExecutorGroup(
                 REPLICATE_THREADS, "raft-replicate-", MAX_REPLICATE_TASKS_PER_THREAD, true);
-        this.vertx = Vertx.vertx(new VertxOptions()
+        this.vertx = Listeners.vertx(new VertxOptions()
                 .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(NameCache.FOUND_SECONDS))
                 .setEventLoopPoolSize(1)
                 .setWorkerPoolSize(1)
                 .setInternalBlockingPoolSize(1)
-                .setBlockedThreadCheckInterval(TimeUnit.SECONDS.toMillis(10))
-                .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false)));
+                .setBlockedThreadCheckInterval(TimeUnit.SECONDS.toMillis(10)));
         this.client = vertx.createNetClient(new NetClientOptions()
                 .setConnectTimeout(settings.connectTimeoutMillis())
                 .setTcpNoDelay(true)
                 .setTcpKeepAlive(true));
-        this.server = new RaftServer(vertx, settings, room, starts, appenders, workers, this::suspect);
+        this.server = new RaftServer(vertx, settings, room, starts, tls, appenders, workers, this::suspect);
         try {
             this.self = endpoint(settings.name(await(server.listen(), START_TIMEOUT_MILLIS)));
         } catch (IOException e) {
@@ -123,7 +129,12 @@ public final class RaftTransport implements AutoCloseable {
 
     /** Opens the port. */
     public static RaftTransport start(RaftSettings settings, LogRoom room, Starts starts) throws IOException {
-        return new RaftTransport(settings, room, starts);
+        return start(settings, room, starts, Optional.empty());
+    }
+
+    /** Opens the port. @param tls empty for plain TCP */
+    public static RaftTransport start(RaftSettings settings, LogRoom room, Starts starts, Optional<NodeTls> tls) throws IOException {
+        return new RaftTransport(settings, room, starts, tls);
     }
 
     /**
@@ -192,7 +203,11 @@ public final class RaftTransport implements AutoCloseable {
 
     private Future<NetSocket> connect(Endpoint address) {
         InetSocketAddress route = routes.to(InetSocketAddress.createUnresolved(address.getIp(), address.getPort()));
-        return client.connect(route.getPort(), route.getHostString());
+        return client.connect(route.getPort(), route.getHostString()).map(socket -> {
+            tls.ifPresent(own -> PeerAcceptor.secureOutgoing(
+                    ((NetSocketInternal) socket).channelHandlerContext().channel(), own, new HostPort(address.getIp(), address.getPort())));
+            return socket;
+        });
     }
 
     /** Admits requests of a group; until then peers are told that it is not here. */
@@ -263,6 +278,10 @@ public final class RaftTransport implements AutoCloseable {
         return link(peer).isLive();
     }
 
+    private long greetingTimeoutMillis() {
+        return settings.connectTimeoutMillis() + (tls.isPresent() ? NodeTls.HANDSHAKE_ALLOWANCE_MILLIS : 0);
+    }
+
     static Endpoint endpoint(String address) {
         int colon = address.lastIndexOf(':');
         return new Endpoint(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
@@ -271,7 +290,7 @@ public final class RaftTransport implements AutoCloseable {
     PeerLink link(Endpoint peer) {
         PeerLink link = links.get(peer);
         return link != null ? link : links.computeIfAbsent(peer,
-                p -> new PeerLink(p, self.toString(), settings, vertx, this::connect, starts, workers, new PeerLink.Events() {
+                p -> new PeerLink(p, self.toString(), settings, greetingTimeoutMillis(), vertx, this::connect, starts, workers, new PeerLink.Events() {
                     @Override
                     public void live() {
                         connected(p);

@@ -1,4 +1,4 @@
-package io.lazuli.gateway;
+package io.lazuli.net.listen;
 
 import io.lazuli.kernel.files.SystemErrors;
 import io.netty.bootstrap.ServerBootstrap;
@@ -14,12 +14,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One port of the gateway. Thread-safe. */
-final class Listener {
+/** A port whose owner handles Netty's channels itself, and asks its {@link Acceptor}. Thread-safe. */
+public final class ChannelListener {
 
     private static final long STANDBY_RETRY_MILLIS = 250;
 
     private final VertxInternal vertx;
+    private final String owner;
     private final String host;
     private final int port;
     private final ServerBootstrap bootstrap;
@@ -29,9 +30,14 @@ final class Listener {
     private CompletableFuture<Channel> bound;
     private boolean closed;
 
-    /** @param accept called on the event loop of each new connection */
-    Listener(VertxInternal vertx, String host, int port, boolean sharedWithOthers, Consumer<Channel> accept) {
+    /**
+     * @param owner for messages, such as "the gateway"
+     * @param accept called on the event loop of each new connection
+     */
+    public ChannelListener(
+            VertxInternal vertx, String owner, String host, int port, boolean sharedWithOthers, Consumer<Channel> accept) {
         this.vertx = vertx;
+        this.owner = owner;
         this.host = host;
         this.port = port;
         bootstrap = new ServerBootstrap()
@@ -52,9 +58,9 @@ final class Listener {
     }
 
     /** Also succeeds if it is the turn of another process. The port is then bound as soon as it is free. */
-    synchronized CompletionStage<Void> bind() {
+    public synchronized CompletionStage<Void> bind() {
         if (stopped()) {
-            return CompletableFuture.failedFuture(new IOException("the gateway has stopped"));
+            return CompletableFuture.failedFuture(new IOException(owner + " has stopped"));
         }
         if (bound == null || bound.isCompletedExceptionally()) {
             beginAttempt(false);
@@ -89,13 +95,13 @@ final class Listener {
                 CompletableFuture.runAsync(
                         this::retry, CompletableFuture.delayedExecutor(STANDBY_RETRY_MILLIS, TimeUnit.MILLISECONDS));
             } else {
-                attempt.completeExceptionally(new IOException("the gateway cannot listen on " + host + ":" + port + ": "
+                attempt.completeExceptionally(new IOException(owner + " cannot listen on " + host + ":" + port + ": "
                         + (taken ? "the port is taken by another process" : reason), e));
             }
         }
     }
 
-    synchronized CompletableFuture<Void> close() {
+    public synchronized CompletableFuture<Void> close() {
         closed = true;
         if (bound == null) {
             return CompletableFuture.completedFuture(null);

@@ -1,4 +1,4 @@
-package io.lazuli.storage.protocol.blob;
+package io.lazuli.net.client;
 
 import com.typesafe.config.Config;
 import io.lazuli.kernel.SettingsReader;
@@ -7,35 +7,35 @@ import java.net.InetAddress;
 import java.util.List;
 
 /**
- * Which hosts outside of this cloud copies may be read from, {@code lazuli.blob.copy-sources}: who may write a blob must not reach through a node
- * what only the node can reach. Addresses are judged, not names, and the address that was judged is the one that is connected to. Pure.
+ * Which hosts a node reaches at a URL that a user has chosen, such as the source of a copy. Users must not reach through a node
+ * what only the node can reach. Addresses are judged, not names. Pure.
  */
-public enum CopySourceHosts {
+public enum OutsideHosts {
     NONE,
     /** Those at addresses of the public Internet. Source: IANA special-purpose address registries, RFC 6890. */
     PUBLIC,
     ANY;
 
     /** @throws io.lazuli.kernel.SettingsException if the value is none of the three */
-    public static CopySourceHosts of(Config config) {
-        return switch (new SettingsReader(config).oneOf("lazuli.blob.copy-sources", "none", "public", "any")) {
+    public static OutsideHosts of(Config config, String key) {
+        return switch (new SettingsReader(config).oneOf(key, "none", "public", "any")) {
             case "none" -> NONE;
             case "public" -> PUBLIC;
             default -> ANY;
         };
     }
 
-    /** Whether a host that has these addresses may be read from. */
-    boolean allows(List<InetAddress> addresses) {
+    /** Whether a host that has these addresses may be reached. */
+    public boolean allows(List<InetAddress> addresses) {
         return switch (this) {
             case NONE -> false;
-            case PUBLIC -> !addresses.isEmpty() && addresses.stream().allMatch(CopySourceHosts::isPublic);
+            case PUBLIC -> !addresses.isEmpty() && addresses.stream().allMatch(OutsideHosts::isPublic);
             case ANY -> !addresses.isEmpty();
         };
     }
 
     /** Addresses of IPv4 mapped into IPv6 are those of IPv4 already. */
-    static boolean isPublic(InetAddress address) {
+    public static boolean isPublic(InetAddress address) {
         byte[] bytes = address.getAddress();
         int first = bytes[0] & 0xFF;
         int second = bytes[1] & 0xFF;

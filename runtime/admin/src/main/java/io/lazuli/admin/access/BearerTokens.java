@@ -1,0 +1,84 @@
+package io.lazuli.admin.access;
+
+import io.lazuli.admin.settings.AdminPort;
+import io.lazuli.api.ApiException;
+import io.lazuli.kernel.Clock;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedSet;
+
+/**
+ * Checks the token of a request, and slows down an address that guesses, as {@link SignInAttempts} does. The same wrong token
+ * counts once, so a script with an outdated one locks nobody out. Any thread.
+ */
+final class BearerTokens {
+
+    private static final String BEARER = "Bearer ";
+    private static final int MAX_REMEMBERED = 4_096;
+
+    /** A hash is enough: a token that merely has the hash of a wrong one is refused untried, which helps no guesser. */
+    private record Wrong(String client, int tokenHash) {}
+
+    private final List<byte[]> tokens;
+    private final AdminPort port;
+    private final Clock clock;
+    private final SignInAttempts attempts = new SignInAttempts();
+    private final SequencedSet<Wrong> wrong = new LinkedHashSet<>();
+
+    BearerTokens(List<String> tokens, AdminPort port, Clock clock) {
+        this.tokens = tokens.stream().map(token -> token.getBytes(StandardCharsets.UTF_8)).toList();
+        this.port = port;
+        this.clock = clock;
+    }
+
+    boolean exist() {
+        return !tokens.isEmpty();
+    }
+
+    /** @throws ApiException 429 while the client must wait. Its token is not looked at then, or guessing would go on */
+    synchronized boolean isCarriedBy(HttpServerRequest request) {
+        String header = Objects.requireNonNullElse(request.getHeader(HttpHeaders.AUTHORIZATION), "");
+        if (!exist() || !header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+            return false;
+        }
+        String given = header.substring(BEARER.length());
+        Wrong attempt = new Wrong(port.clientOf(request), Arrays.hashCode(digest(given)));
+        if (wrong.contains(attempt)) {
+            return false;
+        }
+        if (!attempts.allows(attempt.client(), clock.nanos())) {
+            request.response().putHeader(HttpHeaders.RETRY_AFTER, Integer.toString(SignInAttempts.INTERVAL_SECONDS));
+            throw new ApiException(429, "TooManyWrongTokens",
+                    "too many wrong tokens have come from this address; try again in " + SignInAttempts.INTERVAL_SECONDS + " seconds");
+        }
+        if (contains(given)) {
+            return true;
+        }
+        attempts.failed(attempt.client(), clock.nanos());
+        wrong.add(attempt);
+        if (wrong.size() > MAX_REMEMBERED) {
+            wrong.removeFirst();
+        }
+        return false;
+    }
+
+    boolean contains(String given) {
+        byte[] bytes = given.strip().getBytes(StandardCharsets.UTF_8);
+        return tokens.stream().anyMatch(token -> MessageDigest.isEqual(bytes, token));
+    }
+
+    private static byte[] digest(String token) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 belongs to every JDK", e);
+        }
+    }
+}

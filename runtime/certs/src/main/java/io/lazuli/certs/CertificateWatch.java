@@ -1,0 +1,47 @@
+package io.lazuli.certs;
+
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.net.client.TrustFiles;
+import io.lazuli.net.tls.CloudTls;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reloads a node's certificates, keeps the trust of its roles up to date, and warns. One thread, which may block. */
+final class CertificateWatch implements Runnable {
+
+    private final CloudTls tls;
+    private final TrustFiles trust;
+    private final NodeWarnings warnings;
+    private final Clock clock;
+    private List<String> shown = List.of();
+
+    CertificateWatch(CloudTls tls, TrustFiles trust, NodeWarnings warnings, Clock clock) {
+        this.tls = tls;
+        this.trust = trust;
+        this.warnings = warnings;
+        this.clock = clock;
+    }
+
+    @Override
+    public void run() {
+        tls.reload();
+        List<String> texts = new ArrayList<>(tls.problems());
+        Instant now = Instant.ofEpochMilli(clock.epochMillis());
+        tls.inUse().forEach(used -> Expiry.warning(used, now).ifPresent(texts::add));
+        try {
+            if (tls.settings().authorities().isPresent()) {
+                trust.update(tls.settings().authorities().get());
+            }
+        } catch (IOException e) {
+            if (texts.stream().noneMatch(text -> text.startsWith(String.valueOf(e.getMessage())))) {
+                texts.add("roles may not trust the cloud's CA: " + e.getMessage());
+            }
+        }
+        texts.forEach(text -> warnings.raise(text, text));
+        shown.stream().filter(text -> !texts.contains(text)).forEach(warnings::clear);
+        shown = texts;
+    }
+}

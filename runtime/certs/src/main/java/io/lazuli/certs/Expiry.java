@@ -1,0 +1,40 @@
+package io.lazuli.certs;
+
+import io.lazuli.net.certificate.Certificates;
+import io.lazuli.net.tls.CloudTls;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** When people must hear of the end of a certificate. Pure. */
+final class Expiry {
+
+    private static final Duration NOTICE = Duration.ofDays(30);
+    /** A short-lived certificate is renewed when a third is left, so only less than that is news. */
+    private static final int NOTICE_PART_OF_LIFE = 4;
+
+    private Expiry() {}
+
+    /** From then on the end is near. */
+    static Instant noticeFrom(CloudTls.InUse used) {
+        Instant end = used.certificate().getNotAfter().toInstant();
+        Duration part = Duration.between(used.certificate().getNotBefore().toInstant(), end).dividedBy(NOTICE_PART_OF_LIFE);
+        return end.minus(used.use() == CloudTls.Use.CLIENTS && part.compareTo(NOTICE) < 0 ? part : NOTICE);
+    }
+
+    static Optional<String> warning(CloudTls.InUse used, Instant now) {
+        if (now.isBefore(noticeFrom(used))) {
+            return Optional.empty();
+        }
+        Instant end = used.certificate().getNotAfter().toInstant();
+        String ends = (now.isAfter(end) ? " has ended at " : " ends at ") + end;
+        return Optional.of(switch (used.use()) {
+            case NODE -> "the node's certificate in " + used.source() + ends
+                    + ", and new connections fail from then on; 'lazuli certs renew' makes a new one";
+            case AUTHORITY -> "the CA " + used.certificate().getSubjectX500Principal() + " in " + used.source() + ends
+                    + "; replace it, for a CA of Lazuli with 'lazuli certs renew --new-ca'";
+            case CLIENTS -> "the certificate for " + String.join(", ", Certificates.names(used.certificate())) + " from "
+                    + used.source() + ends + ", and clients refuse it from then on; renew it";
+        });
+    }
+}

@@ -1,0 +1,124 @@
+package io.lazuli.certs.acme;
+
+import io.lazuli.kernel.Clock;
+import io.lazuli.net.certificate.Identity;
+import io.lazuli.net.client.Trust;
+import io.lazuli.service.periodic.Lease;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lets one edge node at a time order the certificate that is due. */
+final class AcmeOrders implements Lease {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AcmeOrders.class);
+    /** All edges must know a new account before a challenge reaches one of them. */
+    private static final int INTERVALS_FOR_EDGES = 3;
+    private static final long MAX_RETRY_AFTER_MILLIS = Duration.ofDays(7).toMillis();
+
+    private final AcmeSettings settings;
+    private final AcmeDocuments documents;
+    private final Supplier<Set<String>> wanted;
+    private final Trust trust;
+    private final Clock clock;
+    private final String server;
+
+    AcmeOrders(AcmeSettings settings, AcmeDocuments documents, Supplier<Set<String>> wanted, Trust trust, Clock clock) {
+        this.settings = settings;
+        this.documents = documents;
+        this.wanted = wanted;
+        this.trust = trust.and(settings.ca());
+        this.clock = clock;
+        this.server = UUID.nameUUIDFromBytes(settings.directory().toString().getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    @Override
+    public Optional<Turn> acquire() {
+        Optional<AcmeState> stored = documents.state();
+        long nowMillis = clock.epochMillis();
+        if (stored.isEmpty()) {
+            documents.create(new AcmeState(AcmeOrder.newAccount(nowMillis), "", 0, Map.of()));
+            return Optional.empty();
+        }
+        Set<String> hosts = wanted.get();
+        forget(stored.get().obsolete(hosts, nowMillis));
+        long ageMillis = Math.abs(nowMillis - stored.get().account().madeAtMillis());
+        Optional<String> due = stored.get().due(hosts, server, nowMillis)
+                .filter(host -> ageMillis >= INTERVALS_FOR_EDGES * settings.checkInterval().toMillis());
+        String run = UUID.randomUUID().toString();
+        return due.flatMap(host -> Optional.of(documents.change(state -> state.due(Set.of(host), server, nowMillis).isEmpty()
+                ? state : state.begun(run, host, server, settings.retries(), nowMillis)))
+                .filter(state -> state.runner().equals(run)).map(state -> new Ordering(run, host, state.account())));
+    }
+
+    /** The state goes first, so that it never names a certificate that is gone. */
+    private void forget(Set<String> hosts) {
+        if (!hosts.isEmpty()) {
+            AcmeState rest = documents.change(state -> state.without(
+                    state.obsolete(Set.of(), clock.epochMillis()).stream().filter(hosts::contains).collect(Collectors.toSet())));
+            hosts.stream().filter(host -> !rest.hosts().containsKey(host)).forEach(host -> documents.putCertificate(host, ""));
+        }
+    }
+
+    private final class Ordering implements Turn {
+
+        private final String run;
+        private final String host;
+        private final AcmeState.Account account;
+        private Optional<Identity> ordered = Optional.empty();
+        private long retryAfterMillis;
+
+        Ordering(String run, String host, AcmeState.Account account) {
+            this.run = run;
+            this.host = host;
+            this.account = account;
+        }
+
+        @Override
+        public void run() {
+            try {
+                Identity identity = AcmeOrder.place(settings, trust, account, host);
+                if (identity.certificate().getNotAfter().toInstant().toEpochMilli() <= clock.epochMillis()) {
+                    throw new AcmeException("the new certificate has ended already; check the clocks");
+                }
+                documents.putCertificate(host, identity.pem());
+                ordered = Optional.of(identity);
+                LOG.info("{} has a new certificate, until {}", host, identity.certificate().getNotAfter().toInstant());
+            } catch (AcmeException | IOException | GeneralSecurityException e) {
+                if (e instanceof AcmeRateLimitedException limited) {
+                    retryAfterMillis = Math.min(limited.getRetryAfter().map(Instant::toEpochMilli).orElse(0L),
+                            clock.epochMillis() + MAX_RETRY_AFTER_MILLIS);
+                }
+                throw new IllegalStateException(e.getMessage() + (e.getCause() == null ? "" : " (" + e.getCause() + ")"), e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("the order was interrupted", e);
+            }
+        }
+
+        @Override
+        public boolean renew() {
+            return documents.change(state -> state.renewed(run, clock.epochMillis())).runner().equals(run);
+        }
+
+        @Override
+        public void release(Optional<Throwable> failure) {
+            long nowMillis = clock.epochMillis();
+            String error = failure.map(cause -> String.valueOf(cause.getMessage())).orElse("");
+            documents.change(state -> ordered.isPresent() ? state.succeeded(run, host, server, ordered.get().certificate(), nowMillis)
+                    : state.failed(run, host, error, retryAfterMillis, settings.retries(), nowMillis));
+        }
+    }
+}

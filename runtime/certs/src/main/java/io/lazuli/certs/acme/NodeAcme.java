@@ -1,0 +1,39 @@
+package io.lazuli.certs.acme;
+
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.net.tls.CloudTls;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
+import io.lazuli.service.RowKind;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.periodic.Periodic;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Certificates by ACME for the hosts of the gateway. Without {@code lazuli.tls.acme.directory} it does nothing. */
+public final class NodeAcme implements Service {
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("acme").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT)
+                .storing(RowKind.documents(AcmeDocuments.PREFIX, new RowKind.Transient("a restored cloud orders them again")));
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        AcmeSettings.of(node.config()).ifPresent(settings -> {
+            CloudTls tls = node.require(CloudTls.class);
+            Hooks.RoutedHosts routed = node.require(Hooks.RoutedHosts.class);
+            Supplier<Set<String>> wanted = () -> routed.hosts().stream().filter(AcmeState::isOrderable)
+                    .filter(host -> !tls.certificates().isConfigured(host)).collect(Collectors.toSet());
+            AcmeDocuments documents = new AcmeDocuments(node.documents());
+            OrderedCertificates ordered = new OrderedCertificates(documents, wanted, tls.certificates(), node.warnings());
+            tls.certificates().awaitOrdered(true);
+            node.repeat(new Periodic.OnEveryNode("acme-certificates", settings.checkInterval(), ordered));
+            node.repeat(new Periodic.ByLease("acme-orders", settings.checkInterval(),
+                    new AcmeOrders(settings, documents, wanted, tls.trust(), node.clock())));
+        });
+    }
+}

@@ -1,0 +1,100 @@
+package io.lazuli.gateway.relay;
+
+import io.lazuli.kernel.HostPort;
+import io.lazuli.net.listen.PeerAcceptor;
+import io.lazuli.net.listen.TlsChannels;
+import io.lazuli.net.tls.NodeTls;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A gateway's end of one connection through an {@link InstanceRelay}. Behind it the channel is like one to the instance. */
+public final class RelayCall extends ChannelInboundHandlerAdapter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RelayCall.class);
+
+    private final NodeTls tls;
+    private final HostPort relay;
+    private final int instancePort;
+    private final long timeoutNanos;
+    private ChannelPromise ready;
+
+    /** @param timeoutNanos from the connection until the relay has reached the instance */
+    public RelayCall(NodeTls tls, HostPort relay, int instancePort, long timeoutNanos) {
+        this.tls = tls;
+        this.relay = relay;
+        this.instancePort = instancePort;
+        this.timeoutNanos = timeoutNanos;
+    }
+
+    public void addTo(Channel channel) {
+        PeerAcceptor.secureOutgoing(channel, tls, relay);
+        channel.pipeline().addLast(this);
+    }
+
+    /** Completes when the relay has reached the instance, or the channel is closed. Until then no request has left. */
+    public ChannelFuture after(ChannelFuture connected) {
+        if (connected.isDone() && !connected.isSuccess()) {
+            return connected;
+        }
+        Channel channel = connected.channel();
+        ready = channel.newPromise();
+        connected.addListener(done -> {
+            if (!done.isSuccess()) {
+                ready.trySuccess();
+                return;
+            }
+            ScheduledFuture<?> timeout = channel.eventLoop().schedule(() -> TlsChannels.abort(channel), timeoutNanos, TimeUnit.NANOSECONDS);
+            ready.addListener(over -> timeout.cancel(false));
+            channel.closeFuture().addListener(closed -> ready.trySuccess());
+            channel.writeAndFlush(channel.alloc().buffer(Short.BYTES).writeShort(instancePort));
+        });
+        return ready;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        if (ready.isDone()) {
+            context.fireChannelRead(bytes);
+            return;
+        }
+        boolean reached = bytes.readableBytes() == 1 && bytes.readByte() == InstanceRelay.REACHED;
+        bytes.release();
+        if (reached) {
+            ready.trySuccess();
+        } else {
+            TlsChannels.abort(context.channel());
+        }
+    }
+
+    /** Only the closing alert marks a regular end. Without it, an answer that ends with its connection is incomplete. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof SslCloseCompletionEvent closed)) {
+            context.fireUserEventTriggered(event);
+        } else if (closed.isSuccess()) {
+            // Later, because what came before the alert may not have been passed on yet.
+            context.executor().execute(() -> TlsChannels.abort(context.channel()));
+        } else {
+            context.fireExceptionCaught(new IOException("the connection through " + relay + " was cut"));
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (!ready.isDone()) {
+            LOG.debug("no connection through {}: {}", relay, cause.toString());
+        }
+        context.fireExceptionCaught(cause);
+    }
+}

@@ -1,0 +1,135 @@
+package io.lazuli.gateway.relay;
+
+import io.lazuli.net.listen.TlsChannels;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes bytes between a gateway and an instance, at the pace of the slower one. Both channels are on one event loop. The
+ * gateway learns how the instance has ended: TLS's closing alert stands for a regular end, and its absence for a reset.
+ */
+final class RelayedConnection {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RelayedConnection.class);
+    /** For so long after one end has gone, the other may take what was left for it. */
+    private static final long LINGER_SECONDS = 10;
+
+    private final Channel gateway;
+    private Channel instance;
+    private boolean instanceFailed;
+
+    RelayedConnection(Channel gateway) {
+        this.gateway = gateway;
+    }
+
+    ChannelHandler fromInstance() {
+        return new Half() {
+            @Override
+            public void handlerAdded(ChannelHandlerContext context) {
+                instance = context.channel();
+            }
+
+            @Override
+            Channel other() {
+                return gateway;
+            }
+
+            @Override
+            public void channelReadComplete(ChannelHandlerContext context) {
+                super.channelReadComplete(context);
+                if (instance.isActive()) {
+                    // A server without TCP_NODELAY holds the rest of its answer back until this part is acknowledged.
+                    instance.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_QUICKACK), true);
+                }
+            }
+
+            @Override
+            public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+                instanceFailed = true;
+                super.exceptionCaught(context, cause);
+            }
+
+            @Override
+            public void channelInactive(ChannelHandlerContext context) {
+                endTowardsGateway();
+            }
+        };
+    }
+
+    ChannelHandler fromGateway() {
+        return new Half() {
+            @Override
+            Channel other() {
+                return instance;
+            }
+
+            @Override
+            public void channelInactive(ChannelHandlerContext context) {
+                instance.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+                closeLater(instance);
+            }
+        };
+    }
+
+    /** What the gateway still sends is read and dropped. To close with unread bytes would reset, and could lose the answer. */
+    private void endTowardsGateway() {
+        gateway.config().setAutoRead(true);
+        gateway.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
+            if (instanceFailed) {
+                ((DuplexChannel) gateway).shutdownOutput();
+            } else {
+                TlsChannels.shutdownOutput(gateway);
+            }
+            closeLater(gateway);
+        });
+    }
+
+    private static void closeLater(Channel channel) {
+        if (channel.isOpen()) {
+            ScheduledFuture<?> timeout = channel.eventLoop().schedule(() -> TlsChannels.abort(channel), LINGER_SECONDS, TimeUnit.SECONDS);
+            channel.closeFuture().addListener(closed -> timeout.cancel(false));
+        }
+    }
+
+    private abstract static class Half extends ChannelInboundHandlerAdapter {
+
+        abstract Channel other();
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            other().write(message);
+            if (other().isActive() && !other().isWritable() && !other().flush().isWritable()) {
+                context.channel().config().setAutoRead(false);
+            }
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext context) {
+            other().flush();
+        }
+
+        @Override
+        public void channelWritabilityChanged(ChannelHandlerContext context) {
+            if (context.channel().isWritable()) {
+                other().config().setAutoRead(true);
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            LOG.debug("a relayed connection with {} ends: {}", context.channel().remoteAddress(), cause.toString());
+            TlsChannels.abort(context.channel());
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.lazuli.gateway.service;
+
+import io.lazuli.gateway.relay.InstanceRelay;
+import io.lazuli.host.HostSettings;
+import io.lazuli.kernel.HostPort;
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.net.tls.CloudTls;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.RelayPort;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.Steps;
+import io.lazuli.service.StopStage;
+import io.vertx.core.Vertx;
+
+/** The relay to the web instances of a compute node. Only nodes that speak TLS with each other run it. */
+public final class NodeRelay implements Service {
+
+    private static final long BIND_TIMEOUT_MILLIS = 10_000;
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("relay").onlyOn(MemberFacts.COMPUTE).listeningOn(RelayPort.PORT);
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        RelayPort.address(node).ifPresent(address -> {
+            HostSettings.PortSettings ports = HostSettings.of(node.config()).ports();
+            InstanceRelay relay = new InstanceRelay(node.require(Vertx.class), node.require(CloudTls.class).nodes().orElseThrow(),
+                    new HostPort(node.place().bindHost(), address.port()), port -> port >= ports.first() && port <= ports.last());
+            Steps.await(relay.listen(), BIND_TIMEOUT_MILLIS, "the relay at lazuli.ports.instances");
+            node.onStop(StopStage.UNBIND, relay::stop);
+        });
+    }
+}

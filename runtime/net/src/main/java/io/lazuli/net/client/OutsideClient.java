@@ -1,0 +1,70 @@
+package io.lazuli.net.client;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ProxyOptions;
+import io.vertx.core.net.SocketAddress;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/** Sends requests to URLs that users have chosen, and keeps to {@link OutsideHosts}. Any thread. */
+public record OutsideClient(Vertx vertx, Trust trust) {
+
+    /** The host of a URL has an address that must not be reached. */
+    public static final class NotAllowedException extends RuntimeException {
+
+        NotAllowedException(String host) {
+            super(host + " is not at a public address", null, false, false);
+        }
+    }
+
+    /**
+     * Makes the request go to an address that was judged: asked a second time, a name could have others. Fails with
+     * {@link NotAllowedException}, or because the name is not known.
+     */
+    public Future<RequestOptions> pin(RequestOptions request, OutsideHosts hosts) {
+        if (hosts == OutsideHosts.NONE) {
+            return Future.failedFuture(new NotAllowedException(request.getHost()));
+        }
+        return vertx.executeBlocking(() -> List.of(InetAddress.getAllByName(request.getHost())), false).map(addresses -> {
+            if (!hosts.allows(addresses)) {
+                throw new NotAllowedException(request.getHost());
+            }
+            return request.setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(addresses.getFirst(), request.getPort())));
+        });
+    }
+
+    /** Completes with the status of the answer, whose body is not read. The JVM's proxy is used, if it has one. */
+    public CompletionStage<Integer> postJson(URI url, String json, OutsideHosts hosts, Duration timeout) {
+        boolean https = url.getScheme().equalsIgnoreCase("https");
+        RequestOptions request = new RequestOptions().setMethod(HttpMethod.POST).setAbsoluteURI(url.toASCIIString())
+                .setSsl(https).putHeader("Content-Type", "application/json");
+        Optional<ProxyOptions> proxy = proxyOf(url);
+        HttpClientAgent client = HttpClients.OnEventLoops.of(vertx, new HttpClientOptions(), new PoolOptions(), trust);
+        // Behind a proxy the node may not be able to look names up.
+        return (hosts == OutsideHosts.ANY && proxy.isPresent() ? Future.succeededFuture(request) : pin(request, hosts))
+                .map(judged -> proxy.isEmpty() ? judged : judged.setServer(null).setProxyOptions(proxy.get()))
+                .compose(client::request).compose(open -> open.send(json)).map(HttpClientResponse::statusCode)
+                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS).onComplete(done -> client.close()).toCompletionStage();
+    }
+
+    private static Optional<ProxyOptions> proxyOf(URI url) {
+        return ProxySelector.getDefault().select(url).stream().filter(proxy -> proxy.type() == Proxy.Type.HTTP).findFirst()
+                .map(proxy -> (InetSocketAddress) proxy.address())
+                .map(address -> new ProxyOptions().setHost(address.getHostString()).setPort(address.getPort()));
+    }
+}

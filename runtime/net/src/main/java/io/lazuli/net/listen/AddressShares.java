@@ -1,0 +1,67 @@
+package io.lazuli.net.listen;
+
+import io.lazuli.kernel.AddressRange;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A limited number of places, such as connections. While three quarters are taken, an address that has a sixteenth gets no
+ * more. So one client can use most of a port, and cannot keep the others out. Any thread.
+ */
+public final class AddressShares {
+
+    private static final int RESERVED_PART = 4;
+    private static final int SHARE_PART = 16;
+    /** One client of IPv6 has a whole network of this many bytes. */
+    private static final int NETWORK_BYTES = 8;
+
+    private final int maxPlaces;
+    private final List<AddressRange> proxies;
+    private final Map<String, Integer> takenByClient = new HashMap<>();
+    private int taken;
+
+    /** @param proxies speak for many clients, so they have no share to keep to */
+    public AddressShares(int maxPlaces, List<AddressRange> proxies) {
+        this.maxPlaces = maxPlaces;
+        this.proxies = proxies;
+    }
+
+    /** What counts as one client. */
+    public static String clientOf(InetAddress address) {
+        return address instanceof Inet6Address
+                ? HexFormat.of().formatHex(address.getAddress(), 0, NETWORK_BYTES) : address.getHostAddress();
+    }
+
+    public synchronized boolean tryAcquire(InetAddress address) {
+        String client = clientOf(address);
+        boolean hasShare = takenByClient.getOrDefault(client, 0) >= Math.max(1, maxPlaces / SHARE_PART);
+        if (taken >= maxPlaces || isNearlyFull() && hasShare && !isProxy(address)) {
+            return false;
+        }
+        taken++;
+        takenByClient.merge(client, 1, Integer::sum);
+        return true;
+    }
+
+    public synchronized void release(InetAddress address) {
+        taken--;
+        takenByClient.compute(clientOf(address), (client, count) -> count == 1 ? null : count - 1);
+    }
+
+    public synchronized boolean isNearlyFull() {
+        return isNearlyFull(taken, maxPlaces);
+    }
+
+    /** The same rule for places that are counted elsewhere. */
+    public static boolean isNearlyFull(int taken, int maxPlaces) {
+        return taken >= maxPlaces - maxPlaces / RESERVED_PART;
+    }
+
+    boolean isProxy(InetAddress address) {
+        return proxies.stream().anyMatch(range -> range.contains(address));
+    }
+}

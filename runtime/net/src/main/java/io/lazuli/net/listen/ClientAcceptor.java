@@ -1,0 +1,178 @@
+package io.lazuli.net.listen;
+
+import io.lazuli.kernel.AddressRange;
+import io.lazuli.net.tls.ServerCertificates;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SniHandler;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
+import io.netty.util.concurrent.Promise;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLException;
+
+/** The entrance of one port for clients: it limits connections and handshakes, and serves TLS beside plain text. Any thread. */
+public final class ClientAcceptor implements Acceptor {
+
+    /** The first byte of every TLS handshake. No HTTP request begins with it. */
+    private static final byte HANDSHAKE_RECORD = 0x16;
+    private static final AttributeKey<RequestPace> PACE = AttributeKey.valueOf(RequestPace.class, "pace");
+
+    private final PortSecurity security;
+    private final AddressShares connections;
+    private final AddressShares handshakes;
+    private final BooleanSupplier busy;
+    private final RefusalLog log;
+
+    /**
+     * @param port its name, for the log
+     * @param proxies that are trusted; no limit for one address holds for them
+     * @param busy whether the server is nearly full of something else than connections
+     */
+    public ClientAcceptor(String port, PortSecurity security, int maxConnections, List<AddressRange> proxies, BooleanSupplier busy) {
+        this.security = security;
+        this.connections = new AddressShares(maxConnections, proxies);
+        this.handshakes = new AddressShares(security.limits().maxHandshakes(), proxies);
+        this.busy = busy;
+        this.log = new RefusalLog(port);
+    }
+
+    /** For the {@link PortSecurity#loopback} of a port. All its clients have one address, and may use all of it. */
+    public static ClientAcceptor ofLoopback(PortSecurity security, int maxConnections) {
+        return new ClientAcceptor("loopback", security.withoutTls(), maxConnections,
+                List.of(AddressRange.parse("0.0.0.0/0").orElseThrow()), () -> false);
+    }
+
+    public PortSecurity security() {
+        return security;
+    }
+
+    @Override
+    public boolean admit(Channel channel) {
+        if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
+            return false;
+        }
+        InetAddress client = remote.getAddress();
+        if (!connections.tryAcquire(client)) {
+            log.refused(remote, "the port is full, or this address has its share");
+            return false;
+        }
+        channel.closeFuture().addListener(closed -> connections.release(client));
+        RequestPace pace = new RequestPace(security.limits(),
+                () -> (connections.isNearlyFull() || busy.getAsBoolean()) && !connections.isProxy(client),
+                () -> log.refused(remote, "its request is too slow while the port is nearly full"));
+        channel.attr(PACE).set(pace);
+        channel.pipeline().addLast(new FirstByte(client, pace));
+        return true;
+    }
+
+    /**
+     * Begins to measure the requests of a connection that an acceptor has admitted. Does nothing for other connections.
+     *
+     * @param consumer of the decoded requests
+     */
+    public static void watchRequests(ChannelHandlerContext consumer) {
+        RequestPace pace = consumer.channel().attr(PACE).getAndSet(null);
+        if (pace != null) {
+            consumer.pipeline().addBefore(consumer.name(), null, pace);
+        }
+    }
+
+    /** Tells TLS from plain text, and steps aside. */
+    private final class FirstByte extends ChannelInboundHandlerAdapter implements HandshakeGuard.Steps {
+
+        private final InetAddress client;
+        private final RequestPace pace;
+
+        FirstByte(InetAddress client, RequestPace pace) {
+            this.client = client;
+            this.pace = pace;
+        }
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext context) {
+            pace.begin(context.channel());
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            ByteBuf bytes = (ByteBuf) message;
+            if (security.certificates().isPresent() && bytes.isReadable() && bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
+                if (!handshakes.tryAcquire(client)) {
+                    bytes.release();
+                    failed(context, "too many handshakes are in progress");
+                    context.close();
+                    return;
+                }
+                // Each is put right behind this handler, so the guard comes last.
+                context.pipeline()
+                        .addAfter(context.name(), null, new HandshakeGuard(security.limits().handshakeTimeoutMillis(), this))
+                        .addAfter(context.name(), null, new NamedTls(context.channel(), security.certificates().get()));
+            }
+            context.fireChannelRead(message);
+            if (!context.isRemoved()) {
+                context.pipeline().remove(this);
+            }
+        }
+
+        @Override
+        public void ended() {
+            handshakes.release(client);
+        }
+
+        @Override
+        public void failed(ChannelHandlerContext context, String reason) {
+            log.refused(context.channel().remoteAddress(), reason);
+        }
+    }
+
+    /** Chooses the certificate by the name that the client asks for. */
+    private static final class NamedTls extends SniHandler {
+
+        private static final int MAX_HELLO_BYTES = 16 << 10;
+        /** The guard has one deadline for all steps. */
+        private static final long NO_TIMEOUT = 0;
+
+        private final Executor threads;
+
+        NamedTls(Channel channel, ServerCertificates certificates) {
+            super((String name, Promise<SslContext> chosen) -> {
+                String host = name != null ? name : ((InetSocketAddress) channel.localAddress()).getAddress().getHostAddress();
+                // Meanwhile nothing is read, so nothing piles up.
+                channel.config().setAutoRead(false);
+                certificates.handshakeThreads().execute(() -> {
+                    try {
+                        chosen.setSuccess(certificates.contextFor(host));
+                    } catch (SSLException | RuntimeException e) {
+                        chosen.setFailure(e);
+                    }
+                });
+                return chosen;
+            }, MAX_HELLO_BYTES, NO_TIMEOUT);
+            threads = certificates.handshakeThreads();
+        }
+
+        @Override
+        protected void replaceHandler(ChannelHandlerContext context, String name, SslContext chosen) throws Exception {
+            if (context.channel().isActive()) {
+                super.replaceHandler(context, name, chosen);
+                context.channel().config().setAutoRead(true);
+            }
+        }
+
+        @Override
+        protected SslHandler newSslHandler(SslContext chosen, ByteBufAllocator allocator) {
+            SslHandler tls = chosen.newHandler(allocator, threads);
+            tls.setHandshakeTimeoutMillis(NO_TIMEOUT);
+            return tls;
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.lazuli.net.listen;
+
+import com.typesafe.config.Config;
+import io.lazuli.net.tls.CloudTls;
+import io.lazuli.net.tls.TlsMode;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** What protects each port for clients, during one life of a node. Any thread. */
+public final class ClientPorts implements AutoCloseable {
+
+    /** Those that roles or the console use. */
+    private static final Set<String> WITH_LOOPBACK = Set.of("blob", "queue", "table", "gateway");
+
+    private final Config config;
+    private final CloudTls tls;
+    private final Map<String, PortSecurity> ports = new ConcurrentHashMap<>();
+
+    public ClientPorts(Config config, CloudTls tls) {
+        this.config = config;
+        this.tls = tls;
+    }
+
+    /** @param port the last part of its key {@code lazuli.ports.NAME} */
+    public PortSecurity of(String port) {
+        return ports.computeIfAbsent(port, name -> {
+            TlsMode mode = TlsMode.ofPort(config, name);
+            return new PortSecurity(mode, Optional.of(tls.certificates()).filter(any -> mode != TlsMode.OFF), tls.settings().limits(),
+                    mode == TlsMode.REQUIRED && WITH_LOOPBACK.contains(name) ? Optional.of(new LoopbackPort()) : Optional.empty());
+        });
+    }
+
+    @Override
+    public void close() {
+        ports.values().forEach(port -> port.loopback().ifPresent(LoopbackPort::close));
+    }
+}

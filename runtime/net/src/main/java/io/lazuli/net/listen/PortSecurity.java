@@ -1,0 +1,35 @@
+package io.lazuli.net.listen;
+
+import com.typesafe.config.Config;
+import io.lazuli.net.tls.NetLimits;
+import io.lazuli.net.tls.ServerCertificates;
+import io.lazuli.net.tls.TlsMode;
+import java.util.Optional;
+
+/**
+ * What protects one port for clients.
+ *
+ * @param certificates empty if the mode is off
+ * @param loopback where the same is served in plain to the node's own machine; present if TLS is required
+ */
+public record PortSecurity(
+        TlsMode mode, Optional<ServerCertificates> certificates, NetLimits limits, Optional<LoopbackPort> loopback) {
+
+    /** Without TLS. */
+    public static PortSecurity plain(Config config) {
+        return plain(NetLimits.of(config));
+    }
+
+    private static PortSecurity plain(NetLimits limits) {
+        return new PortSecurity(TlsMode.OFF, Optional.empty(), limits, Optional.empty());
+    }
+
+    /** That of {@link #loopback}. */
+    public PortSecurity withoutTls() {
+        return plain(limits);
+    }
+
+    public boolean requiresTls() {
+        return mode == TlsMode.REQUIRED;
+    }
+}

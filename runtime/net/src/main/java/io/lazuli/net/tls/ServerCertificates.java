@@ -1,0 +1,156 @@
+package io.lazuli.net.tls;
+
+import io.lazuli.kernel.Clock;
+import io.lazuli.net.certificate.Certificates;
+import io.lazuli.net.certificate.Identity;
+import io.lazuli.net.certificate.Issuer;
+import io.lazuli.net.client.Trust;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The certificates that a node shows to clients, on all its ports. New handshakes get the newest. Any thread. */
+public final class ServerCertificates {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServerCertificates.class);
+    /** Clients choose the names, so they must not decide how much is kept. */
+    private static final int MAX_CACHED = 1_024;
+    private static final Duration REISSUE_BEFORE = Duration.ofDays(30);
+    private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
+    /** Those with forward secrecy and authenticated encryption. */
+    private static final List<String> CIPHERS = List.of(
+            "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256",
+            "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+            "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256", "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
+    /** Of all clients of one certificate. */
+    private static final int MAX_SESSIONS = 4_096;
+    private static final Pattern ACME_TOKEN = Pattern.compile("[A-Za-z0-9_-]{16,256}");
+
+    private final boolean nativeEngine;
+    private final Clock clock;
+    private final Executor handshakes = HandshakeThreads.named("client-handshake-");
+    private final SequencedMap<String, Identity> issued = new LinkedHashMap<>();
+    private final SequencedMap<List<X509Certificate>, SslContext> contexts = new LinkedHashMap<>();
+    private volatile CertificateChoice choice = CertificateChoice.NONE;
+    private volatile boolean awaitsOrdered;
+    private volatile Optional<String> acmeThumbprint = Optional.empty();
+
+    ServerCertificates(boolean nativeEngine, Clock clock) {
+        this.nativeEngine = nativeEngine;
+        this.clock = clock;
+    }
+
+    /** Computes handshakes, so that they hold up no request. */
+    public Executor handshakeThreads() {
+        return handshakes;
+    }
+
+    synchronized void useFiles(List<Identity> configured, Optional<Issuer> issuer, Optional<Identity> node) {
+        choice = new CertificateChoice(configured, choice.ordered(), issuer, node);
+        issued.clear();
+    }
+
+    /**
+     * Replaces what ACME has given.
+     *
+     * @param thumbprint of the cloud's account (RFC 8555, 8.1)
+     */
+    public synchronized void useOrdered(Map<String, Identity> byHost, String thumbprint) {
+        choice = new CertificateChoice(choice.configured(), Map.copyOf(byHost), choice.issuer(), choice.node());
+        acmeThumbprint = Optional.of(thumbprint);
+    }
+
+    /** Says whether certificates of ACME may be stored that this node has not read yet. */
+    public void awaitOrdered(boolean awaited) {
+        awaitsOrdered = awaited;
+    }
+
+    /** False while clients of some host would get the wrong certificate, because the right one is on its way. */
+    public boolean isComplete() {
+        return !awaitsOrdered;
+    }
+
+    public Map<String, Identity> ordered() {
+        return choice.ordered();
+    }
+
+    /** Whether {@code lazuli.tls.certificates} has one for this host. Its owner renews that. */
+    public boolean isConfigured(String host) {
+        return choice.configured().stream().anyMatch(identity -> Certificates.covers(identity.certificate(), host));
+    }
+
+    /** The answer to an HTTP-01 challenge. It needs no state, so every edge has it, and it helps only the cloud's account. */
+    public Optional<String> answerChallenge(String host, String token) {
+        return acmeThumbprint.filter(known -> ACME_TOKEN.matcher(token).matches() && !isConfigured(host))
+                .map(thumbprint -> token + "." + thumbprint);
+    }
+
+    /**
+     * For one handshake. It may sign a certificate or load libraries, so it is not for event loops.
+     *
+     * @param asked the name that the client has asked for, or else the address that it has reached
+     */
+    public SslContext contextFor(String asked) throws SSLException {
+        String host;
+        try {
+            host = Certificates.normalized(asked);
+        } catch (IllegalArgumentException malformed) {
+            host = "";
+        }
+        return contextOf(choose(host).orElseThrow(() -> new SSLException("this node has no certificate")));
+    }
+
+    private Optional<Identity> choose(String host) {
+        Instant now = Instant.ofEpochMilli(clock.epochMillis());
+        CertificateChoice known = choice;
+        return known.given(host, now).or(() -> issue(host, now)).or(() -> known.fallback(host));
+    }
+
+    private synchronized Optional<Identity> issue(String host, Instant now) {
+        return choice.issuer().filter(issuer -> !host.isEmpty() && !host.startsWith("*") && issuer.permits(host)).map(issuer -> {
+            Identity kept = issued.get(host);
+            boolean lasts = kept != null && kept.isValidAt(now) && kept.isValidAt(now.plus(REISSUE_BEFORE));
+            return keep(issued, host, lasts ? kept : issuer.issueToServer(host, now));
+        });
+    }
+
+    private synchronized SslContext contextOf(Identity identity) throws SSLException {
+        SslContext context = contexts.get(identity.chain());
+        if (context == null) {
+            if (contexts.isEmpty() && nativeEngine && !OpenSsl.isAvailable()) {
+                LOG.info("the JDK encrypts for clients, because BoringSSL cannot be loaded: {}", OpenSsl.unavailabilityCause().toString());
+            }
+            // The garbage collector frees a native context, when its last connection has ended.
+            context = SslContextBuilder.forServer(identity.key(), identity.chainArray())
+                    .sslProvider(nativeEngine && OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
+                    .trustManager(Trust.PUBLIC_ROOTS).sessionCacheSize(MAX_SESSIONS)
+                    .protocols(PROTOCOLS).ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE).build();
+        }
+        return keep(contexts, identity.chain(), context);
+    }
+
+    /** Forgets the one that was used longest ago. */
+    private static <K, V> V keep(SequencedMap<K, V> cache, K key, V value) {
+        cache.putLast(key, value);
+        if (cache.size() > MAX_CACHED) {
+            cache.pollFirstEntry();
+        }
+        return value;
+    }
+}
