@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** The cloud's list of revoked certificates. It only grows. Each node follows it, and keeps a copy. */
-final class Revocations {
+public final class Revocations {
 
     static final String DOCUMENT = "tls/revoked";
     static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -27,13 +27,13 @@ final class Revocations {
     private final Path data;
     private Set<String> kept;
 
-    Revocations(Documents documents, Optional<NodeTls> tls, Path data) {
+    public Revocations(Documents documents, Optional<NodeTls> tls, Path data) {
         this.documents = documents;
         this.tls = tls;
         this.data = data;
     }
 
-    void addTo(Routes routes) {
+    public void addTo(Routes routes) {
         routes.serve(CertificateApi.REVOKED, request -> documents.read(DOCUMENT).thenApply(text -> listed(text.orElse(""))));
         routes.serve(CertificateApi.REVOKE, request -> revoke(request.revoked().serials()));
     }

@@ -103,7 +103,11 @@ abstract class GatewayFixture {
     Gateway create(String settings, GatewayPlace place, Clock time) throws Exception {
         Config config = ConfigFactory.parseString("lazuli.gateway { event-loops = 1, connect-timeout = 60s\n" + settings + "}")
                 .withFallback(ConfigFactory.defaultReference());
-        return closedLater(await(Gateway.start(GatewaySettings.of(config), place, time, nodeReady::get)));
+        return closedLater(await(Gateway.start(settings(config), place, time, nodeReady::get)));
+    }
+
+    GatewaySettings settings(Config config) throws Exception {
+        return GatewaySettings.of(config);
     }
 
     /** Without the native transport. */
@@ -124,16 +128,25 @@ abstract class GatewayFixture {
         return socket.getLocalPort();
     }
 
-    static WebInstance instance(int index, int port, InstanceState state) {
-        return new WebInstance(new InstanceKey("shop", "web", index), LOOPBACK, port, state, "");
+    WebInstance instance(int index, int port, InstanceState state) {
+        return new WebInstance(new InstanceKey("shop", "web", index), instanceHost(), port, state, "");
     }
 
     void list(WebInstance... instances) {
         gateway.update(List.of(SHOP), List.of(instances));
     }
 
+    Socket connect() throws IOException {
+        return new Socket(LOOPBACK, port);
+    }
+
+    /** As gateways are told it. */
+    String instanceHost() {
+        return LOOPBACK;
+    }
+
     Wire client() throws IOException {
-        return closedLater(new Wire(new Socket(LOOPBACK, port)));
+        return closedLater(new Wire(connect()));
     }
 
     Wire get(String host, String path) throws IOException {

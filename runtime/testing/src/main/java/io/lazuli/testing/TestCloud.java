@@ -8,6 +8,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.net.client.Trust;
 import io.lazuli.node.Services;
 import io.lazuli.service.Service;
 import io.lazuli.storage.store.StoreSettings;
@@ -135,6 +136,11 @@ public final class TestCloud implements Cloud {
         nodes.forEach(this::awaitReady);
     }
 
+    /** Starts a node that was stopped or killed, and returns at once. */
+    public void launch(String nodeId) {
+        node(nodeId).start();
+    }
+
     /** Starts a node that was stopped or killed, and returns when it is ready. That needs a majority of the nodes. */
     public void start(String nodeId) {
         node(nodeId).start();
@@ -240,7 +246,8 @@ public final class TestCloud implements Cloud {
     /** Asks only nodes that run and are not cut off. */
     @Override
     public AdminClient admin() {
-        return new AdminClient(reachable().stream().map(this::adminEndpoint).toList(), token(), "the test's cloud");
+        return new AdminClient(reachable().stream().map(this::adminEndpoint).toList(), token(),
+                Trust.PUBLIC_ROOTS.and(ca()), "the test's cloud");
     }
 
     /** The command asks only nodes that run and are not cut off. It sees no variables but these, and no contexts of the user. */
@@ -251,6 +258,7 @@ public final class TestCloud implements Cloud {
         line.addAll(List.of(arguments));
         Map<String, String> variables = new HashMap<>(Map.of("HOME", data.toString()));
         token().ifPresent(token -> variables.put("LAZULI_ADMIN_TOKEN", token));
+        ca().filter(Files::exists).ifPresent(file -> variables.put("LAZULI_CA", file.toString()));
         variables.putAll(environment);
         return CommandLine.run(variables, line.toArray(String[]::new));
     }
@@ -309,6 +317,10 @@ public final class TestCloud implements Cloud {
 
     private Optional<String> token() {
         return new CloudDirectory(data).nodes().getFirst().conf().adminToken();
+    }
+
+    private Optional<Path> ca() {
+        return new CloudDirectory(data).nodes().getFirst().conf().tls().ca();
     }
 
     private TestNode node(String nodeId) {

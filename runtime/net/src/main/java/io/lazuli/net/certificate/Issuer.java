@@ -46,7 +46,7 @@ import org.bouncycastle.util.BigIntegers;
  */
 public record Issuer(Identity identity) {
 
-    /** Every CA with constraints permits these, and every node's certificate names the first two. */
+    /** Every CA with constraints permits these. */
     public static final List<String> THIS_MACHINE = List.of("localhost", "127.0.0.0/8", "::1/128");
 
     private static final Duration AUTHORITY_LIFE = Duration.ofDays(20 * 365);
@@ -101,7 +101,8 @@ public record Issuer(Identity identity) {
      * @throws IllegalArgumentException if a host is malformed or not permitted
      */
     public Identity issueToNode(NodeId node, List<String> hosts, Instant end) {
-        List<String> names = Stream.concat(hosts.stream(), Stream.of("localhost", "127.0.0.1")).toList();
+        // The tools on a node's own machine call it by this name.
+        List<String> names = Stream.concat(hosts.stream(), Stream.of("localhost")).toList();
         return issue("CN=" + Certificates.NODE + ",OU=" + node.value(), names, ALWAYS, end, serverAndClient());
     }
 

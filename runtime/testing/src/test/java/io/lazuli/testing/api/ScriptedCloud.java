@@ -9,6 +9,7 @@ import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.api.RouteTable;
 import io.lazuli.backup.routes.TransferRoutes;
+import io.lazuli.certs.Revocations;
 import io.lazuli.cluster.CloudView;
 import io.lazuli.cluster.NodeRoutes;
 import io.lazuli.entity.EntityRoutes;
@@ -107,6 +108,7 @@ final class ScriptedCloud implements AutoCloseable {
         new QuotaRoutes(ScriptedMeter.quotas(script), owners).addTo(routes);
         new BillingRoutes(meter, owners).addTo(routes);
         new BudgetRoutes(meter, owners, webhook -> { }).addTo(routes);
+        new Revocations(meter, Optional.empty(), uploads).addTo(routes);
         transfers.addTo(routes);
         api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console).toCompletableFuture().join();
     }

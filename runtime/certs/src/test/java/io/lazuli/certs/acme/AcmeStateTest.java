@@ -1,0 +1,76 @@
+package io.lazuli.certs.acme;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.net.certificate.Issuer;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class AcmeStateTest {
+
+    private static final long MINUTE = 60_000;
+    private static final long NOW = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
+    private static final Backoff RETRIES = Backoff.exponential(2 * MINUTE, 720 * MINUTE);
+    private static final Set<String> SHOP = Set.of("shop.test");
+
+    private final AcmeState empty = new AcmeState(new AcmeState.Account("", "", "", 0), "", 0, Map.of());
+
+    @Test
+    void localNamesAndAddressesAreNotOrdered() {
+        assertEquals(List.of("shop.test"), Stream.of("shop.localhost", "localhost", "10.0.0.1", "shop.test")
+                .filter(AcmeState::isOrderable).toList());
+    }
+
+    @Test
+    void oneOrderRunsAtATimeUntilItsLeaseEnds() {
+        AcmeState begun = empty.begun("run", "shop.test", "ca", RETRIES, NOW);
+        Set<String> both = Set.of("shop.test", "wiki.test");
+        assertEquals(Optional.empty(), begun.due(both, "ca", NOW + MINUTE));
+        assertEquals(Optional.empty(), begun.renewed("run", NOW + MINUTE).due(both, "ca", NOW + AcmeState.LEASE_MILLIS));
+        assertEquals(Optional.of("wiki.test"), begun.due(both, "ca", NOW + AcmeState.LEASE_MILLIS));
+    }
+
+    /** Let's Encrypt allows five failures of a host in an hour. */
+    @Test
+    void aHostThatKeepsFailingIsTriedLessAndLessOften() {
+        AcmeState state = empty;
+        List<Long> minutes = new ArrayList<>();
+        for (long now = NOW; now < NOW + 70 * MINUTE; now += MINUTE) {
+            if (state.due(SHOP, "ca", now).isPresent()) {
+                minutes.add((now - NOW) / MINUTE);
+                state = state.begun("run", "shop.test", "ca", RETRIES, now).failed("run", "shop.test", "no", 0, RETRIES, now);
+            }
+        }
+        assertEquals(List.of(0L, 2L, 6L, 14L, 30L, 62L), minutes);
+        assertEquals(Optional.of("shop.test"), state.due(SHOP, "another ca", NOW));
+    }
+
+    @Test
+    void theServersRetryAfterIsObeyed() {
+        AcmeState limited = empty.begun("run", "shop.test", "ca", RETRIES, NOW)
+                .failed("run", "shop.test", "too many", NOW + 99 * MINUTE, RETRIES, NOW);
+        assertEquals(Optional.empty(), limited.due(SHOP, "ca", NOW + 98 * MINUTE));
+        assertEquals(Optional.of("shop.test"), limited.due(SHOP, "ca", NOW + 99 * MINUTE));
+    }
+
+    @Test
+    void aCertificateIsRenewedWhenAThirdIsLeftAndForgottenWhenNobodyRoutesIt() {
+        Instant now = Instant.ofEpochMilli(NOW);
+        X509Certificate yearly = Issuer.found(List.of(), now).issuer().issueToServer("shop.test", now).certificate();
+        AcmeState served = empty.begun("run", "shop.test", "ca", RETRIES, NOW).succeeded("run", "shop.test", "ca", yearly, NOW);
+        long day = Duration.ofDays(1).toMillis();
+        assertEquals(Optional.empty(), served.due(SHOP, "ca", NOW + 243 * day));
+        assertEquals(Optional.of("shop.test"), served.due(SHOP, "ca", NOW + 244 * day));
+        assertEquals(Set.of(), served.obsolete(Set.of(), NOW + 364 * day));
+        assertEquals(SHOP, served.obsolete(Set.of(), NOW + 366 * day));
+    }
+}

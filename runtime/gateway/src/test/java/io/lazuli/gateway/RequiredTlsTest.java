@@ -1,0 +1,106 @@
+package io.lazuli.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.typesafe.config.Config;
+import io.lazuli.net.tls.TlsMode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A gateway that requires TLS, with a relay before its instances. */
+class RequiredTlsTest extends GatewayFixture {
+
+    private SecureWay way;
+
+    @BeforeEach
+    void secure(@TempDir Path directory) throws Exception {
+        way = new SecureWay(this, directory);
+    }
+
+    @Override
+    GatewaySettings settings(Config config) {
+        return way.settings(config, TlsMode.REQUIRED);
+    }
+
+    @Override
+    Socket connect() throws IOException {
+        return way.connect();
+    }
+
+    @Override
+    String instanceHost() {
+        return way.instanceHost();
+    }
+
+    @Test
+    void theInstanceLearnsOfHttpsAndPipelinedRequestsArrive() throws Exception {
+        start("");
+        Wire client = client().send("GET /1 HTTP/1.1\nHost: shop.localhost\nX-Forwarded-Proto: http\n\n"
+                + "GET /2 HTTP/1.1\nHost: shop.localhost\n\n");
+        Wire instance = first.accept();
+        Wire.Head head = instance.head();
+        assertEquals(List.of("https", "443", "for=127.0.0.1;host=\"shop.localhost\";proto=https"),
+                List.of(head.get("X-Forwarded-Proto"), head.get("X-Forwarded-Port"), head.get("Forwarded")));
+        instance.ok("1");
+        assertEquals("1", client.expect(200));
+        assertEquals("GET /2 HTTP/1.1", instance.head().line());
+    }
+
+    @Test
+    void plainRequestsAreRedirectedButProbesAndChallengesAreAnswered() throws Exception {
+        start("");
+        assertEquals("https://shop.localhost:8443/a%20b?c=d", plain("POST /a%20b?c=d", "shop.localhost:8443").head().get("Location"));
+        assertEquals("https://shop.localhost/ready", plain("GET /ready", "shop.localhost:80").head().get("Location"));
+        assertEquals(308, plain("GET /.well-known/acme-challenge/../../secret", "shop.localhost").head().status());
+        assertEquals("ready\n", plain("GET /ready", LOOPBACK).expect(200));
+
+        String token = "t".repeat(43);
+        plain("GET /.well-known/acme-challenge/" + token, "shop.localhost");
+        assertEquals("http", first.accept().head().get("X-Forwarded-Proto"));
+        way.certificates().useOrdered(Map.of(), "thumbprint");
+        assertEquals(token + ".thumbprint", plain("GET /.well-known/acme-challenge/" + token, "shop.localhost").expect(200));
+    }
+
+    @Test
+    void onlyATrustedProxyCanSayThatARequestHasComeByHttps() throws Exception {
+        start("trusted-proxies = [127.0.0.2]");
+        String request = "GET / HTTP/1.1\nHost: shop.localhost\nX-Forwarded-Proto: https\n\n";
+        assertEquals(308, closedLater(new Wire(new Socket(LOOPBACK, port))).send(request).head().status());
+        closedLater(new Wire(new Socket(LOOPBACK, port, InetAddress.getByName("127.0.0.2"), 0))).send(request);
+        assertEquals("https", first.accept().head().get("X-Forwarded-Proto"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"close", "reset", "relay"})
+    void anAnswerThatEndsWithItsConnectionIsWholeOnlyAfterARegularEnd(String end) throws Exception {
+        start("");
+        Wire client = client().request("GET /");
+        Wire instance = first.asked().send("HTTP/1.1 200 OK\n\npart");
+        client.head();
+        assertEquals("part", client.chunk());
+        switch (end) {
+            case "close" -> instance.close();
+            case "reset" -> instance.reset();
+            default -> way.killRelay();
+        }
+        if (end.equals("close")) {
+            assertEquals("", client.chunk());
+        } else {
+            assertThrows(IOException.class, client::chunk);
+        }
+    }
+
+    private Wire plain(String methodAndPath, String host) throws IOException {
+        return closedLater(new Wire(new Socket(LOOPBACK, port))).send(methodAndPath + " HTTP/1.1\nHost: " + host + "\n\n");
+    }
+}

@@ -1,0 +1,81 @@
+package io.lazuli.gateway;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.gateway.relay.InstanceRelay;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.HostPort;
+import io.lazuli.kernel.NodeId;
+import io.lazuli.net.certificate.CaDirectory;
+import io.lazuli.net.certificate.KeyStores;
+import io.lazuli.net.listen.ClientPorts;
+import io.lazuli.net.listen.Listeners;
+import io.lazuli.net.tls.CloudTls;
+import io.lazuli.net.tls.ServerCertificates;
+import io.lazuli.net.tls.TlsMode;
+import io.lazuli.net.tls.TlsSettings;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLSocket;
+
+/** Makes a gateway serve its clients by TLS, and reach its instances through the relay of another node. */
+final class SecureWay {
+
+    private static final String LOOPBACK = GatewayFixture.LOOPBACK;
+
+    private final GatewayFixture fixture;
+    private final CaDirectory ca;
+    private final int relayPort;
+    private final CloudTls tls;
+    private final Vertx relayLoops = Listeners.vertx(new VertxOptions().setEventLoopPoolSize(1));
+
+    SecureWay(GatewayFixture fixture, Path directory) throws Exception {
+        this.fixture = fixture;
+        fixture.closedLater(this::killRelay);
+        ca = new CaDirectory(directory);
+        ca.create(List.of(), Instant.now());
+        ca.issue(new NodeId("node-1"), List.of(LOOPBACK), Instant.now().plus(Duration.ofDays(1)));
+        tls = new CloudTls(TlsSettings.of(withTls(ConfigFactory.defaultReference())), LOOPBACK, Clock.system());
+        relayPort = fixture.reservePort();
+        GatewayFixture.await(
+                new InstanceRelay(relayLoops, tls.nodes().orElseThrow(), new HostPort(LOOPBACK, relayPort), port -> true).listen());
+    }
+
+    GatewaySettings settings(Config config, TlsMode mode) {
+        Config secured = withTls(ConfigFactory.parseString("lazuli.tls.gateway = " + mode.word()).withFallback(config));
+        return GatewaySettings.of(secured, fixture.closedLater(new ClientPorts(secured, tls)).of("gateway"),
+                Optional.of(new GatewaySettings.Relays(tls.nodes().orElseThrow(), "elsewhere:1")));
+    }
+
+    ServerCertificates certificates() {
+        return tls.certificates();
+    }
+
+    Socket connect() throws IOException {
+        SSLSocket socket = (SSLSocket) KeyStores.context(Optional.empty(), KeyStores.trusting(ca.authorities()))
+                .getSocketFactory().createSocket(LOOPBACK, fixture.port);
+        socket.startHandshake();
+        return socket;
+    }
+
+    String instanceHost() {
+        return LOOPBACK + ":" + relayPort;
+    }
+
+    void killRelay() {
+        relayLoops.close().await();
+    }
+
+    private Config withTls(Config config) {
+        return ConfigFactory.parseMap(Map.of("lazuli.tls.directory", ca.directoryOf(new NodeId("node-1")).toString(),
+                "lazuli.tls.nodes", "required", "lazuli.tls.clients", "optional")).withFallback(config);
+    }
+}
