@@ -4,8 +4,8 @@ kind: Kustomization
 resources:
   - nodes.yaml
   - network.yaml
-# Runs roles in pods of their own.
-# components: [compute]
+# compute runs roles in pods of their own. tls requires TLS, and comes last. Each also works alone.
+# components: [compute, tls]
 configMapGenerator:
   - name: lazuli
     files:

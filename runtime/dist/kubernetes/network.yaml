@@ -25,7 +25,7 @@ spec:
     - {name: console, port: 10081}
     - {name: gateway, port: 10088}
 ---
-# The ports between nodes have no authentication, so only nodes may reach them.
+# Only nodes may reach the ports between nodes. Without the component "tls" these have no authentication.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

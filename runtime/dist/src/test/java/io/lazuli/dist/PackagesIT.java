@@ -10,6 +10,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -40,6 +41,12 @@ class PackagesIT {
         check("pods", "*.tar.gz");
     }
 
+    @Test
+    void podsDoSoWithTlsAndTakeRenewedCertificates() throws Exception {
+        assumeRootWith("dnsmasq", "curl", "ip");
+        check("pods", "*.tar.gz", "tls");
+    }
+
     private void assumeRootWith(String... programs) throws Exception {
         assumeTrue(run("sh", "-c", "unshare --net --pid --mount-proc --fork true") == 0, "needs root, to make namespaces");
         for (String program : programs) {
@@ -47,10 +54,11 @@ class PackagesIT {
         }
     }
 
-    private void check(String script, String packageGlob) throws Exception {
+    private void check(String script, String packageGlob, String... more) throws Exception {
         try (DirectoryStream<Path> packages = Files.newDirectoryStream(Path.of("target").toAbsolutePath(), packageGlob)) {
             String steps = Path.of("src/test/sh", script).toAbsolutePath().toString();
-            assertEquals(0, run("bash", steps, packages.iterator().next().toString()), "see the output above, and " + work);
+            Stream<String> line = Stream.of("bash", steps, packages.iterator().next().toString());
+            assertEquals(0, run(Stream.concat(line, Stream.of(more)).toArray(String[]::new)), "see the output above, and " + work);
         }
     }
 
