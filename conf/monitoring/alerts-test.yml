@@ -38,6 +38,23 @@ tests:
           - exp_labels: {job: lazuli, severity: warning, instance: "a"}
             exp_annotations: {summary: "a has a warning. See 'lazuli status'."}
 
+  # The clock of a test begins at 0. The authority is not due, and the certificate for clients is renewed in time.
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_certificate_due_seconds{job="lazuli", instance="a", use="node", source="/tls/node.pem"}'
+        values: 600+0x70
+      - series: 'lazuli_certificate_due_seconds{job="lazuli", instance="a", use="authority", source="/tls/ca.pem"}'
+        values: 86400+0x70
+      - series: 'lazuli_certificate_due_seconds{job="lazuli", instance="a", use="clients", source="ACME"}'
+        values: 600+0x9 86400+0x60
+    alert_rule_test:
+      - {alertname: LazuliCertificateEnds, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliCertificateEnds
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, instance: "a", use: "node", source: "/tls/node.pem"}
+            exp_annotations: {summary: "A certificate of a ends soon or has ended: /tls/node.pem. Renew it."}
+
   - interval: 1m
     input_series:
       - series: 'lazuli_metrics_source_up{job="lazuli", instance="a", source="queues"}'

@@ -23,6 +23,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has a warning. See 'lazuli status'."
 
+      # A certificate is due 30 days before its end. A short-lived one for clients is due for the last quarter of its life.
+      - alert: LazuliCertificateEnds
+        expr: time() > lazuli_certificate_due_seconds
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate of {{ $labels.instance }} ends soon or has ended: {{ $labels.source }}. Renew it."
+
       - alert: LazuliMetricsIncomplete
         expr: lazuli_metrics_source_up == 0
         for: 5m
