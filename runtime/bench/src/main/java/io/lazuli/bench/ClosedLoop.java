@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /** A load of clients that each send their next request when the last one is answered. It finds the highest rate. */
 final class ClosedLoop {
@@ -44,14 +45,19 @@ final class ClosedLoop {
 
     /** The clients are spread over the endpoints. */
     static Result run(Requests requests, List<URI> endpoints, int clients, Duration time) throws InterruptedException {
+        return run(requests, IntStream.range(0, clients)
+                .mapToObj(i -> new HttpConnection(endpoints.get(i % endpoints.size()))).toList(), time);
+    }
+
+    /** Each connection is a client, and is closed at the end. */
+    static Result run(Requests requests, List<HttpConnection> connections, Duration time) throws InterruptedException {
         ClosedLoop loop = new ClosedLoop();
         long startNanos = System.nanoTime();
         long startCpuNanos = cpuNanos(ProcessHandle.current());
         List<Thread> threads = new ArrayList<>();
-        for (int i = 0; i < clients; i++) {
-            URI endpoint = endpoints.get(i % endpoints.size());
+        for (HttpConnection connection : connections) {
             Requests own = requests.ofOneClient();
-            threads.add(Thread.ofPlatform().start(() -> loop.drive(own, endpoint, startNanos + time.toNanos())));
+            threads.add(Thread.ofPlatform().start(() -> loop.drive(own, connection, startNanos + time.toNanos())));
         }
         for (Thread thread : threads) {
             thread.join();
@@ -63,10 +69,10 @@ final class ClosedLoop {
         return process.info().totalCpuDuration().orElseThrow().toNanos();
     }
 
-    private void drive(Requests requests, URI endpoint, long deadlineNanos) {
-        try (HttpConnection connection = new HttpConnection(endpoint)) {
+    private void drive(Requests requests, HttpConnection connection, long deadlineNanos) {
+        try (connection) {
             while (System.nanoTime() - deadlineNanos < 0 || requests.isHalfDone()) {
-                send(connection, requests.next(connection, endpoint.getPath()));
+                send(connection, requests.next(connection, connection.path()));
             }
         } catch (IOException e) {
             failed(e.toString());

@@ -10,6 +10,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 
 /**
  * One connection that sends requests as bytes and reads as little of the answers as is needed: so that a client costs little
@@ -22,6 +26,8 @@ final class HttpConnection implements AutoCloseable {
     private static final int MAX_LINE_BYTES = 16 * 1024;
     private static final String MESSAGE_COUNT = "x-ms-approximate-messages-count:";
 
+    private final URI endpoint;
+    private final Optional<SSLContext> tls;
     private final InetSocketAddress address;
     private final String head;
     private final byte[] line = new byte[MAX_LINE_BYTES];
@@ -34,10 +40,22 @@ final class HttpConnection implements AutoCloseable {
 
     /** @param endpoint with the account as its path */
     HttpConnection(URI endpoint) {
+        this(endpoint, Optional.empty());
+    }
+
+    /** @param tls empty for plain HTTP */
+    HttpConnection(URI endpoint, Optional<SSLContext> tls) {
+        this.endpoint = endpoint;
+        this.tls = tls;
         // Not every resolver knows the names below localhost.
         String host = endpoint.getHost().endsWith(".localhost") ? GatewayProcess.LOOPBACK : endpoint.getHost();
         address = new InetSocketAddress(host, endpoint.getPort());
         head = "HTTP/1.1\r\nHost: " + endpoint.getAuthority() + "\r\nx-ms-version: 2021-12-02\r\nAccept: application/json;odata=nometadata\r\n";
+    }
+
+    /** That of the endpoint. */
+    String path() {
+        return endpoint.getPath();
     }
 
     /** A request as it is sent. @param path escaped, with its query; @param headers each line with its end */
@@ -83,12 +101,27 @@ final class HttpConnection implements AutoCloseable {
         return messageCount;
     }
 
-    private void connect() throws IOException {
+    /** Connects now, so that the first request does not have to. */
+    void connect() throws IOException {
         socket = new Socket();
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(READ_TIMEOUT_MILLIS);
         socket.connect(address, CONNECT_TIMEOUT_MILLIS);
+        if (tls.isPresent()) {
+            socket = secured(tls.get());
+        }
         in = new BufferedInputStream(socket.getInputStream(), sink.length);
+    }
+
+    /** With the cheapest cipher. */
+    private SSLSocket secured(SSLContext context) throws IOException {
+        SSLSocket secured =
+                (SSLSocket) context.getSocketFactory().createSocket(socket, endpoint.getHost(), endpoint.getPort(), true);
+        SSLParameters parameters = new SSLParameters(new String[] {"TLS_AES_128_GCM_SHA256"}, new String[] {"TLSv1.3"});
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        secured.setSSLParameters(parameters);
+        secured.startHandshake();
+        return secured;
     }
 
     private void read() throws IOException {

@@ -1,6 +1,10 @@
 package io.lazuli.bench;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.net.certificate.KeyStores;
+import io.lazuli.net.certificate.Pem;
 import io.lazuli.security.ConfiguredAccounts;
 import java.io.IOException;
 import java.net.URI;
@@ -9,8 +13,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
 
 /** A cloud on this machine that a distribution's own launcher starts, with the JVM options that it ships and on this JDK. */
 final class LaunchedCloud {
@@ -25,10 +31,17 @@ final class LaunchedCloud {
     private final Path data;
     private final int nodes;
     private final int portOffset;
+    private final Optional<String> tlsEngine;
     private boolean ended;
 
     /** @param data does not exist yet, but its parent does */
     LaunchedCloud(Path distribution, Path data, int nodes, int portOffset) {
+        this(distribution, data, nodes, portOffset, Optional.empty());
+    }
+
+    /** @param tlsEngine of a cloud that requires TLS of clients and nodes, as in {@code lazuli.tls.engine} */
+    LaunchedCloud(Path distribution, Path data, int nodes, int portOffset, Optional<String> tlsEngine) {
+        this.tlsEngine = tlsEngine;
         this.distribution = distribution;
         this.data = data;
         this.nodes = nodes;
@@ -40,13 +53,17 @@ final class LaunchedCloud {
         return portOffset + nodes * PORTS_PER_NODE;
     }
 
-    /** Starts a new, empty cloud, and returns how long {@code lazuli up} took. */
+    /** Starts the cloud, or its nodes that have ended, and returns how long {@code lazuli up} took. */
     synchronized Duration up() throws IOException, InterruptedException {
         if (ended) {
             throw new InterruptedException("the benchmark ends");
         }
         long startNanos = System.nanoTime();
-        lazuli("up", "--nodes=" + nodes, "--port-offset=" + portOffset);
+        List<String> line = new ArrayList<>(List.of("up", "--nodes=" + nodes, "--port-offset=" + portOffset));
+        if (tlsEngine.isPresent()) {
+            line.addAll(List.of("--tls", "--https=required"));
+        }
+        lazuli(line.toArray(String[]::new));
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
@@ -74,17 +91,32 @@ final class LaunchedCloud {
     /** One for each node, with the account as its path. */
     List<URI> endpoints(Workload.Service service) {
         return IntStream.range(0, nodes).map(node -> FIRST_PORT + portOffset + node * PORTS_PER_NODE + service.ordinal())
-                .mapToObj(port -> URI.create("http://127.0.0.1:" + port + "/" + ConfiguredAccounts.DEVELOPMENT_ACCOUNT)).toList();
+                .mapToObj(port -> URI.create(scheme() + "://127.0.0.1:" + port + "/" + ConfiguredAccounts.DEVELOPMENT_ACCOUNT))
+                .toList();
     }
 
     /** One for each node. */
     List<URI> gateways(String site, String path) {
         return IntStream.range(0, nodes).map(node -> FIRST_GATEWAY_PORT + portOffset + node * PORTS_PER_NODE)
-                .mapToObj(port -> URI.create("http://" + site + ".localhost:" + port + path)).toList();
+                .mapToObj(port -> URI.create(scheme() + "://" + site + ".localhost:" + port + path)).toList();
     }
 
     URI admin() {
-        return URI.create("http://127.0.0.1:" + (FIRST_ADMIN_PORT + portOffset) + "/api/v1");
+        return URI.create(scheme() + "://127.0.0.1:" + (FIRST_ADMIN_PORT + portOffset) + "/api/v1");
+    }
+
+    private String scheme() {
+        return tlsEngine.isPresent() ? "https" : "http";
+    }
+
+    /** For clients of a cloud that requires TLS. It trusts the cloud's CA alone. */
+    Optional<SSLContext> clientTls() throws IOException {
+        return tlsEngine.isEmpty() ? Optional.empty() : Optional.of(KeyStores.context(
+                Optional.empty(), KeyStores.trusting(Pem.certificatesOf(data.resolve("certs/ca.pem")))));
+    }
+
+    JsonNode status() {
+        return CloudDirectory.admin(new CloudDirectory(data).nodes(), data.toString()).get("/status");
     }
 
     int nodes() {
@@ -99,10 +131,15 @@ final class LaunchedCloud {
     long cpuNanos() throws IOException {
         long sum = 0;
         for (int node = 1; node <= nodes; node++) {
-            String pid = Files.readString(data.resolve("node-" + node + "/node.pid")).strip().split("\\s")[0];
-            sum += ClosedLoop.cpuNanos(ProcessHandle.of(Long.parseLong(pid)).orElseThrow());
+            sum += ClosedLoop.cpuNanos(process(node));
         }
         return sum;
+    }
+
+    /** @param node counted from 1 */
+    ProcessHandle process(int node) throws IOException {
+        String pid = Files.readString(data.resolve("node-" + node + "/node.pid")).strip().split("\\s")[0];
+        return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
     }
 
     /** Runs a command of the distribution on this cloud. */
@@ -114,6 +151,7 @@ final class LaunchedCloud {
         ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().keySet().removeAll(List.of("LAZULI_NODE_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
         builder.environment().put("LAZULI_JAVA_HOME", System.getProperty("java.home"));
+        tlsEngine.ifPresent(engine -> builder.environment().put("LAZULI_NODE_OPTS", "-Dlazuli.tls.engine=" + engine));
         Process process = builder.start();
         if (!process.waitFor(COMMAND_TIMEOUT_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
             process.destroy();

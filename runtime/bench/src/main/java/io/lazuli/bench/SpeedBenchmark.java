@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,7 +36,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private static final Duration BLOB_WARM_UP = Duration.ofSeconds(9);
     private static final double SECOND_MILLIS = 1e3;
 
-    enum Part { START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY }
+    enum Part { START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
     private Path distribution;
@@ -49,8 +50,8 @@ public final class SpeedBenchmark implements Callable<Integer> {
     @Option(names = "--azurite", description = "The program azurite-blob, with which blobs are compared.")
     private Optional<Path> azurite;
 
-    @Option(names = "--parts", split = ",", description = "What to measure. GATEWAY needs nginx and wrk.")
-    private Set<Part> parts = EnumSet.allOf(Part.class);
+    @Option(names = "--parts", split = ",", description = "What to measure. GATEWAY needs nginx and wrk. TLS runs only if named.")
+    private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.TLS));
 
     @Option(names = "--nodes", split = ",", defaultValue = "1,3", description = "The sizes of the clouds.")
     private List<Integer> sizes;
@@ -64,8 +65,12 @@ public final class SpeedBenchmark implements Callable<Integer> {
     @Option(names = "--seconds", defaultValue = "3", description = "Of one measurement.")
     private int seconds;
 
-    @Option(names = "--warm-up-seconds", defaultValue = "60", description = "For each node of a cloud with entities.")
+    @Option(names = "--warm-up-seconds", defaultValue = "60",
+            description = "For each node of a cloud with entities, and of the three clouds of TLS.")
     private int warmUpSeconds;
+
+    @Option(names = "--kills", defaultValue = "3", description = "Of the leader, with and without TLS. 0 leaves them out.")
+    private int kills;
 
     @Option(names = "--port-offset", defaultValue = "5000", description = "Of the clouds.")
     private int portOffset;
@@ -104,6 +109,9 @@ public final class SpeedBenchmark implements Callable<Integer> {
             if (Stream.of(Part.ENTITIES, Part.QUEUE_ROLE, Part.BLOBS, Part.SWAP).anyMatch(parts::contains)) {
                 measureCloud(cloud(distribution, nodes), peer);
             }
+            if (parts.contains(Part.TLS)) {
+                measureTls(nodes);
+            }
         }
         System.out.println(table + "\n");
         return parts.contains(Part.GATEWAY) ? new CommandLine(new GatewayBenchmark()).execute("--warm-up", "25") : 0;
@@ -112,6 +120,19 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private LaunchedCloud cloud(Path of, int nodes) {
         clouds.add(new LaunchedCloud(of.toAbsolutePath(), directory.resolve("cloud-" + clouds.size()), nodes, portOffset));
         return clouds.getLast();
+    }
+
+    /** The clouds run side by side, so that they can take turns. */
+    private void measureTls(int nodes) throws IOException, InterruptedException {
+        Map<TlsLoad.Side, LaunchedCloud> sides = new EnumMap<>(TlsLoad.Side.class);
+        int offset = portOffset;
+        for (TlsLoad.Side side : TlsLoad.Side.values()) {
+            clouds.add(new LaunchedCloud(
+                    distribution.toAbsolutePath(), directory.resolve("cloud-" + clouds.size()), nodes, offset, side.engine()));
+            sides.put(side, clouds.getLast());
+            offset = clouds.getLast().nextPortOffset();
+        }
+        new TlsLoad(sides, connections, table).measure(rounds, kills, directory);
     }
 
     /** The first start of an installation does not count: it records the archives for fast starts. */
