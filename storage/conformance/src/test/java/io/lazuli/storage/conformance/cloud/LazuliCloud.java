@@ -101,6 +101,11 @@ public final class LazuliCloud implements Cloud {
         });
     }
 
+    /** As {@link #start(int)}, with TLS required of clients and between the nodes. */
+    public static LazuliCloud startWithTls(int nodes) {
+        return inNewDirectory(nodes, "").found(PortClaim.FIRST_OFFSET, offset -> { }, "--tls", "--https", "required");
+    }
+
     private static LazuliCloud inNewDirectory(int nodes, String options) {
         return new LazuliCloud(Launcher.temporaryDirectory("lazuli-cloud"), nodes, GROUPS + " " + options);
     }
@@ -118,11 +123,12 @@ public final class LazuliCloud implements Cloud {
         }
     }
 
-    private LazuliCloud found(int firstOffset, IntConsumer prepare) {
+    private LazuliCloud found(int firstOffset, IntConsumer prepare, String... options) {
         ports = Optional.of(PortClaim.of(nodes + SPARE_NODES, firstOffset));
         int offset = ports.get().offset();
         prepare.accept(offset);
-        Output up = run("up", "--nodes", Integer.toString(nodes), "--port-offset", Integer.toString(offset), timeout());
+        Output up = run(Stream.concat(Stream.of("up", "--nodes=" + nodes, "--port-offset=" + offset, timeout()),
+                Stream.of(options)).toArray(String[]::new));
         if (up.status() != 0) {
             keepLogs();
             close();

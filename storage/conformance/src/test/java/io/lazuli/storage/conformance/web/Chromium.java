@@ -15,12 +15,21 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** The machine's own Chromium, driven by Playwright, which downloads no browser. */
-record Chromium(Playwright playwright, Browser browser) implements AutoCloseable {
+public record Chromium(Playwright playwright, Browser browser) implements AutoCloseable {
 
     private static final int PATIENCE_MILLIS = 120_000;
 
     /** Skips the tests if there is none. */
     static Chromium launch() {
+        return launch(System.getenv());
+    }
+
+    /** With a home directory of its own, in which it looks for the CAs that its user trusts. */
+    public static Chromium launchIn(Path home) {
+        return launch(Map.of("HOME", home.toString(), "PATH", System.getenv().getOrDefault("PATH", "")));
+    }
+
+    private static Chromium launch(Map<String, String> environment) {
         Optional<Path> program = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .flatMap(directory -> Stream.of(Path.of(directory, "chromium"), Path.of(directory, "chromium-browser")))
                 .filter(Files::isExecutable).findFirst();
@@ -33,7 +42,7 @@ record Chromium(Playwright playwright, Browser browser) implements AutoCloseable
         Playwright playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         try {
-            return new Chromium(playwright, playwright.chromium().launch(new BrowserType.LaunchOptions()
+            return new Chromium(playwright, playwright.chromium().launch(new BrowserType.LaunchOptions().setEnv(environment)
                     .setExecutablePath(program.orElseThrow()).setArgs(List.of("--disable-gpu", "--disable-quic", "--no-first-run",
                             "--disable-background-networking", "--disable-component-update", "--disable-sync"))));
         } catch (RuntimeException e) {
@@ -42,7 +51,7 @@ record Chromium(Playwright playwright, Browser browser) implements AutoCloseable
         }
     }
 
-    Page newPage() {
+    public Page newPage() {
         Page page = browser.newPage();
         page.setDefaultTimeout(PATIENCE_MILLIS);
         return page;
