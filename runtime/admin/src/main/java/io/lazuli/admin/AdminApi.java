@@ -8,6 +8,7 @@ import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.RouteTable;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.Listeners;
 import io.vertx.core.Context;
@@ -66,7 +67,7 @@ public final class AdminApi {
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setIdleTimeout((int) settings.idleTimeoutMillis());
         ClientAcceptor acceptor = settings.port().newAcceptor("admin");
-        api.bind = number -> Listeners.http(vertx, new HttpServerOptions(options).setHost(host).setPort(number), acceptor, request -> {
+        api.bind = number -> Listeners.http(vertx, new HostPort(host, number), options, acceptor, request -> {
             SecurityHeaders.add(request.response());
             api.router.handle(request);
         });

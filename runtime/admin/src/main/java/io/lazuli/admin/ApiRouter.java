@@ -72,6 +72,8 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         if (settings.port().security().requiresTls()) {
             router.route().putMetadata(PERMISSION, Permission.NONE).handler(step(this::requireHttps));
         }
+        router.route().putMetadata(PERMISSION, Permission.NONE)
+                .handler(step(context -> access.pace(context.request(), context::next)));
         addMetricsAndStorage(parts);
         addConsole(new SessionRoutes(access, console.clock()));
         endpoint(ServerApi.LIVE).handler(step(parts.live()::open));
@@ -211,7 +213,8 @@ final class ApiRouter implements Handler<HttpServerRequest> {
             context.next();
         } else if (request.method().equals(HttpMethod.GET) && request.authority() != null && request.uri().startsWith("/")
                 && !request.path().startsWith(Endpoint.BASE)) {
-            context.response().setStatusCode(308).putHeader(HttpHeaders.LOCATION, "https://" + request.authority() + request.uri()).end();
+            context.response().setStatusCode(308)
+                    .putHeader(HttpHeaders.LOCATION, "https://" + request.authority() + request.uri()).end();
         } else {
             throw new ApiException(403, "HttpsRequired", "this node requires HTTPS: begin its address with https://");
         }

@@ -6,6 +6,7 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.server.ServerApi;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.Listeners;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -24,7 +25,6 @@ import java.util.function.Supplier;
 public final class MetricsEndpoint implements Handler<HttpServerRequest> {
 
     private static final String PATH = ServerApi.METRICS.path();
-    private static final int TOO_MANY_REQUESTS = 429;
     private static final int MAX_SCRAPES = 8;
     private static final int IDLE_TIMEOUT_SECONDS = 120;
 
@@ -47,9 +47,10 @@ public final class MetricsEndpoint implements Handler<HttpServerRequest> {
 
     /** Completes with the port. It stays open until Vert.x is closed. */
     public CompletionStage<Integer> listen(Vertx vertx, String host, int port) {
-        HttpServerOptions options = new HttpServerOptions().setHost(host).setPort(port).setIdleTimeout(IDLE_TIMEOUT_SECONDS)
+        HttpServerOptions options = new HttpServerOptions().setIdleTimeout(IDLE_TIMEOUT_SECONDS)
                 .setHttp2ClearTextEnabled(false);
-        return Listeners.http(vertx, options, security.newAcceptor("metrics"), this::handle).map(HttpServer::actualPort)
+        return Listeners.http(vertx, new HostPort(host, port), options, security.newAcceptor("metrics"), this::handle)
+                .map(HttpServer::actualPort)
                 .toCompletionStage();
     }
 
@@ -59,8 +60,16 @@ public final class MetricsEndpoint implements Handler<HttpServerRequest> {
             refuse(request, 404, "this port serves only " + PATH);
         } else if (security.refuses(request)) {
             refuse(request, 403, "this node requires HTTPS for its metrics: begin the address with https://");
-        } else if (admits(request)) {
-            scrape(request);
+        } else {
+            try {
+                access.pace(request, () -> {
+                    if (admits(request)) {
+                        scrape(request);
+                    }
+                });
+            } catch (ApiException guessing) {
+                refuse(request, guessing.status(), guessing.getMessage());
+            }
         }
     }
 
@@ -85,12 +94,8 @@ public final class MetricsEndpoint implements Handler<HttpServerRequest> {
             access.check(request, ServerApi.METRICS.permission());
             return true;
         } catch (ApiException refused) {
-            if (refused.status() == TOO_MANY_REQUESTS) {
-                refuse(request, TOO_MANY_REQUESTS, refused.getMessage());
-            } else {
-                request.response().putHeader("WWW-Authenticate", "Bearer");
-                refuse(request, 401, "send lazuli.metrics.token or lazuli.admin.token of this node as 'Authorization: Bearer TOKEN'");
-            }
+            request.response().putHeader("WWW-Authenticate", "Bearer");
+            refuse(request, 401, "send lazuli.metrics.token or lazuli.admin.token of this node as 'Authorization: Bearer TOKEN'");
             return false;
         }
     }

@@ -1,6 +1,7 @@
 package io.lazuli.admin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.admin.access.SignInAttempts;
@@ -12,6 +13,10 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,27 +44,31 @@ class WrongTokensTest extends AdminTest {
     }
 
     @Test
-    void anAddressThatGuessesMustWaitAndOthersNeedNot() throws Exception {
+    void anAddressThatGuessesIsSlowedDownAndItsRightTokenStillGetsIn() throws Exception {
         for (int guess = 0; guess < SignInAttempts.BURST; guess++) {
-            assertEquals(401, status("guess-" + guess, "192.0.2." + guess + ", 192.0.2.200"));
+            assertEquals(401, status("guess-" + guess, "192.0.2." + guess + ", 192.0.2.200").join());
         }
-        assertEquals(429, status(TOKEN, "192.0.2.200"));
-        assertEquals(404, status(TOKEN, "192.0.2.1"));
+        assertTrue(burst("more", "192.0.2.200").contains(429));
+        assertEquals(404, status(TOKEN, "192.0.2.200").join());
+        assertEquals(Set.of(404), burst(TOKEN, "192.0.2.1"));
         clock.advanceMillis(SignInAttempts.INTERVAL_SECONDS * 1_000L);
-        assertEquals(404, status(TOKEN, "192.0.2.200"));
+        assertEquals(Set.of(404), burst(TOKEN, "192.0.2.200"));
     }
 
     @Test
-    void aScriptWithAnOutdatedTokenLocksNobodyOut() throws Exception {
-        for (int i = 0; i < 3 * SignInAttempts.BURST; i++) {
-            assertEquals(401, status("outdated", "192.0.2.1"));
-        }
-        assertEquals(404, status(TOKEN, "192.0.2.1"));
+    void aScriptWithAnOutdatedTokenSlowsNobodyDown() {
+        assertEquals(Set.of(401), burst("outdated", "192.0.2.1"));
+        assertEquals(Set.of(404), burst(TOKEN, "192.0.2.1"));
     }
 
-    private int status(String token, String forwardedFor) throws Exception {
+    private Set<Integer> burst(String token, String forwardedFor) {
+        return Stream.generate(() -> status(token, forwardedFor)).limit(100).toList().stream().map(CompletableFuture::join)
+                .collect(Collectors.toSet());
+    }
+
+    private CompletableFuture<Integer> status(String token, String forwardedFor) {
         HttpRequest request = request("/nothing").header("Authorization", "Bearer " + token)
                 .header("X-Forwarded-For", forwardedFor).build();
-        return HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+        return HTTP.sendAsync(request, HttpResponse.BodyHandlers.discarding()).thenApply(HttpResponse::statusCode);
     }
 }

@@ -58,7 +58,8 @@ class PackagesIT {
         try (DirectoryStream<Path> packages = Files.newDirectoryStream(Path.of("target").toAbsolutePath(), packageGlob)) {
             String steps = Path.of("src/test/sh", script).toAbsolutePath().toString();
             Stream<String> line = Stream.of("bash", steps, packages.iterator().next().toString());
-            assertEquals(0, run(Stream.concat(line, Stream.of(more)).toArray(String[]::new)), "see the output above, and " + work);
+            assertEquals(0, run(Stream.concat(line, Stream.of(more)).toArray(String[]::new)),
+                    "see the output above, and " + work);
         }
     }
 

@@ -109,7 +109,8 @@ final class ClientConnection extends Connection {
         RouteTable.Match match = table.match(request.target().host(), request.target().path());
         boolean secure = TlsChannels.isSecure(channel);
         Optional<Page> own = secure ? Optional.empty()
-                : loop.shared.pages.ofPlainRequest(request, requiresTls && !forwarded.saysHttps(request.headers()), match != null);
+                : loop.shared.pages.ofPlainRequest(request, requiresTls && !forwarded.saysHttps(request.headers()),
+                match != null);
         if (own.isPresent() || match == null) {
             answer(own.orElseGet(() -> loop.shared.pages.unrouted(request, table)));
         } else {

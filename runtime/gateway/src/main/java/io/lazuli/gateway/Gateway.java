@@ -58,7 +58,8 @@ public final class Gateway implements AutoCloseable {
             loops.put(executor, new ProxyLoop(vertx, (EventLoop) executor, shared, random.split()));
         }
         int connections = settings.limits().connections();
-        ClientAcceptor acceptor = new ClientAcceptor("gateway", settings.security(), connections, settings.trustedProxies(), () -> false);
+        ClientAcceptor acceptor =
+                new ClientAcceptor("gateway", settings.security(), connections, settings.trustedProxies(), () -> false);
         boolean shares = place.sharedPort() != 0;
         boolean samePort = shares && place.sharedPort() == place.port();
         ownListener = listener(place.bindHost(), place.port(), samePort, acceptor);
@@ -157,7 +158,8 @@ public final class Gateway implements AutoCloseable {
     public CompletionStage<Void> stop(boolean quickly) {
         long sinceNanos = shared.clock.nanos();
         // The listeners close first: a client that is told to connect again must reach another gateway.
-        Stream<ChannelListener> listeners = Stream.of(Optional.of(ownListener), sharedListener, loopbackListener).flatMap(Optional::stream);
+        Stream<ChannelListener> listeners = Stream.of(Optional.of(ownListener), sharedListener, loopbackListener)
+                .flatMap(Optional::stream);
         return all(listeners.map(ChannelListener::close)).thenCompose(closed -> {
             shared.stopping = true;
             return all(loops.values().stream().map(loop -> loop.stop(quickly, sinceNanos)));

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 
 /** The keys below {@code lazuli.gateway}, which {@code reference.conf} explains. */
 public record GatewaySettings(
-        int eventLoops, List<AddressRange> trustedProxies, Limits limits, Times times, PortSecurity security, Optional<Relays> relays) {
+        int eventLoops, List<AddressRange> trustedProxies, Limits limits, Times times, PortSecurity security,
+        Optional<Relays> relays) {
 
     private static final int MAX_DEFAULT_EVENT_LOOPS = 8;
     private static final int MAX_COUNT = 1_000_000;

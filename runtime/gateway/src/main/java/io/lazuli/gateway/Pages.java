@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What the gateway says when no instance answers. Errors of roles and names of other deployments appear in development only. */
@@ -30,6 +31,7 @@ final class Pages {
 
     private static final String READY_PATH = "/ready";
     private static final String CHALLENGES_PATH = "/.well-known/acme-challenge/";
+    private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9_-]+");
     private static final int MAX_LISTED = 100;
 
     private final GatewayPlace place;
@@ -51,9 +53,11 @@ final class Pages {
     Optional<Page> ofPlainRequest(RequestHead request, boolean requiresTls, boolean routed) {
         RequestTarget target = request.target();
         String path = target.path();
-        if (path.startsWith(CHALLENGES_PATH) && !path.contains("..") && !path.contains("%")) {
+        if (path.startsWith(CHALLENGES_PATH) && TOKEN.matcher(path.substring(CHALLENGES_PATH.length())).matches()
+                && (request.method().equals(HttpMethod.GET) || request.isHead()) && !request.webSocket()) {
             return security.certificates()
-                    .flatMap(certificates -> certificates.answerChallenge(target.host(), path.substring(CHALLENGES_PATH.length())))
+                    .flatMap(certificates ->
+                    certificates.answerChallenge(target.host(), path.substring(CHALLENGES_PATH.length())))
                     .map(answer -> new Page(HttpResponseStatus.OK, answer));
         }
         boolean open = !routed && (path.equals(READY_PATH) || path.equals(RouteTable.IDENTITY_PATH));

@@ -173,7 +173,7 @@ class FailoverTest extends GatewayFixture {
         }
     }
 
-    private static WebInstance readyAt(HttpServer server) {
+    private WebInstance readyAt(HttpServer server) {
         return instance(0, server.getAddress().getPort(), InstanceState.READY);
     }
 

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +60,8 @@ class RequiredTlsTest extends GatewayFixture {
     @Test
     void plainRequestsAreRedirectedButProbesAndChallengesAreAnswered() throws Exception {
         start("");
-        assertEquals("https://shop.localhost:8443/a%20b?c=d", plain("POST /a%20b?c=d", "shop.localhost:8443").head().get("Location"));
+        assertEquals("https://shop.localhost:8443/a%20b?c=d",
+                plain("POST /a%20b?c=d", "shop.localhost:8443").head().get("Location"));
         assertEquals("https://shop.localhost/ready", plain("GET /ready", "shop.localhost:80").head().get("Location"));
         assertEquals(308, plain("GET /.well-known/acme-challenge/../../secret", "shop.localhost").head().status());
         assertEquals("ready\n", plain("GET /ready", LOOPBACK).expect(200));
@@ -67,7 +69,7 @@ class RequiredTlsTest extends GatewayFixture {
         String token = "t".repeat(43);
         plain("GET /.well-known/acme-challenge/" + token, "shop.localhost");
         assertEquals("http", first.accept().head().get("X-Forwarded-Proto"));
-        way.certificates().useOrdered(Map.of(), "thumbprint");
+        way.certificates().useOrdered(Map.of(), Set.of(), "thumbprint");
         assertEquals(token + ".thumbprint", plain("GET /.well-known/acme-challenge/" + token, "shop.localhost").expect(200));
     }
 

@@ -46,7 +46,8 @@ final class SecureWay {
         tls = new CloudTls(TlsSettings.of(withTls(ConfigFactory.defaultReference())), LOOPBACK, Clock.system());
         relayPort = fixture.reservePort();
         GatewayFixture.await(
-                new InstanceRelay(relayLoops, tls.nodes().orElseThrow(), new HostPort(LOOPBACK, relayPort), port -> true).listen());
+                new InstanceRelay(relayLoops, tls.nodes().orElseThrow(), new HostPort(LOOPBACK, relayPort), port -> true)
+                .listen());
     }
 
     GatewaySettings settings(Config config, TlsMode mode) {

@@ -125,7 +125,8 @@ public final class NodeRunner {
             noteDisk(directory);
             if (isCrowded(settings, directory)) {
                 log().info("many nodes share this machine; this one uses longer time-outs");
-                live(NodeConfigFile.read(configFile, ConfigFactory.parseResources(CrowdedMachine.DEFAULTS)), tls, directory, joining);
+                live(NodeConfigFile.read(configFile, ConfigFactory.parseResources(CrowdedMachine.DEFAULTS)), tls, directory,
+                        joining);
             } else {
                 live(config, tls, directory, joining);
             }

@@ -64,9 +64,18 @@ public final class AdminAccess {
     }
 
     /**
+     * Runs {@code go} at once, or later for an address that has sent many wrong tokens.
+     *
+     * @throws ApiException 429 if too many of its requests wait
+     */
+    public void pace(HttpServerRequest request, Runnable go) {
+        tokens.pace(request, go);
+    }
+
+    /**
      * The one check of every route.
      *
-     * @throws ApiException 401 or 403 if the request lacks the permission, 429 after too many wrong tokens
+     * @throws ApiException 401 or 403 if the request lacks the permission
      */
     public void check(HttpServerRequest request, Permission needed) {
         if (needed != Permission.NONE && !permissionOf(request).includes(needed)) {

@@ -3,25 +3,33 @@ package io.lazuli.admin.access;
 import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.api.ApiException;
 import io.lazuli.kernel.Clock;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
 
 /**
- * Checks the token of a request, and slows down an address that guesses, as {@link SignInAttempts} does. The same wrong token
- * counts once, so a script with an outdated one locks nobody out. Any thread.
+ * Checks the token of a request, and slows down an address that guesses. Past the limit of {@link SignInAttempts} each of its
+ * tokens waits before it is looked at. So the right one still gets in behind a proxy, where all clients have one address. The
+ * same
+ * wrong token counts once, so a script with an outdated one slows nobody down. Any thread.
  */
 final class BearerTokens {
 
     private static final String BEARER = "Bearer ";
     private static final int MAX_REMEMBERED = 4_096;
+    private static final long DELAY_MILLIS = 1_000;
+    /** Of one address. With the delay it bounds the rate of guesses. */
+    private static final int MAX_DELAYED = 16;
 
     /** A hash is enough: a token that merely has the hash of a wrong one is refused untried, which helps no guesser. */
     private record Wrong(String client, int tokenHash) {}
@@ -30,6 +38,7 @@ final class BearerTokens {
     private final AdminPort port;
     private final Clock clock;
     private final SignInAttempts attempts = new SignInAttempts();
+    private final Map<String, Integer> delayedByClient = new HashMap<>();
     private final SequencedSet<Wrong> wrong = new LinkedHashSet<>();
 
     BearerTokens(List<String> tokens, AdminPort port, Clock clock) {
@@ -42,7 +51,40 @@ final class BearerTokens {
         return !tokens.isEmpty();
     }
 
-    /** @throws ApiException 429 while the client must wait. Its token is not looked at then, or guessing would go on */
+    /**
+     * To be called first for each request, on its event loop.
+     *
+     * @param go handles the request, at once or after the delay
+     * @throws ApiException 429 if too many requests of its address wait already
+     */
+    void pace(HttpServerRequest request, Runnable go) {
+        String client = exist() && request.headers().contains(HttpHeaders.AUTHORIZATION) ? port.clientOf(request) : "";
+        if (client.isEmpty() || !delays(client, request)) {
+            go.run();
+            return;
+        }
+        request.pause();
+        Vertx.currentContext().owner().setTimer(DELAY_MILLIS, timer -> {
+            synchronized (this) {
+                delayedByClient.compute(client, (same, count) -> count == 1 ? null : count - 1);
+            }
+            request.resume();
+            go.run();
+        });
+    }
+
+    private synchronized boolean delays(String client, HttpServerRequest request) {
+        if (attempts.allows(client, clock.nanos())) {
+            return false;
+        }
+        if (delayedByClient.getOrDefault(client, 0) >= MAX_DELAYED) {
+            request.response().putHeader(HttpHeaders.RETRY_AFTER, Integer.toString(SignInAttempts.INTERVAL_SECONDS));
+            throw new ApiException(429, "TooManyWrongTokens", "too many wrong tokens have come from this address; try again");
+        }
+        delayedByClient.merge(client, 1, Integer::sum);
+        return true;
+    }
+
     synchronized boolean isCarriedBy(HttpServerRequest request) {
         String header = Objects.requireNonNullElse(request.getHeader(HttpHeaders.AUTHORIZATION), "");
         if (!exist() || !header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
@@ -53,15 +95,12 @@ final class BearerTokens {
         if (wrong.contains(attempt)) {
             return false;
         }
-        if (!attempts.allows(attempt.client(), clock.nanos())) {
-            request.response().putHeader(HttpHeaders.RETRY_AFTER, Integer.toString(SignInAttempts.INTERVAL_SECONDS));
-            throw new ApiException(429, "TooManyWrongTokens",
-                    "too many wrong tokens have come from this address; try again in " + SignInAttempts.INTERVAL_SECONDS + " seconds");
-        }
         if (contains(given)) {
             return true;
         }
-        attempts.failed(attempt.client(), clock.nanos());
+        if (attempts.allows(attempt.client(), clock.nanos())) {
+            attempts.failed(attempt.client(), clock.nanos());
+        }
         wrong.add(attempt);
         if (wrong.size() > MAX_REMEMBERED) {
             wrong.removeFirst();

@@ -20,7 +20,8 @@ public record AdminPort(PortSecurity security, int maxConnections, List<AddressR
 
     public static AdminPort of(Config config, PortSecurity security) {
         SettingsReader reader = new SettingsReader(config).under("lazuli.admin");
-        return new AdminPort(security, reader.intIn("max-connections", 1, 1_000_000), AddressRange.listOf(reader, "trusted-proxies"));
+        return new AdminPort(security, reader.intIn("max-connections", 1, 1_000_000),
+                AddressRange.listOf(reader, "trusted-proxies"));
     }
 
     /** Without TLS. */

@@ -54,7 +54,8 @@ final class AcmeOrder {
     static Identity place(AcmeSettings settings, Trust trust, AcmeState.Account account, String host)
             throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
         HttpClient http = HttpClients.blocking(List.of(settings.directory().toString()), trust).build();
-        CompletableFuture<Void> over = new CompletableFuture<Void>().completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        CompletableFuture<Void> over = new CompletableFuture<Void>()
+                .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         over.thenRun(http::shutdownNow);
         try {
             Session session = new Session(settings.directory(), new GenericAcmeProvider() {
@@ -115,7 +116,8 @@ final class AcmeOrder {
     }
 
     private static AcmeException refusal(String what, Status status, Optional<Problem> problem) {
-        return new AcmeException(what + " is " + status.name().toLowerCase(Locale.ROOT) + problem.map(told -> ": " + told).orElse(""));
+        return new AcmeException(what + " is " + status.name().toLowerCase(Locale.ROOT)
+                + problem.map(told -> ": " + told).orElse(""));
     }
 
     private static KeyPair keysOf(AcmeState.Account account) throws GeneralSecurityException {

@@ -34,6 +34,7 @@ final class AcmeOrders implements Lease {
     private final Trust trust;
     private final Clock clock;
     private final String server;
+    private final long startedMillis;
 
     AcmeOrders(AcmeSettings settings, AcmeDocuments documents, Supplier<Set<String>> wanted, Trust trust, Clock clock) {
         this.settings = settings;
@@ -41,6 +42,7 @@ final class AcmeOrders implements Lease {
         this.wanted = wanted;
         this.trust = trust.and(settings.ca());
         this.clock = clock;
+        this.startedMillis = clock.epochMillis();
         this.server = UUID.nameUUIDFromBytes(settings.directory().toString().getBytes(StandardCharsets.UTF_8)).toString();
     }
 
@@ -55,10 +57,11 @@ final class AcmeOrders implements Lease {
         Set<String> hosts = wanted.get();
         forget(stored.get().obsolete(hosts, nowMillis));
         long ageMillis = Math.abs(nowMillis - stored.get().account().madeAtMillis());
-        Optional<String> due = stored.get().due(hosts, server, nowMillis)
+        Optional<String> due = stored.get().due(hosts, server, startedMillis, nowMillis)
                 .filter(host -> ageMillis >= INTERVALS_FOR_EDGES * settings.checkInterval().toMillis());
         String run = UUID.randomUUID().toString();
-        return due.flatMap(host -> Optional.of(documents.change(state -> state.due(Set.of(host), server, nowMillis).isEmpty()
+        return due.flatMap(host -> Optional.of(documents.change(state ->
+                state.due(Set.of(host), server, startedMillis, nowMillis).isEmpty()
                 ? state : state.begun(run, host, server, settings.retries(), nowMillis)))
                 .filter(state -> state.runner().equals(run)).map(state -> new Ordering(run, host, state.account())));
     }
@@ -117,7 +120,8 @@ final class AcmeOrders implements Lease {
         public void release(Optional<Throwable> failure) {
             long nowMillis = clock.epochMillis();
             String error = failure.map(cause -> String.valueOf(cause.getMessage())).orElse("");
-            documents.change(state -> ordered.isPresent() ? state.succeeded(run, host, server, ordered.get().certificate(), nowMillis)
+            documents.change(state -> ordered.isPresent()
+                    ? state.succeeded(run, host, server, ordered.get().certificate(), nowMillis)
                     : state.failed(run, host, error, retryAfterMillis, settings.retries(), nowMillis));
         }
     }

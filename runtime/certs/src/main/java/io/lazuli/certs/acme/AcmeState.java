@@ -42,12 +42,12 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
 
     /**
      * @param serial of its certificate; empty while it has none
-     * @param server the directory that was asked last. Another one is asked at once, as after a trial with a staging server
+     * @param server the directory that was asked last, at {@code askedMillis}
      * @param error of the last order; empty if that has succeeded
      */
-    record Host(String serial, long endMillis, String server, long dueMillis, int failures, String error) {
+    record Host(String serial, long endMillis, String server, long askedMillis, long dueMillis, int failures, String error) {
 
-        static final Host NEW = new Host("", 0, "", 0, 0, "");
+        static final Host NEW = new Host("", 0, "", 0, 0, 0, "");
     }
 
     /** Whether a CA can check that name. */
@@ -55,12 +55,16 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
         return !host.equals("localhost") && !host.endsWith(".localhost") && AddressRange.address(host).isEmpty();
     }
 
-    /** The host that has waited longest for its order, unless an order is under way. */
-    Optional<String> due(Set<String> wanted, String server, long nowMillis) {
+    /**
+     * The host that has waited longest for its order, unless an order is under way. A node that was started with another server
+     * since the last order asks that at once, as after a trial with a staging server. Nodes that disagree do so only once.
+     */
+    Optional<String> due(Set<String> wanted, String server, long startedMillis, long nowMillis) {
         if (!runner.isEmpty() && nowMillis < leaseEndMillis) {
             return Optional.empty();
         }
-        ToLongFunction<String> dueMillis = host -> of(host).server().equals(server) ? of(host).dueMillis() : 0;
+        ToLongFunction<String> dueMillis = host ->
+                of(host).server().equals(server) || of(host).askedMillis() >= startedMillis ? of(host).dueMillis() : 0;
         return wanted.stream().filter(host -> hosts.containsKey(host) || hosts.size() < MAX_HOSTS)
                 .filter(host -> dueMillis.applyAsLong(host) <= nowMillis)
                 .min(Comparator.comparingLong(dueMillis).thenComparing(Comparator.naturalOrder()));
@@ -70,7 +74,7 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
     AcmeState begun(String run, String host, String server, Backoff retries, long nowMillis) {
         Host before = of(host);
         int failures = (before.server().equals(server) ? before.failures() : 0) + 1;
-        return with(run, nowMillis + LEASE_MILLIS, host, new Host(before.serial(), before.endMillis(), server,
+        return with(run, nowMillis + LEASE_MILLIS, host, new Host(before.serial(), before.endMillis(), server, nowMillis,
                 nowMillis + retries.delay(failures).toMillis(), failures, before.error()));
     }
 
@@ -83,15 +87,15 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
         Host before = of(host);
         long dueMillis = Math.max(retryAfterMillis, nowMillis + retries.delay(Math.max(1, before.failures())).toMillis());
         String shown = error.replaceAll("[^ -~]", " ");
-        return !runner.equals(run) ? this : with("", 0, host, new Host(before.serial(), before.endMillis(), before.server(), dueMillis,
-                before.failures(), shown.substring(0, Math.min(shown.length(), MAX_ERROR_CHARS))));
+        return !runner.equals(run) ? this : with("", 0, host, new Host(before.serial(), before.endMillis(), before.server(),
+                nowMillis, dueMillis, before.failures(), shown.substring(0, Math.min(shown.length(), MAX_ERROR_CHARS))));
     }
 
     /** A certificate counts also if its order has lost the lease. A server that backdates far gets no order at once. */
     AcmeState succeeded(String run, String host, String server, X509Certificate certificate, long nowMillis) {
         long endMillis = certificate.getNotAfter().toInstant().toEpochMilli();
         long beginMillis = Math.max(certificate.getNotBefore().toInstant().toEpochMilli(), nowMillis);
-        Host served = new Host(Certificates.serial(certificate), endMillis, server,
+        Host served = new Host(Certificates.serial(certificate), endMillis, server, nowMillis,
                 endMillis - (endMillis - beginMillis) / RENEW_WHEN_PART_IS_LEFT, 0, "");
         return runner.equals(run) ? with("", 0, host, served) : with(runner, leaseEndMillis, host, served);
     }

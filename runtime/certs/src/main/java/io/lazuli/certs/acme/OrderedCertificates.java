@@ -49,7 +49,8 @@ final class OrderedCertificates implements Runnable {
             Optional.ofNullable(served.ordered().get(host)).ifPresent(known -> ordered.put(host, known));
             try {
                 if (!stored.serial().isEmpty()
-                        && !(ordered.containsKey(host) && Certificates.serial(ordered.get(host).certificate()).equals(stored.serial()))) {
+                        && !(ordered.containsKey(host)
+                        && Certificates.serial(ordered.get(host).certificate()).equals(stored.serial()))) {
                     ordered.put(host, documents.certificate(host));
                 }
             } catch (IOException e) {
@@ -61,7 +62,7 @@ final class OrderedCertificates implements Runnable {
                 problems.add(host + " (a cloud orders for at most " + AcmeState.MAX_HOSTS + " hosts)");
             }
         }
-        served.useOrdered(ordered, state.account().thumbprint());
+        served.useOrdered(ordered, routed, state.account().thumbprint());
         if (problems.isEmpty()) {
             warnings.clear(WARNING);
         } else {

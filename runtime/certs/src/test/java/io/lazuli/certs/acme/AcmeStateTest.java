@@ -34,9 +34,9 @@ class AcmeStateTest {
     void oneOrderRunsAtATimeUntilItsLeaseEnds() {
         AcmeState begun = empty.begun("run", "shop.test", "ca", RETRIES, NOW);
         Set<String> both = Set.of("shop.test", "wiki.test");
-        assertEquals(Optional.empty(), begun.due(both, "ca", NOW + MINUTE));
-        assertEquals(Optional.empty(), begun.renewed("run", NOW + MINUTE).due(both, "ca", NOW + AcmeState.LEASE_MILLIS));
-        assertEquals(Optional.of("wiki.test"), begun.due(both, "ca", NOW + AcmeState.LEASE_MILLIS));
+        assertEquals(Optional.empty(), begun.due(both, "ca", 0, NOW + MINUTE));
+        assertEquals(Optional.empty(), begun.renewed("run", NOW + MINUTE).due(both, "ca", 0, NOW + AcmeState.LEASE_MILLIS));
+        assertEquals(Optional.of("wiki.test"), begun.due(both, "ca", 0, NOW + AcmeState.LEASE_MILLIS));
     }
 
     /** Let's Encrypt allows five failures of a host in an hour. */
@@ -45,21 +45,22 @@ class AcmeStateTest {
         AcmeState state = empty;
         List<Long> minutes = new ArrayList<>();
         for (long now = NOW; now < NOW + 70 * MINUTE; now += MINUTE) {
-            if (state.due(SHOP, "ca", now).isPresent()) {
+            if (state.due(SHOP, "ca", 0, now).isPresent()) {
                 minutes.add((now - NOW) / MINUTE);
                 state = state.begun("run", "shop.test", "ca", RETRIES, now).failed("run", "shop.test", "no", 0, RETRIES, now);
             }
         }
         assertEquals(List.of(0L, 2L, 6L, 14L, 30L, 62L), minutes);
-        assertEquals(Optional.of("shop.test"), state.due(SHOP, "another ca", NOW));
+        assertEquals(Optional.of("shop.test"), state.due(SHOP, "another ca", NOW + 63 * MINUTE, NOW + 63 * MINUTE));
+        assertEquals(Optional.empty(), state.due(SHOP, "another ca", NOW, NOW + 63 * MINUTE));
     }
 
     @Test
     void theServersRetryAfterIsObeyed() {
         AcmeState limited = empty.begun("run", "shop.test", "ca", RETRIES, NOW)
                 .failed("run", "shop.test", "too many", NOW + 99 * MINUTE, RETRIES, NOW);
-        assertEquals(Optional.empty(), limited.due(SHOP, "ca", NOW + 98 * MINUTE));
-        assertEquals(Optional.of("shop.test"), limited.due(SHOP, "ca", NOW + 99 * MINUTE));
+        assertEquals(Optional.empty(), limited.due(SHOP, "ca", 0, NOW + 98 * MINUTE));
+        assertEquals(Optional.of("shop.test"), limited.due(SHOP, "ca", 0, NOW + 99 * MINUTE));
     }
 
     @Test
@@ -68,8 +69,8 @@ class AcmeStateTest {
         X509Certificate yearly = Issuer.found(List.of(), now).issuer().issueToServer("shop.test", now).certificate();
         AcmeState served = empty.begun("run", "shop.test", "ca", RETRIES, NOW).succeeded("run", "shop.test", "ca", yearly, NOW);
         long day = Duration.ofDays(1).toMillis();
-        assertEquals(Optional.empty(), served.due(SHOP, "ca", NOW + 243 * day));
-        assertEquals(Optional.of("shop.test"), served.due(SHOP, "ca", NOW + 244 * day));
+        assertEquals(Optional.empty(), served.due(SHOP, "ca", 0, NOW + 243 * day));
+        assertEquals(Optional.of("shop.test"), served.due(SHOP, "ca", 0, NOW + 244 * day));
         assertEquals(Set.of(), served.obsolete(Set.of(), NOW + 364 * day));
         assertEquals(SHOP, served.obsolete(Set.of(), NOW + 366 * day));
     }

@@ -42,7 +42,8 @@ abstract class CaCommand extends CloudCommand {
         CaDirectory ca = directory == null ? new CloudDirectory(options().data()).certificates()
                 : new CaDirectory(directory.toAbsolutePath().normalize());
         if (needsCa() && !ca.exists()) {
-            throw new CliException("there is no CA in " + ca.root() + "; --dir names its directory, and 'lazuli certs init' makes one");
+            throw new CliException("there is no CA in " + ca.root()
+                    + "; --dir names its directory, and 'lazuli certs init' makes one");
         }
         try {
             run(ca);

@@ -2,6 +2,7 @@ package io.lazuli.cli.certs;
 
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.local.CloudDirectory;
@@ -45,7 +46,8 @@ public final class CertsCommand extends CloudCommand {
     static final class Init extends CaCommand {
 
         @Option(names = "--for", paramLabel = "DOMAIN|RANGE", split = ",",
-                description = "Constrain the CA to these domains and address ranges, such as 10.0.0.0/8 (default: no constraint).")
+                description =
+                        "Constrain the CA to these domains and address ranges, such as 10.0.0.0/8 (default: no constraint).")
         private List<String> permitted = List.of();
 
         @Override
@@ -86,7 +88,8 @@ public final class CertsCommand extends CloudCommand {
             X509Certificate made = ca.issue(id, names, endAfter(days)).certificate();
             print(Map.of("node", node, "directory", ca.directoryOf(id).toString(), "names", Certificates.names(made),
                     "serial", Certificates.serial(made), "ends", day(made)),
-                    "Made a certificate for " + node + " (" + String.join(", ", Certificates.names(made)) + "), valid until " + day(made)
+                    "Made a certificate for " + node + " (" + String.join(", ", Certificates.names(made)) + "), valid until "
+                    + day(made)
                             + ".\nCopy " + ca.directoryOf(id) + " to the node, and name it in lazuli.tls.directory.");
         }
     }
@@ -98,7 +101,8 @@ public final class CertsCommand extends CloudCommand {
         @Parameters(paramLabel = "NODE", arity = "0..1", description = "The node. 'lazuli certs add' gives it a new certificate.")
         private String node;
 
-        @Option(names = "--serial", paramLabel = "HEX", description = "Instead of NODE, one certificate, also of another tool's CA.")
+        @Option(names = "--serial", paramLabel = "HEX",
+                description = "Instead of NODE, one certificate, also of another tool's CA.")
         private String serial;
 
         @Override
@@ -133,11 +137,31 @@ public final class CertsCommand extends CloudCommand {
                 throw new CliException("the revocation is noted in " + ca.root() + ", but no cloud was told: " + whyNot.getFirst()
                         + "; repeat this with --endpoint, or copy revoked.txt to all nodes");
             }
+            cloud.ifPresent(running -> confirm(running, serials));
             print(Map.of("serials", new TreeSet<>(serials)), "Revoked " + String.join(", ", new TreeSet<>(serials)) + ".");
         }
 
+        /** A node that is cut off by it does not answer any more, and need not know. */
+        private void confirm(RunningCloud cloud, Set<String> serials) {
+            try {
+                List<String> behind =
+                        cloud.await(report -> report.revoked().containsAll(serials) || !RunningCloud.betweenNodes(report),
+                        true);
+                if (!behind.isEmpty()) {
+                    console().note("lazuli: warning: the nodes " + behind
+                            + " do not refuse it yet; they will when the store answers");
+                }
+                if (cloud.reports().values().stream().flatMap(Optional::stream).noneMatch(RunningCloud::betweenNodes)) {
+                    console().note("lazuli: warning: this has no effect while lazuli.tls.nodes is off");
+                }
+            } catch (AdminException | CliException e) {
+                console().note("lazuli: warning: the nodes cannot be asked whether they refuse it: " + e.getMessage());
+            }
+        }
+
         private static void tell(RunningCloud cloud, Set<String> serials) {
-            cloud.admin().call(CertificateApi.REVOKE, new CertificateApi.Revoke(new CertificateApi.Serials(List.copyOf(serials))));
+            cloud.admin()
+                    .call(CertificateApi.REVOKE, new CertificateApi.Revoke(new CertificateApi.Serials(List.copyOf(serials))));
         }
     }
 
@@ -157,14 +181,16 @@ public final class CertsCommand extends CloudCommand {
             SortedMap<String, Optional<CertificateApi.NodeTlsReport>> reports = ca.exists()
                     ? cloudOf(ca, why -> { }).map(RunningCloud::reports).orElseGet(TreeMap::new) : reportsWithoutCa(ca);
             Set<String> used = reports.values().stream().flatMap(Optional::stream)
-                    .flatMap(report -> report.certificates().stream()).map(CertificateApi.Certificate::serial).collect(Collectors.toSet());
+                    .flatMap(report -> report.certificates().stream()).map(CertificateApi.Certificate::serial)
+                    .collect(Collectors.toSet());
             if (ca.exists()) {
                 addOwn(ca, rows, reports.isEmpty() ? Optional.empty() : Optional.of(used));
             }
             Set<String> listed = rows.stream().map(Row::serial).collect(Collectors.toCollection(HashSet::new));
             reports.forEach((node, report) -> report.stream().flatMap(told -> told.certificates().stream())
                     .filter(certificate -> listed.add(certificate.serial()))
-                    .forEach(certificate -> rows.add(new Row(certificate.use().equals("node") ? node : certificate.source(), "in use",
+                    .forEach(certificate ->
+                    rows.add(new Row(certificate.use().equals("node") ? node : certificate.source(), "in use",
                             LocalDate.ofInstant(Instant.ofEpochMilli(certificate.notAfterMillis()), ZoneOffset.UTC).toString(),
                             certificate.names(), certificate.serial()))));
             Table table = new Table("OF", "STATE", "ENDS", "NAMES", "SERIAL");
@@ -183,9 +209,11 @@ public final class CertsCommand extends CloudCommand {
         /** @param used empty if no cloud has told it */
         private static void addOwn(CaDirectory ca, List<Row> rows, Optional<Set<String>> used) throws IOException {
             X509Certificate signing = ca.rootOf(ca.issuer());
-            Optional<X509Certificate> next = ca.nextIssuer().isPresent() ? Optional.of(ca.rootOf(ca.nextIssuer().get())) : Optional.empty();
+            Optional<X509Certificate> next = ca.nextIssuer().isPresent() ? Optional.of(ca.rootOf(ca.nextIssuer().get()))
+                    : Optional.empty();
             for (X509Certificate root : ca.authorities()) {
-                rows.add(new Row("CA", root.equals(signing) ? "signs" : next.equals(Optional.of(root)) ? "next" : "former", day(root),
+                rows.add(new Row("CA", root.equals(signing) ? "signs" : next.equals(Optional.of(root)) ? "next" : "former",
+                        day(root),
                         root.equals(signing) ? ca.issuer().permitted() : List.of(), Certificates.serial(root)));
             }
             Set<String> revoked = ca.revoked();
@@ -193,7 +221,8 @@ public final class CertsCommand extends CloudCommand {
                 String serial = Certificates.serial(identity.certificate());
                 String state = revoked.contains(serial) ? "revoked" : !identity.isValidAt(Instant.now()) ? "expired"
                         : used.map(all -> all.contains(serial) ? "in use" : "not in use").orElse("valid");
-                rows.add(new Row(node.value(), state, day(identity.certificate()), Certificates.names(identity.certificate()), serial));
+                rows.add(new Row(node.value(), state, day(identity.certificate()), Certificates.names(identity.certificate()),
+                        serial));
             });
         }
     }

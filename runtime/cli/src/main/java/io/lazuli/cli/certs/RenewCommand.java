@@ -7,7 +7,6 @@ import io.lazuli.net.certificate.CaDirectory;
 import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.certificate.Issuer;
-import io.lazuli.net.tls.TlsMode;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -32,7 +31,8 @@ final class RenewCommand extends CaCommand {
     @Parameters(paramLabel = "NODE", arity = "0..*", description = "The nodes (default: all that are not revoked).")
     private List<String> nodes = List.of();
 
-    @Option(names = "--new-ca", description = "Only make a new CA, which is trusted beside the old one. The next renewal uses it.")
+    @Option(names = "--new-ca",
+            description = "Only make a new CA, which is trusted beside the old one. The next renewal uses it.")
     private boolean newCa;
 
     @Option(names = "--for", paramLabel = "DOMAIN|RANGE", split = ",",
@@ -78,13 +78,15 @@ final class RenewCommand extends CaCommand {
         if (next.isPresent()) {
             String root = Certificates.serial(ca.rootOf(next.get()));
             require(ca, "not trust the new CA yet; give them ca.pem",
-                    report -> !betweenNodes(report) || RunningCloud.serials(report, "authority").contains(root));
+                    report -> !RunningCloud.betweenNodes(report)
+                            || RunningCloud.serials(report, "authority").contains(root));
             ca.switchIssuer();
         }
         for (NodeId node : chosen) {
             ca.issue(node, Certificates.names(known.get(node).certificate()), end);
         }
-        done(ca, chosen, "Renewed " + (chosen.isEmpty() ? "nothing" : chosen.stream().map(NodeId::value).collect(Collectors.joining(", ")))
+        done(ca, chosen,
+                "Renewed " + (chosen.isEmpty() ? "nothing" : chosen.stream().map(NodeId::value).collect(Collectors.joining(", ")))
                 + ". Give each node its directory of " + ca.root().resolve("nodes") + "."
                 + (ca.authorities().size() > 1 ? "\nNext: lazuli certs renew --drop-old-ca" : ""));
     }
@@ -95,7 +97,8 @@ final class RenewCommand extends CaCommand {
                 .anyMatch(node -> !Certificates.isIssuedBy(node.certificate(), signing))) {
             throw new CliException("nodes have certificates of the old CA; run 'lazuli certs renew' first");
         }
-        Set<String> present = ca.nodes().values().stream().map(node -> Certificates.serial(node.certificate())).collect(Collectors.toSet());
+        Set<String> present = ca.nodes().values().stream().map(node -> Certificates.serial(node.certificate()))
+                .collect(Collectors.toSet());
         require(ca, "not use their newest certificates yet; give them node.pem",
                 report -> present.containsAll(RunningCloud.serials(report, "node")));
         ca.dropFormerAuthorities();
@@ -105,14 +108,10 @@ final class RenewCommand extends CaCommand {
     private void require(CaDirectory ca, String lack, Predicate<NodeTlsReport> condition) throws IOException {
         List<String> behind = force ? List.of()
                 : cloudOf(ca, why -> console().note("lazuli: warning: the nodes were not asked for their files: " + why))
-                        .map(cloud -> cloud.await(condition)).orElse(List.of());
+                        .map(cloud -> cloud.await(condition, false)).orElse(List.of());
         if (!behind.isEmpty()) {
             throw new CliException("nothing was changed: the nodes " + behind + " do " + lack + ", or add --force");
         }
-    }
-
-    private static boolean betweenNodes(NodeTlsReport report) {
-        return TlsMode.REQUIRED.word().equals(report.modes().get("nodes"));
     }
 
     private static SortedMap<NodeId, Identity> unrevoked(CaDirectory ca) throws IOException {

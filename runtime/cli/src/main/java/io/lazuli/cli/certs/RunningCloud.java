@@ -7,6 +7,7 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.net.tls.TlsMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,12 +75,20 @@ final class RunningCloud {
         return reports;
     }
 
-    /** Waits a while until the condition holds of all members. Returns those of which it does not. */
-    List<String> await(Predicate<NodeTlsReport> condition) {
+    static boolean betweenNodes(NodeTlsReport report) {
+        return TlsMode.REQUIRED.word().equals(report.modes().get("nodes"));
+    }
+
+    /**
+     * Waits a while until the condition holds of all members. Returns those of which it does not.
+     *
+     * @param ofSilent what counts for a member that does not answer
+     */
+    List<String> await(Predicate<NodeTlsReport> condition, boolean ofSilent) {
         long beganNanos = System.nanoTime();
         while (true) {
             List<String> behind = reports().entrySet().stream()
-                    .filter(node -> node.getValue().filter(condition).isEmpty())
+                    .filter(node -> !node.getValue().map(condition::test).orElse(ofSilent))
                     .map(Map.Entry::getKey).toList();
             if (behind.isEmpty() || System.nanoTime() - beganNanos > PATIENCE_NANOS) {
                 return behind;

@@ -17,7 +17,8 @@ public final class ConnectionString {
 
     public static String development(LocalNode node) {
         Map<String, String> endpoints = node.conf().endpoints();
-        return of(ACCOUNT, ACCOUNT_KEY, endpoints.get("queue"), Optional.of(endpoints.get("table")), Optional.of(endpoints.get("blob")));
+        return of(ACCOUNT, ACCOUNT_KEY, endpoints.get("queue"), Optional.of(endpoints.get("table")),
+                Optional.of(endpoints.get("blob")));
     }
 
     /** What {@code up} tells clients. The short form means the emulator's addresses, whichever cloud has them. */
@@ -32,9 +33,12 @@ public final class ConnectionString {
     }
 
     /** @param queueEndpoint {@code http://host:port}, so also the others */
-    public static String of(String account, String key, String queueEndpoint, Optional<String> tableEndpoint, Optional<String> blobEndpoint) {
-        return "DefaultEndpointsProtocol=" + (queueEndpoint.startsWith("https:") ? "https" : "http") + ";AccountName=" + account + ";AccountKey=" + key + ";"
-                + blobEndpoint.map(endpoint -> "BlobEndpoint=" + endpoint + "/" + account + ";").orElse("") + "QueueEndpoint=" + queueEndpoint + "/" + account
+    public static String of(String account, String key, String queueEndpoint, Optional<String> tableEndpoint,
+            Optional<String> blobEndpoint) {
+        return "DefaultEndpointsProtocol=" + (queueEndpoint.startsWith("https:") ? "https" : "http") + ";AccountName=" + account
+                + ";AccountKey=" + key + ";"
+                + blobEndpoint.map(endpoint -> "BlobEndpoint=" + endpoint + "/" + account + ";").orElse("") + "QueueEndpoint="
+                + queueEndpoint + "/" + account
                 + ";" + tableEndpoint.map(endpoint -> "TableEndpoint=" + endpoint + "/" + account + ";").orElse("");
     }
 }

@@ -39,9 +39,15 @@ public record LocalTls(Optional<Boolean> betweenNodes, Optional<TlsMode> clients
     void configure(CloudDirectory cloud, List<LocalNode> existing, boolean keepsFormer) {
         Path file = cloud.root().resolve(FILE);
         try {
+            boolean begins = Files.notExists(file) && (existing.isEmpty() || !equals(UNCHANGED));
+            if (begins && cloud.certificates().exists()) {
+                throw new CliException(cloud.certificates().root() + " holds a CA that 'lazuli up' has not made, and its nodes "
+                        + "would get the key; move it away, or choose another --data");
+            }
             if (existing.isEmpty() && !(keepsFormer && Files.exists(file))) {
                 DurableFiles.replace(file, text(betweenNodes.orElse(false), clients.orElse(TlsMode.OPTIONAL)));
-            } else if (existing.isEmpty() ? !equals(UNCHANGED) : existing.stream().anyMatch(node -> differsFrom(node.conf().tls()))) {
+            } else if (existing.isEmpty() ? !equals(UNCHANGED)
+                    : existing.stream().anyMatch(node -> differsFrom(node.conf().tls()))) {
                 change(file, existing);
             }
         } catch (IOException e) {
@@ -70,7 +76,8 @@ public record LocalTls(Optional<Boolean> betweenNodes, Optional<TlsMode> clients
                 DurableFiles.sync(conf);
             }
             if (differsFrom(NodeConf.read(node.directory()).tls())) {
-                throw new CliException(conf + " or " + file + " has other settings below lazuli.tls, which go first; change them there");
+                throw new CliException(conf + " or " + file
+                        + " has other settings below lazuli.tls, which go first; change them there");
             }
         }
     }

@@ -74,7 +74,8 @@ final class ArteryConnections {
                 Optional<NodeTls.Peer> now = Optional.of(verified.peer());
                 Objects.requireNonNullElse(peers.replace(verified.connection(), now), now).ifPresent(NodeTls.Peer::close);
             }
-            case Overdue overdue -> refuse(overdue.connection(), "no handshake within " + limits.handshakeTimeoutMillis() + " ms");
+            case Overdue overdue ->
+                    refuse(overdue.connection(), "no handshake within " + limits.handshakeTimeoutMillis() + " ms");
             case Ended ended -> {
                 endHandshake(ended.began().connection());
                 peers.remove(ended.began().connection()).ifPresent(NodeTls.Peer::close);
@@ -89,7 +90,7 @@ final class ArteryConnections {
         peers.put(connection, Optional.empty());
         context.watchWith(Adapter.toTyped(connection), new Ended(began));
         timers.startSingleTimer(connection, new Overdue(connection), Duration.ofMillis(limits.handshakeTimeoutMillis()));
-        if (began.inbound() && inboundHandshakes.add(connection) && inboundHandshakes.size() > limits.maxHandshakes()) {
+        if (began.inbound() && inboundHandshakes.add(connection) && inboundHandshakes.size() > limits.maxNodeHandshakes()) {
             refuse(inboundHandshakes.getFirst(), "too many handshakes are in progress");
         }
     }

@@ -71,7 +71,8 @@ public final class ArteryTls implements SSLEngineProvider {
         try {
             ActorRef connection = connections.entrySet().stream().filter(entry -> entry.getKey().getSession() == session)
                     .findAny().orElseThrow(() -> new SSLPeerUnverifiedException("the connection has ended")).getValue();
-            NodeTls.Peer peer = tls.verify(session, host, () -> ArteryConnections.abort(connection, "the certificate is revoked"));
+            NodeTls.Peer peer =
+                    tls.verify(session, host, () -> ArteryConnections.abort(connection, "the certificate is revoked"));
             keeper().accept(new ArteryConnections.Verified(connection, peer));
             return Option.empty();
         } catch (SSLPeerUnverifiedException e) {

@@ -29,7 +29,8 @@ public final class TlsObstacles implements Runnable {
     private volatile Optional<String> found = Optional.empty();
 
     /** @param others the cluster addresses that this node knows */
-    public TlsObstacles(Supplier<Set<HostPort>> others, BooleanSupplier amongOthers, Optional<NodeTls> tls, NodeWarnings warnings) {
+    public TlsObstacles(Supplier<Set<HostPort>> others, BooleanSupplier amongOthers, Optional<NodeTls> tls,
+            NodeWarnings warnings) {
         this.others = others;
         this.amongOthers = amongOthers;
         this.tls = tls;

@@ -22,9 +22,11 @@ public record RoleEndpoints(List<HostPort> queues, Optional<HostPort> tables, Op
     }
 
     StorageAccess storageAccess(ConfiguredAccounts.Credential home, Urls urls) {
-        BiFunction<String, HostPort, URI> ofAccount = (port, endpoint) -> URI.create(urls.of(port, endpoint) + "/" + home.account());
+        BiFunction<String, HostPort, URI> ofAccount = (port, endpoint) ->
+                URI.create(urls.of(port, endpoint) + "/" + home.account());
         List<URI> queueUrls = queues.stream().map(endpoint -> ofAccount.apply("queue", endpoint)).toList();
-        ConnectionString all = new ConnectionString(home.account(), home.key(), blobs.map(endpoint -> ofAccount.apply("blob", endpoint)),
+        ConnectionString all =
+                new ConnectionString(home.account(), home.key(), blobs.map(endpoint -> ofAccount.apply("blob", endpoint)),
                 Optional.of(queueUrls.getFirst()), tables.map(endpoint -> ofAccount.apply("table", endpoint)));
         return new StorageAccess(all.text(), queueUrls, home.account(), home.key());
     }

@@ -50,7 +50,8 @@ public final class InstanceRelay {
         this.acceptor = new PeerAcceptor("instances", tls);
         this.isOfInstances = isOfInstances;
         this.portTimeoutMillis = 2 * tls.limits().handshakeTimeoutMillis();
-        this.listener = new ChannelListener(this.vertx, "the relay to instances", bound.host(), bound.port(), false, this::accept);
+        this.listener =
+                new ChannelListener(this.vertx, "the relay to instances", bound.host(), bound.port(), false, this::accept);
     }
 
     public CompletionStage<Void> listen() {
@@ -85,7 +86,8 @@ public final class InstanceRelay {
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
-            timeout = context.executor().schedule(() -> TlsChannels.abort(context.channel()), portTimeoutMillis, TimeUnit.MILLISECONDS);
+            timeout = context.executor()
+                    .schedule(() -> TlsChannels.abort(context.channel()), portTimeoutMillis, TimeUnit.MILLISECONDS);
             context.channel().closeFuture().addListener(closed -> timeout.cancel(false));
         }
 

@@ -53,7 +53,8 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
                 ready.trySuccess();
                 return;
             }
-            ScheduledFuture<?> timeout = channel.eventLoop().schedule(() -> TlsChannels.abort(channel), timeoutNanos, TimeUnit.NANOSECONDS);
+            ScheduledFuture<?> timeout = channel.eventLoop()
+                    .schedule(() -> TlsChannels.abort(channel), timeoutNanos, TimeUnit.NANOSECONDS);
             ready.addListener(over -> timeout.cancel(false));
             channel.closeFuture().addListener(closed -> ready.trySuccess());
             channel.writeAndFlush(channel.alloc().buffer(Short.BYTES).writeShort(instancePort));

@@ -97,7 +97,8 @@ final class RelayedConnection {
 
     private static void closeLater(Channel channel) {
         if (channel.isOpen()) {
-            ScheduledFuture<?> timeout = channel.eventLoop().schedule(() -> TlsChannels.abort(channel), LINGER_SECONDS, TimeUnit.SECONDS);
+            ScheduledFuture<?> timeout = channel.eventLoop()
+                    .schedule(() -> TlsChannels.abort(channel), LINGER_SECONDS, TimeUnit.SECONDS);
             channel.closeFuture().addListener(closed -> timeout.cancel(false));
         }
     }

@@ -5,6 +5,7 @@ import io.lazuli.host.StorageAccess;
 import io.lazuli.host.log.CurrentRequest;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.net.client.TrustFiles;
 import io.lazuli.role.RoleQueue;
 import io.lazuli.role.RoleStorageException;
 import io.lazuli.role.delivery.QueueOptions;
@@ -47,7 +48,8 @@ public final class QueueClient {
         this.service = new StorageClient(
                 access.queueEndpoints().stream().map(URI::toString).toList(),
                 Credential.sharedKey(StorageService.QUEUE, access.account(), access.accountKey(), machine), CONNECT_TIMEOUT,
-                MAX_RESPONSE_BYTES, Runnable::run);
+                MAX_RESPONSE_BYTES, Runnable::run)
+                .trusting(TrustFiles.trustOfThisProcess());
     }
 
     public StorageAccess access() {

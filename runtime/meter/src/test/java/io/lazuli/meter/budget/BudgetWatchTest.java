@@ -178,7 +178,8 @@ class BudgetWatchTest implements Deployments {
     }
 
     private BudgetWatch newWatch() {
-        return new BudgetWatch(budgets, this, new WebhookClient(new OutsideClient(VERTX, Trust.PUBLIC_ROOTS), OutsideHosts.PUBLIC),
+        return new BudgetWatch(budgets, this,
+                new WebhookClient(new OutsideClient(VERTX, Trust.PUBLIC_ROOTS), OutsideHosts.PUBLIC),
                 warnings, () -> inCharge, cloud.clock);
     }
 

@@ -119,7 +119,8 @@ public record CaDirectory(Path root) {
     }
 
     public void revoke(Set<String> serials) throws IOException {
-        DurableFiles.replace(root.resolve(REVOKED), RevokedSerials.text(Stream.concat(revoked().stream(), serials.stream()).toList()));
+        DurableFiles.replace(root.resolve(REVOKED),
+                RevokedSerials.text(Stream.concat(revoked().stream(), serials.stream()).toList()));
         shareWithAll();
     }
 

@@ -72,7 +72,8 @@ public final class Certificates {
         }
         List<String> names = names(certificate);
         int dot = wanted.indexOf('.');
-        return names.contains(wanted) || dot > 0 && AddressRange.address(wanted).isEmpty() && names.contains("*" + wanted.substring(dot));
+        return names.contains(wanted) || dot > 0 && AddressRange.address(wanted).isEmpty()
+                && names.contains("*" + wanted.substring(dot));
     }
 
     /** The node that {@link Issuer} has made it for. Empty for a certificate of another tool. */

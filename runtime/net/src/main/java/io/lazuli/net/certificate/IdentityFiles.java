@@ -58,7 +58,8 @@ public record IdentityFiles(Path certificate, Path key, String password) {
             for (String alias : Collections.list(store.aliases())) {
                 if (store.getKey(alias, password.toCharArray()) instanceof PrivateKey found
                         && store.getCertificateChain(alias) != null) {
-                    return Identity.of(Stream.of(store.getCertificateChain(alias)).map(X509Certificate.class::cast).toList(), found);
+                    return Identity.of(Stream.of(store.getCertificateChain(alias)).map(X509Certificate.class::cast).toList(),
+                            found);
                 }
             }
         } catch (GeneralSecurityException e) {

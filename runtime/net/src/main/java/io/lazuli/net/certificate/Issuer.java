@@ -90,7 +90,8 @@ public record Issuer(Identity identity) {
         X509Certificate root = signer.sign(rootName, rootKeys.getPublic(), ALWAYS, end, certificate ->
                 constraints.addTo(certificate.addExtension(Extension.basicConstraints, true, new BasicConstraints(1))));
         X509Certificate own = signer.sign(new X500Principal("CN=Lazuli issuing CA " + id), keys.getPublic(), ALWAYS, end,
-                certificate -> constraints.addTo(certificate.addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                certificate ->
+                constraints.addTo(certificate.addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                         .addExtension(Extension.extendedKeyUsage, false, serverAndClient())));
         return new Founded(root, new Issuer(new Identity(List.of(own), keys.getPrivate())));
     }
@@ -108,7 +109,10 @@ public record Issuer(Identity identity) {
 
     /** The same for one name of a server. Nodes do not take this certificate for that of a node. */
     public Identity issueToServer(String host, Instant now) {
-        return issue("CN=Lazuli server", List.of(host), now.minus(SERVER_BACKDATING), now.plus(SERVER_LIFE),
+        // Java sends no name without a dot, so its client of localhost is known only by the address.
+        boolean loopback = AddressRange.address(host).filter(InetAddress::isLoopbackAddress).isPresent();
+        List<String> names = loopback && permits("localhost") ? List.of(host, "localhost") : List.of(host);
+        return issue("CN=Lazuli server", names, now.minus(SERVER_BACKDATING), now.plus(SERVER_LIFE),
                 new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
     }
 
@@ -132,7 +136,8 @@ public record Issuer(Identity identity) {
     private Identity issue(String subject, List<String> hosts, Instant begin, Instant end, ExtendedKeyUsage usage) {
         GeneralName[] names = hosts.stream().map(Certificates::normalized).distinct().map(host -> {
             if (!permits(host)) {
-                throw new IllegalArgumentException("the CA is constrained to " + String.join(", ", permitted()) + ", not " + host);
+                throw new IllegalArgumentException("the CA is constrained to " + String.join(", ", permitted()) + ", not "
+                        + host);
             }
             return new GeneralName(AddressRange.address(host).isPresent() ? GeneralName.iPAddress : GeneralName.dNSName, host);
         }).toArray(GeneralName[]::new);
@@ -186,9 +191,11 @@ public record Issuer(Identity identity) {
             try {
                 JcaX509ExtensionUtils ids = new JcaX509ExtensionUtils();
                 X509v3CertificateBuilder certificate = new JcaX509v3CertificateBuilder(
-                        name, new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS - 1), Date.from(begin), Date.from(end), subject, key)
+                        name, new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS - 1), Date.from(begin), Date.from(end),
+                        subject, key)
                         .addExtension(Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(key))
-                        .addExtension(Extension.authorityKeyIdentifier, false, ids.createAuthorityKeyIdentifier(keys.getPublic()));
+                        .addExtension(Extension.authorityKeyIdentifier, false,
+                        ids.createAuthorityKeyIdentifier(keys.getPublic()));
                 extensions.addTo(certificate);
                 return new JcaX509CertificateConverter().getCertificate(certificate.build(
                         new JcaContentSignerBuilder(PrivateKeys.signatureOf(keys.getPrivate())).build(keys.getPrivate())));

@@ -106,7 +106,8 @@ public final class PrivateKeys {
                     case null, default -> throw new IOException("no key");
                 };
             } catch (IOException | PKCSException | RuntimeException e) {
-                throw new IOException(encrypted ? "the password does not open its key" : "its " + block.label() + " cannot be read", e);
+                throw new IOException(encrypted ? "the password does not open its key" : "its " + block.label()
+                        + " cannot be read", e);
             }
         }
     }

@@ -44,7 +44,8 @@ public record OutsideClient(Vertx vertx, Trust trust) {
             if (!hosts.allows(addresses)) {
                 throw new NotAllowedException(request.getHost());
             }
-            return request.setServer(SocketAddress.inetSocketAddress(new InetSocketAddress(addresses.getFirst(), request.getPort())));
+            return request.setServer(
+                    SocketAddress.inetSocketAddress(new InetSocketAddress(addresses.getFirst(), request.getPort())));
         });
     }
 

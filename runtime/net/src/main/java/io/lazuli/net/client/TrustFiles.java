@@ -38,7 +38,8 @@ public record TrustFiles(Path directory) {
     public void update(Path authorities) throws IOException {
         String own = Pem.of(Pem.certificatesOf(authorities));
         Path security = Path.of(System.getProperty("java.home"), "lib", "security");
-        Path ofJava = Files.exists(security.resolve("jssecacerts")) ? security.resolve("jssecacerts") : security.resolve("cacerts");
+        Path ofJava = Files.exists(security.resolve("jssecacerts")) ? security.resolve("jssecacerts")
+                : security.resolve("cacerts");
         Optional<Path> ofSystem = SYSTEM_BUNDLES.stream().filter(Files::isReadable).findFirst();
         String sources = versionOf(ofJava) + (ofSystem.isPresent() ? versionOf(ofSystem.get()) : "") + own;
         Path stamp = directory.resolve("sources");
@@ -50,7 +51,8 @@ public record TrustFiles(Path directory) {
         DurableFiles.replace(cloudRoots(), own);
         write(bundle(), (ofSystem.isPresent() ? Files.readString(ofSystem.get(), StandardCharsets.ISO_8859_1) : Pem.of(javaRoots))
                 .concat("\n" + own).getBytes(StandardCharsets.ISO_8859_1));
-        write(javaStore(), KeyStores.fileOf(Stream.concat(javaRoots.stream(), Pem.certificatesOf(authorities).stream()).toList()));
+        write(javaStore(),
+                KeyStores.fileOf(Stream.concat(javaRoots.stream(), Pem.certificatesOf(authorities).stream()).toList()));
         write(stamp, sources.getBytes(StandardCharsets.ISO_8859_1));
     }
 
@@ -84,6 +86,13 @@ public record TrustFiles(Path directory) {
         if (System.getProperties().stringPropertyNames().stream().noneMatch(name -> name.startsWith(STORE_PROPERTY))) {
             System.setProperty(STORE_PROPERTY, javaStore().toString());
         }
+    }
+
+    /** For Lazuli's own clients in a node or a role host. Unlike the JVM's default, it follows a replacement of the CA. */
+    public static Trust trustOfThisProcess() {
+        Path store = Path.of(System.getProperty(STORE_PROPERTY, ""));
+        return Trust.PUBLIC_ROOTS.and(Optional.ofNullable(store.getParent()).map(TrustFiles::new)
+                .filter(files -> files.javaStore().equals(store) && files.exist()).map(TrustFiles::cloudRoots));
     }
 
     private Path cloudRoots() {

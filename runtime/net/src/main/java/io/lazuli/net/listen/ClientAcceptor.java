@@ -28,7 +28,7 @@ public final class ClientAcceptor implements Acceptor {
 
     private final PortSecurity security;
     private final AddressShares connections;
-    private final AddressShares handshakes;
+    private final HandshakeSlots handshakes;
     private final BooleanSupplier busy;
     private final RefusalLog log;
 
@@ -37,10 +37,11 @@ public final class ClientAcceptor implements Acceptor {
      * @param proxies that are trusted; no limit for one address holds for them
      * @param busy whether the server is nearly full of something else than connections
      */
-    public ClientAcceptor(String port, PortSecurity security, int maxConnections, List<AddressRange> proxies, BooleanSupplier busy) {
+    public ClientAcceptor(String port, PortSecurity security, int maxConnections, List<AddressRange> proxies,
+            BooleanSupplier busy) {
         this.security = security;
         this.connections = new AddressShares(maxConnections, proxies);
-        this.handshakes = new AddressShares(security.limits().maxHandshakes(), proxies);
+        this.handshakes = new HandshakeSlots(security.limits().maxHandshakes());
         this.busy = busy;
         this.log = new RefusalLog(port);
     }
@@ -91,6 +92,7 @@ public final class ClientAcceptor implements Acceptor {
 
         private final InetAddress client;
         private final RequestPace pace;
+        private HandshakeSlots.Slot slot;
 
         FirstByte(InetAddress client, RequestPace pace) {
             this.client = client;
@@ -105,13 +107,12 @@ public final class ClientAcceptor implements Acceptor {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
-            if (security.certificates().isPresent() && bytes.isReadable() && bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
-                if (!handshakes.tryAcquire(client)) {
-                    bytes.release();
+            if (security.certificates().isPresent() && bytes.isReadable()
+                    && bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
+                slot = handshakes.take(client, () -> {
                     failed(context, "too many handshakes are in progress");
-                    context.close();
-                    return;
-                }
+                    TlsChannels.abort(context.channel());
+                });
                 // Each is put right behind this handler, so the guard comes last.
                 context.pipeline()
                         .addAfter(context.name(), null, new HandshakeGuard(security.limits().handshakeTimeoutMillis(), this))
@@ -125,7 +126,7 @@ public final class ClientAcceptor implements Acceptor {
 
         @Override
         public void ended() {
-            handshakes.release(client);
+            slot.close();
         }
 
         @Override
@@ -152,7 +153,12 @@ public final class ClientAcceptor implements Acceptor {
                     try {
                         chosen.setSuccess(certificates.contextFor(host));
                     } catch (SSLException | RuntimeException e) {
-                        chosen.setFailure(e);
+                        // The handler looks again when the channel closes, and would then fail where nobody listens.
+                        if (channel.isActive()) {
+                            chosen.setFailure(e);
+                        } else {
+                            chosen.setSuccess(null);
+                        }
                     }
                 });
                 return chosen;

@@ -27,8 +27,10 @@ public final class ClientPorts implements AutoCloseable {
     public PortSecurity of(String port) {
         return ports.computeIfAbsent(port, name -> {
             TlsMode mode = TlsMode.ofPort(config, name);
-            return new PortSecurity(mode, Optional.of(tls.certificates()).filter(any -> mode != TlsMode.OFF), tls.settings().limits(),
-                    mode == TlsMode.REQUIRED && WITH_LOOPBACK.contains(name) ? Optional.of(new LoopbackPort()) : Optional.empty());
+            return new PortSecurity(mode, Optional.of(tls.certificates()).filter(any -> mode != TlsMode.OFF),
+                    tls.settings().limits(),
+                    mode == TlsMode.REQUIRED && WITH_LOOPBACK.contains(name) ? Optional.of(new LoopbackPort())
+                    : Optional.empty());
         });
     }
 

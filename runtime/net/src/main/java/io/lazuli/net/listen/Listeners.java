@@ -1,5 +1,6 @@
 package io.lazuli.net.listen;
 
+import io.lazuli.kernel.HostPort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
@@ -60,15 +61,16 @@ public final class Listeners {
     /**
      * Opens a port for HTTP. Servers that ask for the same port share it, behind the acceptor of the first.
      *
-     * @param options with the host and port
+     * @param address whose port is 0 for any free one, or negative for a free one that servers with the same number share
      */
-    public static Future<HttpServer> http(Vertx vertx, HttpServerOptions options, ClientAcceptor acceptor, HttpHandlers handlers) {
+    public static Future<HttpServer> http(
+            Vertx vertx, HostPort address, HttpServerOptions options, ClientAcceptor acceptor, HttpHandlers handlers) {
         HttpServer server = vertx.createHttpServer(options).requestHandler(handlers::request)
                 .invalidRequestHandler(handlers::invalid).connectionHandler(connection -> {
                     ClientAcceptor.watchRequests(((HttpServerConnection) connection).channelHandlerContext());
                     handlers.connected(connection);
                 });
-        return behind(vertx, acceptor, server::listen);
+        return behind(vertx, acceptor, () -> server.listen(address.port(), address.host()));
     }
 
     /**

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -18,13 +17,13 @@ public final class PeerAcceptor implements Acceptor {
     private static final AttributeKey<NodeTls.Peer> PEER = AttributeKey.valueOf(PeerAcceptor.class, "peer");
 
     private final NodeTls tls;
-    private final AddressShares handshakes;
+    private final HandshakeSlots handshakes;
     private final RefusalLog log;
 
     /** @param port its name, for the log */
     public PeerAcceptor(String port, NodeTls tls) {
         this.tls = tls;
-        this.handshakes = new AddressShares(tls.limits().maxHandshakes(), List.of());
+        this.handshakes = new HandshakeSlots(tls.limits().maxNodeHandshakes());
         this.log = new RefusalLog(port);
     }
 
@@ -33,14 +32,17 @@ public final class PeerAcceptor implements Acceptor {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
             return false;
         }
-        if (!handshakes.tryAcquire(remote.getAddress())) {
+        HandshakeSlots.Slot slot = handshakes.take(remote.getAddress(), () -> {
             log.refused(remote, "too many handshakes are in progress");
-            return false;
-        }
+            // One that has no event loop yet is left to its deadline.
+            if (channel.isRegistered()) {
+                TlsChannels.abort(channel);
+            }
+        });
         secure(channel, tls, tls.serverEngine(), new PeerSteps(tls, Optional.empty()) {
             @Override
             public void ended() {
-                handshakes.release(remote.getAddress());
+                slot.close();
             }
 
             @Override

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,21 +120,23 @@ public final class CloudTls {
     public List<String> problems() {
         return Stream.<WatchedFiles<?>>concat(Stream.concat(credentials.stream(), revoked.stream()), forClients())
                 .flatMap(files -> files.problem().stream().map(problem ->
-                        problem + (files.value().isPresent() ? "; what was read before stays in use" : "; it is used once it is mended")))
+                        problem + (files.value().isPresent() ? "; what was read before stays in use"
+                        : "; it is used once it is mended")))
                 .toList();
     }
 
     /** With the whole chains, because each link ends by itself. */
     public List<InUse> inUse() {
         List<InUse> all = new ArrayList<>();
-        nodeIdentity().ifPresent(identity -> add(all, Use.NODE, settings.node().orElseThrow().certificate().toString(), identity));
+        nodeIdentity()
+                .ifPresent(identity -> add(all, Use.NODE, settings.node().orElseThrow().certificate().toString(), identity));
         nodes.ifPresent(tls -> tls.credentials().authorities().forEach(
                 root -> all.add(new InUse(Use.AUTHORITY, settings.authorities().orElseThrow().toString(), root))));
         for (int i = 0; i < configured.size(); i++) {
             String source = settings.certificates().get(i).certificate().toString();
             configured.get(i).value().ifPresent(identity -> add(all, Use.CLIENTS, source, identity));
         }
-        new TreeMap<>(certificates.ordered()).values().forEach(identity -> all.add(new InUse(Use.CLIENTS, "ACME", identity.certificate())));
+        certificates.renewed().forEach(identity -> all.add(new InUse(Use.CLIENTS, "ACME", identity.certificate())));
         return all;
     }
 

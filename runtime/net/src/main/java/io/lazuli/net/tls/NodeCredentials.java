@@ -26,7 +26,8 @@ public record NodeCredentials(Identity identity, List<X509Certificate> authoriti
         NodeCredentials read = new NodeCredentials(files.read(), Pem.certificatesOf(authorities));
         X509Certificate own = read.identity.certificate();
         if (!Certificates.covers(own, host)) {
-            throw new IOException(files.certificate() + " is for " + Certificates.names(own) + ", but lazuli.node.host is " + host);
+            throw new IOException(files.certificate() + " is for " + Certificates.names(own) + ", but lazuli.node.host is "
+                    + host);
         }
         try {
             if (read.identity.isValidAt(now)) {

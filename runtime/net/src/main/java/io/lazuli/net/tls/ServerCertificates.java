@@ -16,8 +16,10 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
@@ -49,6 +51,7 @@ public final class ServerCertificates {
     private final SequencedMap<List<X509Certificate>, SslContext> contexts = new LinkedHashMap<>();
     private volatile CertificateChoice choice = CertificateChoice.NONE;
     private volatile boolean awaitsOrdered;
+    private volatile Set<String> renewedHosts = Set.of();
     private volatile Optional<String> acmeThumbprint = Optional.empty();
 
     ServerCertificates(boolean nativeEngine, Clock clock) {
@@ -69,9 +72,11 @@ public final class ServerCertificates {
     /**
      * Replaces what ACME has given.
      *
+     * @param renewed the hosts whose certificates the cloud renews. The end of the others is no news
      * @param thumbprint of the cloud's account (RFC 8555, 8.1)
      */
-    public synchronized void useOrdered(Map<String, Identity> byHost, String thumbprint) {
+    public synchronized void useOrdered(Map<String, Identity> byHost, Set<String> renewed, String thumbprint) {
+        renewedHosts = Set.copyOf(renewed);
         choice = new CertificateChoice(choice.configured(), Map.copyOf(byHost), choice.issuer(), choice.node());
         acmeThumbprint = Optional.of(thumbprint);
     }
@@ -84,6 +89,11 @@ public final class ServerCertificates {
     /** False while clients of some host would get the wrong certificate, because the right one is on its way. */
     public boolean isComplete() {
         return !awaitsOrdered;
+    }
+
+    /** Those of ACME that are still needed, by their hosts' order. */
+    List<Identity> renewed() {
+        return renewedHosts.stream().sorted().map(choice.ordered()::get).filter(Objects::nonNull).toList();
     }
 
     public Map<String, Identity> ordered() {
@@ -134,7 +144,8 @@ public final class ServerCertificates {
         SslContext context = contexts.get(identity.chain());
         if (context == null) {
             if (contexts.isEmpty() && nativeEngine && !OpenSsl.isAvailable()) {
-                LOG.info("the JDK encrypts for clients, because BoringSSL cannot be loaded: {}", OpenSsl.unavailabilityCause().toString());
+                LOG.info("the JDK encrypts for clients, because BoringSSL cannot be loaded: {}",
+                        OpenSsl.unavailabilityCause().toString());
             }
             // The garbage collector frees a native context, when its last connection has ended.
             context = SslContextBuilder.forServer(identity.key(), identity.chainArray())

@@ -35,7 +35,8 @@ public enum TlsMode {
     static Optional<TlsMode> read(Config config, String key) {
         String word = config.hasPath(PREFIX + key) ? new SettingsReader(config).stringOrEmpty(PREFIX + key).strip() : "";
         return word.isEmpty() ? Optional.empty() : Optional.of(Stream.of(values())
-                .filter(mode -> mode.name().equalsIgnoreCase(word)).findAny().orElseThrow(() -> new SettingsException(PREFIX + key,
+                .filter(mode -> mode.name().equalsIgnoreCase(word)).findAny()
+                .orElseThrow(() -> new SettingsException(PREFIX + key,
                         "must be " + (key.equals("nodes") ? "off" : "off, optional") + " or required, not '" + word + "'")));
     }
 

@@ -39,7 +39,8 @@ public final class TlsProbe {
                 return own.isPresent() ? refusal(other, own.get())
                         : Optional.of("the node at " + other + " speaks TLS between nodes, and this one does not" + ALL_AT_ONCE);
             }
-            return own.map(tls -> "the node at " + other + " speaks no TLS between nodes, and this one requires it" + ALL_AT_ONCE);
+            return own.map(tls -> "the node at " + other + " speaks no TLS between nodes, and this one requires it"
+                    + ALL_AT_ONCE);
         } catch (IOException e) {
             LoggerFactory.getLogger(TlsProbe.class).debug("{} does not answer: {}", other, e.toString());
             return Optional.empty();

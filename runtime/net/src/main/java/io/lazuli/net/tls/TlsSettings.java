@@ -45,6 +45,14 @@ public record TlsSettings(
         if (settings.isBetweenNodes() && (settings.node.isEmpty() || settings.authorities.isEmpty())) {
             throw keys.wrong("directory", "must name what 'lazuli certs add' has made, because lazuli.tls.nodes is required");
         }
+        boolean hasCertificates = settings.node.isPresent() || settings.issuer.isPresent() || !settings.certificates.isEmpty();
+        modes.forEach((key, mode) -> {
+            boolean ordered = key.equals("gateway") && !text(config, "lazuli.tls.acme.directory").isBlank();
+            if (mode != TlsMode.OFF && !hasCertificates && !ordered) {
+                throw keys.wrong(key,
+                        "is " + mode.word() + ", but neither lazuli.tls.directory nor lazuli.tls.certificates is set");
+            }
+        });
         return settings;
     }
 
@@ -88,7 +96,8 @@ public record TlsSettings(
 
     private static Optional<IdentityFiles> identity(Config whole, Config part, String prefix) {
         return path(whole, part, prefix + "certificate").map(certificate ->
-                new IdentityFiles(certificate, path(whole, part, prefix + "key").orElse(certificate), text(part, prefix + "password")));
+                new IdentityFiles(certificate, path(whole, part, prefix + "key").orElse(certificate),
+                text(part, prefix + "password")));
     }
 
     private static List<IdentityFiles> certificates(Config config) {

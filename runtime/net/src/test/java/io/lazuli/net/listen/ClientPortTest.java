@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.net.certificate.Certificates;
@@ -135,13 +136,14 @@ class ClientPortTest {
     }
 
     @Test
-    void oneAddressCannotTakeAllHandshakes() throws IOException {
-        start("net { max-handshakes = 4, handshake-timeout = 10min }", 100);
-        for (int i = 0; i < 3; i++) {
-            halfAHandshake(OTHER);
+    void strangersWhoFillAllHandshakesKeepNobodyOut() throws IOException {
+        start("net { max-handshakes = 4, handshake-timeout = 10m }", 100);
+        List<Socket> halves = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            halves.add(halfAHandshake("127.0.1." + i));
             assertEquals("http", get(connect(ONE)));
         }
-        assertEnds(halfAHandshake(OTHER));
+        assertEnds(halves.getFirst());
         assertEquals(List.of("a.test"), Certificates.names(shown("a.test")));
     }
 
@@ -197,7 +199,7 @@ class ClientPortTest {
         tls = new CloudTls(TlsSettings.of(config), ONE, Clock.system());
         ClientAcceptor acceptor =
                 new ClientAcceptor("test", new ClientPorts(config, tls).of("admin"), maxConnections, List.of(), () -> false);
-        HttpServer server = Listeners.http(vertx, new HttpServerOptions().setHost(ONE).setPort(0), acceptor,
+        HttpServer server = Listeners.http(vertx, new HostPort(ONE, 0), new HttpServerOptions(), acceptor,
                 request -> request.body().onSuccess(body -> request.response().end(request.scheme() + "."))).await();
         port = server.actualPort();
     }

@@ -31,8 +31,10 @@ import java.util.stream.Collectors;
  * @param oldFile empty if none was found
  * @param cloud what all nodes of the new cloud have alike
  * @param second whether the old cloud goes on. Then the new one runs no deployments and makes no backups
+ * @param lostTls whether the old file had settings of TLS, which the new one lacks
  */
-record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<String, Integer> ports, boolean second) {
+record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<String, Integer> ports, boolean second,
+        boolean lostTls) {
 
     static final String NODE_FILE = "node.conf";
     static final String NODE_ID = "node-1";
@@ -55,6 +57,7 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
             String name = newName(known);
             Config cloud = second ? old.withoutPath("lazuli.backup") : old;
             // The old nodes' certificates are not those of the new node, and their places may be gone.
+            boolean lostTls = !cloud.withoutPath("lazuli.tls").equals(cloud);
             cloud = cloud.withoutPath("lazuli.tls");
             for (String path : OF_ONE_NODE) {
                 cloud = cloud.withoutPath(path);
@@ -62,7 +65,8 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
             Map<String, Integer> ports = portOffset.isPresent() || oldFile.isEmpty()
                     ? PortPlan.ports(1, portOffset.orElse(0))
                     : ports(oldFile.get(), known);
-            return new NewConfig(oldFile, name, cloud.withValue(CLOUD_NAME, ConfigValueFactory.fromAnyRef(name)), ports, second);
+            return new NewConfig(oldFile, name, cloud.withValue(CLOUD_NAME, ConfigValueFactory.fromAnyRef(name)), ports, second,
+                    lostTls);
         } catch (ConfigException e) {
             throw new RecoveryException(
                     "cannot use the old configuration: " + e.getMessage() + "; --old-config FILE names another");

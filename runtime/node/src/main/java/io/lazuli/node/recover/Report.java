@@ -141,6 +141,9 @@ final class Report implements Salvage.Findings, AutoCloseable {
         say(config.oldFile().map(old -> "  Configured accounts, the admin token and other settings are those of " + old + ".")
                 .orElse("  NO CONFIGURATION was found, so it is in development mode, without configured accounts and admin token."
                         + "\n  Their data are kept. Name an old node's file with --old-config."));
+        if (config.lostTls()) {
+            say("  TLS IS OFF, since the certificates were those of the old nodes. Set lazuli.tls before the host.");
+        }
         if (config.second()) {
             say("  It is a second cloud, to read from. It has another name, runs no deployments and makes no backups.");
             return;

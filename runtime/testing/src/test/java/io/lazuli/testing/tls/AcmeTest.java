@@ -90,7 +90,8 @@ class AcmeTest {
         Await.until(() -> "all edges have a new certificate: " + SecureCloud.warnings(cloud), Await.PATIENCE, () -> {
             seen.clear();
             cloud.nodeIds().forEach(node -> seen.add(shown(cloud, node, new TrustingAll())));
-            return seen.size() == 1 && former.filter(seen::contains).isEmpty();
+            return seen.size() == 1 && Certificates.covers(seen.iterator().next(), SHOP)
+                    && former.filter(seen::contains).isEmpty();
         });
         return seen.iterator().next();
     }
@@ -130,7 +131,8 @@ class AcmeTest {
     }
 
     private long orders() throws IOException {
-        return Files.readAllLines(files.resolve("pebble.log")).stream().filter(line -> line.contains("Issued certificate")).count();
+        return Files.readAllLines(files.resolve("pebble.log")).stream().filter(line -> line.contains("Issued certificate"))
+                .count();
     }
 
     /** A web role that needs no instance. */

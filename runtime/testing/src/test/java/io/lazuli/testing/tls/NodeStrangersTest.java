@@ -28,7 +28,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +40,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AutoClose;
@@ -58,6 +56,7 @@ class NodeStrangersTest {
 
     private static final String HOST = SecureCloud.HOST;
     private static final int PATIENCE_MILLIS = 60_000;
+    private static final int MAX_ALERT_BYTES = 40;
     private static final int MAX_HANDSHAKES = 16;
 
     @TempDir
@@ -71,7 +70,8 @@ class NodeStrangersTest {
     static void start() {
         secure = SecureCloud.in(files.resolve("ca"), 3);
         cloud = TestCloud.start(3, secure.settings(), "lazuli.tls { nodes = required, clients = required }",
-                "lazuli.net { handshake-timeout = 5s, max-handshakes = " + MAX_HANDSHAKES + " }", "lazuli.store.max-groups = 1");
+                "lazuli.net { handshake-timeout = 5s, max-node-handshakes = " + MAX_HANDSHAKES + " }",
+                "lazuli.store.max-groups = 1");
     }
 
     @Test
@@ -82,7 +82,8 @@ class NodeStrangersTest {
         NodeId second = new NodeId("node-2");
         Map<String, Optional<Identity>> strangers = Map.of(
                 "no certificate", Optional.empty(),
-                "another CA", Optional.of(Issuer.found(List.of(), now).issuer().issueToNode(second, List.of(HOST), now.plusSeconds(999))),
+                "another CA",
+                Optional.of(Issuer.found(List.of(), now).issuer().issueToNode(second, List.of(HOST), now.plusSeconds(999))),
                 "expired", Optional.of(own.issueToNode(second, List.of(HOST), now.minusSeconds(1))),
                 "a server's", Optional.of(own.issueToServer(HOST, now)));
         List<Socket> halves = new ArrayList<>();
@@ -92,7 +93,8 @@ class NodeStrangersTest {
             }
             assertTrue(isAdmitted(port, Optional.of(secure.identityOf("node-2"))), "a node at " + port);
             for (String protocol : List.of("LZRF", "LZCH")) {
-                assertEndsWithoutAnswer(send(new Socket(HOST, port), Greeting.encode(protocol, "lazuli", new FormatLevel(), "node-2")));
+                assertEndsWithoutAnswer(
+                        send(new Socket(HOST, port), Greeting.encode(protocol, "lazuli", new FormatLevel(), "node-2")));
             }
             for (int i = 0; i < 2 * MAX_HANDSHAKES; i++) {
                 halves.add(send(new Socket(HOST, port, InetAddress.getByName("127.0.0.2"), 0), new byte[] {0x16, 3, 1, 2, 0, 1}));
@@ -111,7 +113,8 @@ class NodeStrangersTest {
         Optional<Identity> second = Optional.of(secure.identityOf("node-2"));
         int raft = SecureCloud.port(cloud, "node-1", "raft");
         int chunk = SecureCloud.port(cloud, "node-1", "chunk");
-        assertEndsWithoutAnswer(send(connect(raft, second), Greeting.encode("LZRF", "lazuli", new FormatLevel(), "10.0.0.3:26000")));
+        assertEndsWithoutAnswer(
+                send(connect(raft, second), Greeting.encode("LZRF", "lazuli", new FormatLevel(), "10.0.0.3:26000")));
         assertEndsWithoutAnswer(send(connect(chunk, second), Greeting.encode("LZCH", "lazuli", new FormatLevel(), "node-3")));
         assertEndsWithoutAnswer(send(connect(chunk + 1, second), ByteBuffer.allocate(2).putShort((short) raft).array()));
         try (Socket own = send(connect(chunk, second), Greeting.encode("LZCH", "lazuli", new FormatLevel(), "node-2"))) {
@@ -146,7 +149,8 @@ class NodeStrangersTest {
     @Test
     @Order(4)
     void portsForClientsRefusePlainTextExceptForProbes() throws Exception {
-        for (String endpoint : List.of(cloud.blobEndpoint("node-1"), cloud.queueEndpoint("node-1"), cloud.tableEndpoint("node-1"))) {
+        for (String endpoint
+                : List.of(cloud.blobEndpoint("node-1"), cloud.queueEndpoint("node-1"), cloud.tableEndpoint("node-1"))) {
             assertEquals("AccountRequiresHttps",
                     secure.get(plain(endpoint) + "/devstoreaccount1/a").headers().firstValue("x-ms-error-code").orElseThrow());
         }
@@ -154,7 +158,8 @@ class NodeStrangersTest {
         assertEquals(List.of(403, 403, 308, 200), statuses(plain(admin), "/api/v1/status", "/metrics", "/console/", "/ready"));
         assertEquals(List.of(200, 200), statuses(admin, "/api/v1/status", "/metrics"));
         assertEquals(List.of(308, 200), statuses(plain(cloud.gatewayEndpoint("node-1")), "/", "/ready"));
-        assertTrue(cloud.command("account", "connection-string", Cloud.ACCOUNT).text().startsWith("DefaultEndpointsProtocol=https;"));
+        assertTrue(cloud.command("account", "connection-string", Cloud.ACCOUNT).text()
+                .startsWith("DefaultEndpointsProtocol=https;"));
         cloud.command("blob", "put", Files.writeString(files.resolve("a.txt"), "text").toString(), "papers");
         assertEquals("text", secure.get(admin + "/api/v1/storage/devstoreaccount1/blob/papers/a.txt").body());
     }
@@ -219,23 +224,14 @@ class NodeStrangersTest {
         return List.of(SecureCloud.port(cloud, node, "cluster"), SecureCloud.port(cloud, node, "raft"), chunk, chunk + 1);
     }
 
-    /** A server sends its session ticket only to a client that it has accepted. */
+    /** After the handshake a server sends a session ticket to a client that it accepts, and at most a short alert to others. */
     private static boolean isAdmitted(int port, Optional<Identity> own) throws IOException {
-        SSLContext context = secure.client(own);
-        try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(HOST, port)) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+        try (Socket plain = new Socket(HOST, port)) {
+            plain.setSoTimeout(PATIENCE_MILLIS);
+            SSLSocket socket = (SSLSocket) secure.client(own).getSocketFactory().createSocket(plain, HOST, port, false);
             socket.startHandshake();
-            socket.setSoTimeout(50);
-            while (!context.getClientSessionContext().getIds().hasMoreElements()) {
-                try {
-                    if (socket.getInputStream().read() < 0) {
-                        return context.getClientSessionContext().getIds().hasMoreElements();
-                    }
-                } catch (SocketTimeoutException undecided) {
-                    continue;
-                }
-            }
-            return true;
+            byte[] header = plain.getInputStream().readNBytes(5);
+            return header.length == 5 && ByteBuffer.wrap(header).getShort(3) > MAX_ALERT_BYTES;
         } catch (SSLException | SocketException refused) {
             return false;
         }

@@ -2,8 +2,8 @@ package io.lazuli.storage.chunk.transport;
 
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
-import io.lazuli.net.listen.AddressShares;
 import io.lazuli.net.listen.BlockingListeners;
+import io.lazuli.net.listen.HandshakeSlots;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.NodeChunks;
 import java.io.IOException;
@@ -13,9 +13,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +35,7 @@ public final class ChunkServer implements AutoCloseable {
     private final ServerSocketChannel server;
     private final ServerContext context;
     private final Set<InboundConnection> connections = ConcurrentHashMap.newKeySet();
-    private final AddressShares handshakes;
+    private final HandshakeSlots handshakes;
     private long nextWarningNanos = System.nanoTime();
     private long warningsSuppressed;
 
@@ -57,8 +55,8 @@ public final class ChunkServer implements AutoCloseable {
     private ChunkServer(ServerSocketChannel server, ServerContext context) {
         this.server = server;
         this.context = context;
-        this.handshakes = new AddressShares(
-                context.settings().tls().map(tls -> tls.limits().maxHandshakes()).orElse(Integer.MAX_VALUE), List.of());
+        this.handshakes = new HandshakeSlots(
+                context.settings().tls().map(tls -> tls.limits().maxNodeHandshakes()).orElse(Integer.MAX_VALUE));
     }
 
     /**
@@ -104,13 +102,7 @@ public final class ChunkServer implements AutoCloseable {
                 }
                 channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
                 channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-                InetAddress caller = channel.socket().getInetAddress();
-                if (handshakes.tryAcquire(caller)) {
-                    serve(new InboundConnection(channel, context, connections::remove), caller);
-                } else {
-                    warn(String.valueOf(caller), "too many handshakes are in progress");
-                    channel.close();
-                }
+                serve(new InboundConnection(channel, context, connections::remove), channel.socket().getInetAddress());
             } catch (ClosedChannelException e) {
                 LOG.debug("the chunk port or a fresh connection to it is closed");
             } catch (IOException e) {
@@ -125,19 +117,19 @@ public final class ChunkServer implements AutoCloseable {
         if (!server.isOpen()) {
             connection.end("this node closes");
         }
+        HandshakeSlots.Slot slot = handshakes.take(caller, () -> connection.end("too many handshakes are in progress"));
         Thread.ofVirtual().name("lazuli-chunk-inbound").start(() -> {
             var deadline = context.timer().after(HANDSHAKE_TIMEOUT_MILLIS, () -> connection.end("no handshake"));
-            CompletableFuture<Void> handshake = new CompletableFuture<>();
-            handshake.thenRun(() -> {
+            Runnable endHandshake = () -> {
                 deadline.cancel(false);
-                handshakes.release(caller);
-            });
+                slot.close();
+            };
             try {
-                connection.run(() -> handshake.complete(null));
+                connection.run(endHandshake);
             } catch (ProtocolViolation e) {
                 warn(connection.remote(), e.getMessage());
             } finally {
-                handshake.complete(null);
+                endHandshake.run();
             }
         });
     }

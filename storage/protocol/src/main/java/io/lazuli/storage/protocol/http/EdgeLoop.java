@@ -1,6 +1,7 @@
 package io.lazuli.storage.protocol.http;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.Listeners;
 import io.lazuli.net.listen.LoopbackPort;
@@ -71,7 +72,7 @@ final class EdgeLoop extends VerticleBase {
 
     private Future<HttpServer> listen(String host, int port, ClientAcceptor acceptor) {
         HttpEdgeSettings settings = edge.settings();
-        HttpServerOptions options = new HttpServerOptions().setHost(host).setPort(port)
+        HttpServerOptions options = new HttpServerOptions()
                 .setMaxInitialLineLength(settings.maxUriBytes())
                 .setMaxHeaderSize(settings.maxHeaderBytes())
                 .setMaxChunkSize(MAX_PART_BYTES)
@@ -81,7 +82,7 @@ final class EdgeLoop extends VerticleBase {
                 .setTcpNoDelay(true)
                 .setHttp2ClearTextEnabled(false)
                 .setHandle100ContinueAutomatically(false);
-        return Listeners.http(vertx, options, acceptor, new Listeners.HttpHandlers() {
+        return Listeners.http(vertx, new HostPort(host, port), options, acceptor, new Listeners.HttpHandlers() {
             @Override
             public void request(HttpServerRequest http) {
                 new Exchange(EdgeLoop.this, http, requestIds.next()).begin(acceptor.security().requiresTls());
