@@ -5,6 +5,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.config.TextEncoding;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.net.certificate.CaDirectory;
+import io.lazuli.net.certificate.Issuer;
 import io.lazuli.net.tls.TlsMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,8 @@ public record LocalTls(Optional<Boolean> betweenNodes, Optional<TlsMode> clients
         Path file = cloud.root().resolve(FILE);
         try {
             boolean begins = Files.notExists(file) && (existing.isEmpty() || !equals(UNCHANGED));
-            if (begins && cloud.certificates().exists()) {
+            if (begins && cloud.certificates().exists()
+                    && !cloud.certificates().issuer().permitted().equals(Issuer.THIS_MACHINE)) {
                 throw new CliException(cloud.certificates().root() + " holds a CA that 'lazuli up' has not made, and its nodes "
                         + "would get the key; move it away, or choose another --data");
             }

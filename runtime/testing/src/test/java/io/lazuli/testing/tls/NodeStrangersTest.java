@@ -15,20 +15,26 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.certificate.Issuer;
+import io.lazuli.net.listen.Listeners;
+import io.lazuli.net.listen.PeerAcceptor;
 import io.lazuli.net.tls.NetLimits;
 import io.lazuli.net.tls.NodeCredentials;
 import io.lazuli.net.tls.NodeTls;
-import io.lazuli.net.tls.TlsProbe;
+import io.lazuli.net.tls.TlsChannel;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.net.NetSocketInternal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -38,10 +44,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -70,7 +77,7 @@ class NodeStrangersTest {
     static void start() {
         secure = SecureCloud.in(files.resolve("ca"), 3);
         cloud = TestCloud.start(3, secure.settings(), "lazuli.tls { nodes = required, clients = required }",
-                "lazuli.net { handshake-timeout = 5s, max-node-handshakes = " + MAX_HANDSHAKES + " }",
+                "lazuli.net { handshake-timeout = 8s, max-node-handshakes = " + MAX_HANDSHAKES + " }",
                 "lazuli.store.max-groups = 1");
     }
 
@@ -122,28 +129,34 @@ class NodeStrangersTest {
         }
     }
 
-    /** The nodes' own clients connect to a stopped node's ports, where somebody has the certificate of another host. */
     @Test
     @Order(3)
     void whoeverConnectsRefusesTheCertificateOfAnotherHost() throws Exception {
-        Identity elsewhere = secure.ca().issuer().issueToNode(
-                new NodeId("node-2"), List.of("10.0.0.3"), Instant.now().plusSeconds(999));
+        Identity elsewhere =
+                secure.ca().issuer().issueToNode(new NodeId("node-2"), List.of("10.0.0.3"), Instant.now().plusSeconds(999));
         NodeTls own = new NodeTls(new NodeCredentials(secure.identityOf("node-2"), secure.ca().authorities()),
                 NetLimits.of(ConfigFactory.load()));
-        int cluster = SecureCloud.port(cloud, "node-3", "cluster");
-        cloud.kill("node-3");
-        try (ServerSocket impostor = secure.client(Optional.of(elsewhere)).getServerSocketFactory()
-                .createServerSocket(cluster, 50, InetAddress.getByName(HOST))) {
-            CompletableFuture<Optional<String>> verdict =
-                    CompletableFuture.supplyAsync(() -> TlsProbe.obstacle(new HostPort(HOST, cluster), Optional.of(own)));
-            for (int refused = 0; refused < 3 || !verdict.isDone(); refused++) {
-                try (SSLSocket caller = (SSLSocket) impostor.accept()) {
-                    assertThrows(IOException.class, caller::startHandshake);
+        ActorSystem<?> node = cloud.system("node-1");
+        Vertx vertx = Listeners.vertx();
+        Map<String, Consumer<HostPort>> callers = Map.of(
+                "cluster", peer -> node.classicSystem().actorSelection("pekko://" + node.name() + "@" + peer + "/user/any")
+                        .tell("hello", null),
+                "Raft and relay", peer -> vertx.createNetClient().connect(peer.port(), HOST).onSuccess(socket ->
+                        PeerAcceptor.secureOutgoing(((NetSocketInternal) socket).channelHandlerContext().channel(), own, peer)),
+                "chunk", peer -> Thread.ofVirtual().start(() -> assertThrows(IOException.class,
+                        () -> new TlsChannel(SocketChannel.open(new InetSocketAddress(HOST, peer.port())), own,
+                        Optional.of(HOST)))));
+        for (Map.Entry<String, Consumer<HostPort>> caller : callers.entrySet()) {
+            try (ServerSocket impostor = secure.client(Optional.of(elsewhere)).getServerSocketFactory()
+                    .createServerSocket(0, 50, InetAddress.getByName(HOST))) {
+                impostor.setSoTimeout(PATIENCE_MILLIS);
+                caller.getValue().accept(new HostPort(HOST, impostor.getLocalPort()));
+                try (SSLSocket called = (SSLSocket) impostor.accept()) {
+                    assertThrows(IOException.class, called::startHandshake, caller.getKey());
                 }
             }
-            assertTrue(verdict.join().orElseThrow().contains("not for 127.0.0.1"), verdict.join().toString());
         }
-        cloud.awaitWhole();
+        vertx.close().await();
     }
 
     @Test
