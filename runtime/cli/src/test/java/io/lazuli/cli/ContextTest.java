@@ -89,7 +89,7 @@ class ContextTest {
         assertEquals(List.of(
                 "swap --discard", "stop", "jobs stop", "dev", "rm", "account roll-key", "account delete",
                 "account lifecycle --set", "account lifecycle --clear", "queue delete", "queue get --delete", "blob rm",
-                "prices rm", "budget rm", "restore", "node remove", "node replace"),
+                "prices rm", "budget rm", "restore", "certs revoke", "node remove", "node replace"),
                 destroying(new Main(null, Map.of()).commandLine()).toList());
     }
 
