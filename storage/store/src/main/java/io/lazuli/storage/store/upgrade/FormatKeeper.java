@@ -120,13 +120,20 @@ public final class FormatKeeper extends AbstractBehavior<FormatKeeper.Command> {
         return this;
     }
 
+    /** Goes on at once, because a new cloud is ready within a second and would write its first data in the oldest forms. */
     private Behavior<Command> onSettled(Settled settled) {
+        boolean wasRead = held.isEmpty();
         held = Optional.ofNullable(settled.held());
         busy = held.isEmpty();
         if (busy) {
             LOG.info("the format level cannot be looked after now: {}", Failures.cause(settled.failure()).toString());
             getContext().scheduleOnce(RETRY_AFTER, getContext().getSelf(), Signal.RETRY);
+            return this;
         }
+        if (wasRead) {
+            return onTick();
+        }
+        tellMembers(settled.held().row().level());
         return this;
     }
 
