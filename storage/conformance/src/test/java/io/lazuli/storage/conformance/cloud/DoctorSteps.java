@@ -30,7 +30,7 @@ final class DoctorSteps {
             Output output = cloud.run("doctor", "--json", "--endpoint", endpoint, "--config", confOfFirst(cloud));
             assertTrue(List.of(0, 3, 4).contains(output.status()), output.error());
             JsonNode diagnosis = output.json();
-            if (!diagnosis.path("unchecked").findValuesAsText("check").equals(List.of("certificates"))) {
+            if (!diagnosis.path("unchecked").isEmpty()) {
                 return false;
             }
             assertEquals(List.of(), diagnosis.path("findings").findValuesAsText("check").stream()
