@@ -48,6 +48,7 @@ final class BlobTraffic extends Traffic {
     private static final class Name {
         private final String text;
         private final long sizeBytes;
+        /** Counts the starts and the ends of writes, so it is odd during one. */
         private long change;
         private Set<Long> possible = Set.of();
 
@@ -197,7 +198,7 @@ final class BlobTraffic extends Traffic {
             return false;
         }
         synchronized (name) {
-            if (change == name.change && !found.isPossible()) {
+            if (change == name.change && change % 2 == 0 && !found.isPossible()) {
                 problem(name.text + ": " + found.what());
             }
         }
