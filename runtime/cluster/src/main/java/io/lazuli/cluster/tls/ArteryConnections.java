@@ -28,8 +28,13 @@ final class ArteryConnections {
 
     /** The input of a TLS actor that comes from the network. */
     private static final int TRANSPORT_INPUT = 0;
+    /** Longer than Pekko takes to send its last messages. */
+    private static final Duration SHUTDOWN_GRACE = Duration.ofSeconds(1);
 
     sealed interface Command {}
+
+    /** The actors of users have ended, so the transport ends next. */
+    private enum Shutdown implements Command { BEGAN, OVERDUE }
 
     /** @param forget is run when the connection has ended */
     record Began(ActorRef connection, boolean inbound, Runnable forget) implements Command {}
@@ -49,15 +54,17 @@ final class ArteryConnections {
     /** Of all open connections; empty before the handshake. */
     private final Map<ActorRef, Optional<NodeTls.Peer>> peers = new HashMap<>();
 
-    private ArteryConnections(ActorContext<Command> context, TimerScheduler<Command> timers, NetLimits limits) {
+    private ArteryConnections(ActorContext<Command> context, TimerScheduler<Command> timers, NetLimits limits,
+            ActorRef userGuardian) {
         this.context = context;
         this.timers = timers;
         this.limits = limits;
+        context.watchWith(Adapter.toTyped(userGuardian), Shutdown.BEGAN);
     }
 
-    static Behavior<Command> create(NetLimits limits) {
+    static Behavior<Command> create(NetLimits limits, ActorRef userGuardian) {
         return Behaviors.supervise(Behaviors.<Command>setup(context -> Behaviors.withTimers(timers ->
-                Behaviors.receiveMessage(new ArteryConnections(context, timers, limits)::handle))))
+                Behaviors.receiveMessage(new ArteryConnections(context, timers, limits, userGuardian)::handle))))
                 .onFailure(SupervisorStrategy.resume());
     }
 
@@ -68,6 +75,9 @@ final class ArteryConnections {
 
     private Behavior<Command> handle(Command command) {
         switch (command) {
+            case Shutdown.BEGAN -> timers.startTimerWithFixedDelay(Shutdown.OVERDUE, SHUTDOWN_GRACE);
+            // A connection that is being opened can miss the end of the transport, which would then wait for it for ever.
+            case Shutdown.OVERDUE -> peers.keySet().forEach(connection -> abort(connection, "the node ends"));
             case Began began -> begin(began);
             case Verified verified -> {
                 endHandshake(verified.connection());

@@ -83,8 +83,8 @@ public final class ArteryTls implements SSLEngineProvider {
     /** Started with the first connection, because the provider is made before the actor system takes actors. */
     private synchronized Consumer<ArteryConnections.Command> keeper() {
         if (keeper == null) {
-            keeper = Adapter.toTyped(system)
-                    .systemActorOf(ArteryConnections.create(tls.limits()), "lazuli-tls-connections", Props.empty())::tell;
+            keeper = Adapter.toTyped(system).systemActorOf(
+                    ArteryConnections.create(tls.limits(), system.guardian()), "lazuli-tls-connections", Props.empty())::tell;
         }
         return keeper;
     }
