@@ -8,6 +8,7 @@ import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.ManualClock;
+import io.lazuli.net.tls.TlsMode;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,6 +39,8 @@ abstract class GatewayFixture {
     Origin second;
     Gateway gateway;
     int port;
+    /** Null unless the test has called {@link #secure}. */
+    SecureWay way;
 
     private final List<AutoCloseable> open = new CopyOnWriteArrayList<>();
 
@@ -88,6 +92,11 @@ abstract class GatewayFixture {
         return closeable;
     }
 
+    /** From now on clients speak TLS, and instances are behind a relay. */
+    void secure(Path directory, TlsMode mode) throws Exception {
+        way = new SecureWay(this, directory, mode);
+    }
+
     /** With the first instance Ready. */
     void start(String settings) throws Exception {
         start(settings, true, clock);
@@ -103,11 +112,8 @@ abstract class GatewayFixture {
     Gateway create(String settings, GatewayPlace place, Clock time) throws Exception {
         Config config = ConfigFactory.parseString("lazuli.gateway { event-loops = 1, connect-timeout = 60s\n" + settings + "}")
                 .withFallback(ConfigFactory.defaultReference());
-        return closedLater(await(Gateway.start(settings(config), place, time, nodeReady::get)));
-    }
-
-    GatewaySettings settings(Config config) throws Exception {
-        return GatewaySettings.of(config);
+        GatewaySettings chosen = way == null ? GatewaySettings.of(config) : way.settings(config);
+        return closedLater(await(Gateway.start(chosen, place, time, nodeReady::get)));
     }
 
     /** Without the native transport. */
@@ -129,7 +135,8 @@ abstract class GatewayFixture {
     }
 
     WebInstance instance(int index, int port, InstanceState state) {
-        return new WebInstance(new InstanceKey("shop", "web", index), instanceHost(), port, state, "");
+        String host = way == null ? LOOPBACK : way.instanceHost();
+        return new WebInstance(new InstanceKey("shop", "web", index), host, port, state, "");
     }
 
     void list(WebInstance... instances) {
@@ -137,12 +144,7 @@ abstract class GatewayFixture {
     }
 
     Socket connect() throws IOException {
-        return new Socket(LOOPBACK, port);
-    }
-
-    /** As gateways are told it. */
-    String instanceHost() {
-        return LOOPBACK;
+        return way == null ? new Socket(LOOPBACK, port) : way.connect();
     }
 
     Wire client() throws IOException {

@@ -3,7 +3,6 @@ package io.lazuli.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.typesafe.config.Config;
 import io.lazuli.net.tls.TlsMode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,26 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A gateway that requires TLS, with a relay before its instances. */
 class RequiredTlsTest extends GatewayFixture {
 
-    private SecureWay way;
-
     @BeforeEach
-    void secure(@TempDir Path directory) throws Exception {
-        way = new SecureWay(this, directory);
-    }
-
-    @Override
-    GatewaySettings settings(Config config) {
-        return way.settings(config, TlsMode.REQUIRED);
-    }
-
-    @Override
-    Socket connect() throws IOException {
-        return way.connect();
-    }
-
-    @Override
-    String instanceHost() {
-        return way.instanceHost();
+    void useTls(@TempDir Path directory) throws Exception {
+        secure(directory, TlsMode.REQUIRED);
     }
 
     @Test

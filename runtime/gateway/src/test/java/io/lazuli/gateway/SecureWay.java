@@ -32,12 +32,14 @@ final class SecureWay {
     private static final String LOOPBACK = GatewayFixture.LOOPBACK;
 
     private final GatewayFixture fixture;
+    private final TlsMode mode;
     private final CaDirectory ca;
     private final int relayPort;
     private final CloudTls tls;
     private final Vertx relayLoops = Listeners.vertx(new VertxOptions().setEventLoopPoolSize(1));
 
-    SecureWay(GatewayFixture fixture, Path directory) throws Exception {
+    SecureWay(GatewayFixture fixture, Path directory, TlsMode mode) throws Exception {
+        this.mode = mode;
         this.fixture = fixture;
         fixture.closedLater(this::killRelay);
         ca = new CaDirectory(directory);
@@ -50,7 +52,7 @@ final class SecureWay {
                 .listen());
     }
 
-    GatewaySettings settings(Config config, TlsMode mode) {
+    GatewaySettings settings(Config config) {
         Config secured = withTls(ConfigFactory.parseString("lazuli.tls.gateway = " + mode.word()).withFallback(config));
         return GatewaySettings.of(secured, fixture.closedLater(new ClientPorts(secured, tls)).of("gateway"),
                 Optional.of(new GatewaySettings.Relays(tls.nodes().orElseThrow(), "elsewhere:1")));
