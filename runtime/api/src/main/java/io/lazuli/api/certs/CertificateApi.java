@@ -42,7 +42,13 @@ public final class CertificateApi {
     public record Revoke(@InBody Serials revoked) {}
 
     /** @param modes off, optional or required, by the keys below {@code lazuli.tls} */
-    public record NodeTlsReport(Map<String, String> modes, List<Certificate> certificates, List<String> revoked) {}
+    public record NodeTlsReport(Map<String, String> modes, List<Certificate> certificates, List<String> revoked) {
+
+        /** Whether the node speaks TLS with the others. */
+        public boolean betweenNodes() {
+            return "required".equals(modes.get("nodes"));
+        }
+    }
 
     /**
      * @param use node, authority or clients

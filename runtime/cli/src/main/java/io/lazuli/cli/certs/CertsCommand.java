@@ -1,6 +1,7 @@
 package io.lazuli.cli.certs;
 
 import io.lazuli.api.certs.CertificateApi;
+import io.lazuli.api.certs.CertificateApi.NodeTlsReport;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
@@ -145,13 +146,12 @@ public final class CertsCommand extends CloudCommand {
         private void confirm(RunningCloud cloud, Set<String> serials) {
             try {
                 List<String> behind =
-                        cloud.await(report -> report.revoked().containsAll(serials) || !RunningCloud.betweenNodes(report),
-                        true);
+                        cloud.await(report -> report.revoked().containsAll(serials) || !report.betweenNodes(), true);
                 if (!behind.isEmpty()) {
                     console().note("lazuli: warning: the nodes " + behind
                             + " do not refuse it yet; they will when the store answers");
                 }
-                if (cloud.reports().values().stream().flatMap(Optional::stream).noneMatch(RunningCloud::betweenNodes)) {
+                if (cloud.reports().values().stream().flatMap(Optional::stream).noneMatch(NodeTlsReport::betweenNodes)) {
                     console().note("lazuli: warning: this has no effect while lazuli.tls.nodes is off");
                 }
             } catch (AdminException | CliException e) {
@@ -178,7 +178,7 @@ public final class CertsCommand extends CloudCommand {
         @Override
         void run(CaDirectory ca) throws IOException {
             List<Row> rows = new ArrayList<>();
-            SortedMap<String, Optional<CertificateApi.NodeTlsReport>> reports = ca.exists()
+            SortedMap<String, Optional<NodeTlsReport>> reports = ca.exists()
                     ? cloudOf(ca, why -> { }).map(RunningCloud::reports).orElseGet(TreeMap::new) : reportsWithoutCa(ca);
             Set<String> used = reports.values().stream().flatMap(Optional::stream)
                     .flatMap(report -> report.certificates().stream()).map(CertificateApi.Certificate::serial)
@@ -198,7 +198,7 @@ public final class CertsCommand extends CloudCommand {
             print(Map.of("certificates", rows), rows.isEmpty() ? "The cloud has no certificates." : table.toString());
         }
 
-        private SortedMap<String, Optional<CertificateApi.NodeTlsReport>> reportsWithoutCa(CaDirectory ca) {
+        private SortedMap<String, Optional<NodeTlsReport>> reportsWithoutCa(CaDirectory ca) {
             try {
                 return new RunningCloud(admin()).reports();
             } catch (CliException e) {

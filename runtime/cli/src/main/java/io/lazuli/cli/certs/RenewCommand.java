@@ -78,8 +78,7 @@ final class RenewCommand extends CaCommand {
         if (next.isPresent()) {
             String root = Certificates.serial(ca.rootOf(next.get()));
             require(ca, "not trust the new CA yet; give them ca.pem",
-                    report -> !RunningCloud.betweenNodes(report)
-                            || RunningCloud.serials(report, "authority").contains(root));
+                    report -> !report.betweenNodes() || RunningCloud.serials(report, "authority").contains(root));
             ca.switchIssuer();
         }
         for (NodeId node : chosen) {

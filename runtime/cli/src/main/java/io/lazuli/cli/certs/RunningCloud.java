@@ -7,7 +7,6 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.terminal.CliException;
-import io.lazuli.net.tls.TlsMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,10 +72,6 @@ final class RunningCloud {
             }
         }
         return reports;
-    }
-
-    static boolean betweenNodes(NodeTlsReport report) {
-        return TlsMode.REQUIRED.word().equals(report.modes().get("nodes"));
     }
 
     /**

@@ -47,7 +47,7 @@ final class CertificateRules {
                     "let the program listen on $HOST, which is 127.0.0.1");
         }
         boolean production = facts.cloud().filter(Facts.Cloud::production).isPresent();
-        if (production && tls.equals(facts.tls().getFirst()) && "off".equals(tls.report().modes().get("nodes"))) {
+        if (production && tls.equals(facts.tls().getFirst()) && !tls.report().betweenNodes()) {
             diagnosis.add(NOTE, Check.CERTIFICATES, "", "the nodes speak no TLS with each other",
                     "whoever reaches their cluster, Raft or chunk ports is a node",
                     "keep those ports in a private network, or set lazuli.tls.nodes = required");

@@ -90,7 +90,7 @@ final class Examination {
     private Optional<Facts.Tls> tls(Facts.Node node) {
         try {
             NodeTlsReport report = contacts.ask(node.id(), CertificateApi.TLS_TOPIC, "", 0, NodeTlsReport.class);
-            boolean relays = "required".equals(report.modes().get("nodes")) && node.member().roles().contains("compute");
+            boolean relays = report.betweenNodes() && node.member().roles().contains("compute");
             return Optional.of(new Facts.Tls(node.id(), report, !relays ? List.of()
                     : contacts.ask(node.id(), CertificateApi.EXPOSED_TOPIC, "", 0, CertificateApi.Exposed.class).instances()));
         } catch (AdminException | CliException untold) {
