@@ -53,11 +53,10 @@ final class Pages {
     Optional<Page> ofPlainRequest(RequestHead request, boolean requiresTls, boolean routed) {
         RequestTarget target = request.target();
         String path = target.path();
-        if (path.startsWith(CHALLENGES_PATH) && TOKEN.matcher(path.substring(CHALLENGES_PATH.length())).matches()
+        String token = path.startsWith(CHALLENGES_PATH) ? path.substring(CHALLENGES_PATH.length()) : "";
+        if (!token.isEmpty() && TOKEN.matcher(token).matches()
                 && (request.method().equals(HttpMethod.GET) || request.isHead()) && !request.webSocket()) {
-            return security.certificates()
-                    .flatMap(certificates ->
-                    certificates.answerChallenge(target.host(), path.substring(CHALLENGES_PATH.length())))
+            return security.certificates().flatMap(certificates -> certificates.answerChallenge(target.host(), token))
                     .map(answer -> new Page(HttpResponseStatus.OK, answer));
         }
         boolean open = !routed && (path.equals(READY_PATH) || path.equals(RouteTable.IDENTITY_PATH));

@@ -20,8 +20,7 @@ import java.util.SequencedSet;
 /**
  * Checks the token of a request, and slows down an address that guesses. Past the limit of {@link SignInAttempts} each of its
  * tokens waits before it is looked at. So the right one still gets in behind a proxy, where all clients have one address. The
- * same
- * wrong token counts once, so a script with an outdated one slows nobody down. Any thread.
+ * same wrong token counts once, so a script with an outdated one slows nobody down. Any thread.
  */
 final class BearerTokens {
 
