@@ -43,8 +43,8 @@ final class JRaftGroup implements RaftGroup {
     /** A node needs longer to start again. */
     private static final long ENDED_FOR_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final Logger log = LoggerFactory.getLogger(JRaftGroup.class);
-    /** As an entry's bytes: with less room, some is made before a replica opens. */
-    private static final int COMFORTABLE_OPENING_BYTES = 64 << 10;
+    /** As an entry's bytes: about 32 MiB, the most that a log replays. With less room, some is made before a replica opens. */
+    private static final int COMFORTABLE_OPENING_BYTES = 1 << 20;
     private static final byte[] NO_CONTEXT = new byte[0];
     /** The log is not kept for a follower that has not answered for so long. */
     private static final long SILENT_FOLLOWER_MILLIS = 30_000;
@@ -101,8 +101,12 @@ final class JRaftGroup implements RaftGroup {
             // A process that was killed may have renamed a file without syncing that. The mark must not rely on it before.
             DurableFiles.sync(dir.resolve(part));
         }
-        boolean lacksSnapshot = !transport.room().hasRoomFor(COMFORTABLE_OPENING_BYTES)
-                && SupersededSnapshots.drop(dir.resolve("snapshot"), stateMachine.appliedIndex());
+        boolean lacksSnapshot = false;
+        if (!transport.room().hasRoomFor(COMFORTABLE_OPENING_BYTES)) {
+            lacksSnapshot = SupersededSnapshots.drop(dir.resolve("snapshot"), stateMachine.appliedIndex());
+            MarkedLog.replay(
+                    groupId(group), dir.resolve("log"), GroupOptions.of(settings, transport, initialPeers, dir).getRaftOptions());
+        }
         JRaftGroup opened = new JRaftGroup(
                 group, incarnation, settings, transport, initialPeers, stateMachine, dir, MarkFile.create(dir, checked), onClosed);
         transport.openGroup(groupId(group), opened.integrity);
@@ -335,7 +339,10 @@ final class JRaftGroup implements RaftGroup {
         integrity.close();
         node.shutdown();
         try {
-            node.join();
+            // The library would wait for the thread that writes the log, which it has not started then.
+            if (!storage.log().hasFailedToOpen()) {
+                node.join();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -1,6 +1,8 @@
 package io.lazuli.storage.store.raft;
 
+import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
@@ -20,6 +22,7 @@ final class MarkedLog extends RocksDBLogStorage {
 
     private final Path directory;
     private final MarkFile mark;
+    private volatile boolean failedToOpen;
 
     MarkedLog(Path directory, RaftOptions options, MarkFile mark) {
         super(directory.toString(), options);
@@ -27,9 +30,31 @@ final class MarkedLog extends RocksDBLogStorage {
         this.mark = mark;
     }
 
+    /**
+     * Opens the log and closes it again. RocksDB writes what it replays into a table file, so the next opening needs almost no
+     * space. The library leaves a thread behind each time that it fails to open a log itself.
+     */
+    static void replay(String groupId, Path directory, RaftOptions options) throws IOException {
+        LogStorageOptions opening = new LogStorageOptions();
+        opening.setGroupId(groupId);
+        opening.setConfigurationManager(new ConfigurationManager());
+        opening.setLogEntryCodecFactory(LogEntryV2CodecFactory.getInstance());
+        RocksDBLogStorage storage = new RocksDBLogStorage(directory.toString(), options);
+        if (!storage.init(opening)) {
+            throw new IOException(
+                    "the Raft log in " + directory + " cannot be opened, and the disk is all but full: free some space");
+        }
+        storage.shutdown();
+    }
+
+    boolean hasFailedToOpen() {
+        return failedToOpen;
+    }
+
     /** RocksDB syncs what it has replayed, so from here on the whole log is durable. */
     @Override
     public boolean init(LogStorageOptions options) {
+        failedToOpen = true;
         if (!super.init(options)) {
             return false;
         }
@@ -37,6 +62,7 @@ final class MarkedLog extends RocksDBLogStorage {
         if (last != null && position(last).compareTo(mark.current().synced()) > 0) {
             mark.synced(position(last));
         }
+        failedToOpen = false;
         return true;
     }
 
