@@ -143,9 +143,10 @@ public final class StoreNode implements AutoCloseable {
             started.directory.finishDrops();
             for (int group : started.directory.groups()) {
                 if (started.directory.home(group).exists()) {
-                    started.openKept(group, Opening.USUAL);
+                    started.openUncompacted(group, Opening.USUAL);
                 }
             }
+            started.replicas.values().forEach(Replica::startCompaction);
             started.refusesDamage = false;
             if (alone && !started.setAside.groups(Cause.DAMAGED).isEmpty()) {
                 throw new DamagedFileException(directory, started.damage.findings().getFirst().what());
@@ -353,8 +354,13 @@ public final class StoreNode implements AutoCloseable {
         return home.incarnation();
     }
 
-    /** Sets the replica aside if it may have forgotten something. */
     private synchronized void openKept(int group, Opening opening) throws IOException {
+        openUncompacted(group, opening);
+        Optional.ofNullable(replicas.get(group)).ifPresent(Replica::startCompaction);
+    }
+
+    /** Sets the replica aside if it may have forgotten something. */
+    private synchronized void openUncompacted(int group, Opening opening) throws IOException {
         try {
             openChecked(group, directory.home(group), opening);
         } catch (DamagedFileException forgotten) {

@@ -169,6 +169,11 @@ public final class Replica implements GroupAccess, AutoCloseable {
         reclaimedIndex = applied;
     }
 
+    /** Call it once the node's Raft logs are open. */
+    public void startCompaction() {
+        machine.startCompaction();
+    }
+
     @Override
     public void close() {
         raft.close();

@@ -86,6 +86,7 @@ public record ReplicaHome(Path directory) {
 
     /**
      * Opens the rows. Those that do not open are emptied if the snapshot is sound, so that the library rebuilds them.
+     * The caller starts their compaction.
      *
      * @param snapshotIsSound whether it has just been verified for a repair; then rows that open are emptied, too
      */
@@ -98,7 +99,7 @@ public record ReplicaHome(Path directory) {
         Path rows = directory.resolve("rows");
         String damage;
         try {
-            RowDatabase database = RowDatabase.open(rows, resources, isMarked() || StoredReplica.wasUsed(raft()));
+            RowDatabase database = RowDatabase.openUncompacted(rows, resources, isMarked() || StoredReplica.wasUsed(raft()));
             boolean behind = snapshot.isPresent() && database.appliedIndexAtOpening() < snapshot.get().appliedIndex();
             if (!verified && (!behind || problemOf(snapshot).isEmpty())) {
                 return new Rows(Optional.of(database), Optional.empty(), false);

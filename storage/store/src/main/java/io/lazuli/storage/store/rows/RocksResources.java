@@ -13,7 +13,6 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.Priority;
-import org.rocksdb.RocksDB;
 import org.rocksdb.TablePropertiesCollectorFactory;
 import org.rocksdb.WriteBufferManager;
 
@@ -112,7 +111,7 @@ public final class RocksResources implements AutoCloseable {
         return options;
     }
 
-    /** For damaged rows. */
+    /** With automatic compaction off. */
     Options uncompacted() {
         return uncompacted;
     }

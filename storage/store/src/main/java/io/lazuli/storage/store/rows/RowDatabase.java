@@ -96,14 +96,19 @@ public final class RowDatabase implements AutoCloseable {
     }
 
     public static RowDatabase open(Path directory, RocksResources resources) throws IOException {
-        return open(directory, resources, false);
+        RowDatabase database = openUncompacted(directory, resources, false);
+        database.startCompaction();
+        return database;
     }
 
     /**
+     * Opens the rows with automatic compaction off until {@link #startCompaction}. RocksDB would start a pending compaction at
+     * once. On a full disk that takes the space which the Raft logs need to open.
+     *
      * @param mustExist whether the database was opened before
      * @throws DamagedFileException if damage keeps it from opening
      */
-    public static RowDatabase open(Path path, RocksResources resources, boolean mustExist) throws IOException {
+    public static RowDatabase openUncompacted(Path path, RocksResources resources, boolean mustExist) throws IOException {
         DurableFiles.ensureDirectory(path);
         RowDirectory directory = new RowDirectory(path);
         boolean exists = mustExist || directory.hasCurrent();
@@ -113,7 +118,7 @@ public final class RowDatabase implements AutoCloseable {
         long appliedIndex = exists ? RowFiles.appliedIndex(files) : 0;
         directory.deleteLeftovers(exists ? Optional.of(files) : Optional.empty());
         String damage = directory.damage().orElse(null);
-        RocksDB rocks = openRocks(files, damage == null ? resources.options() : resources.uncompacted());
+        RocksDB rocks = openRocks(files, resources.uncompacted());
         if (!exists) {
             directory.makeCurrent(generation);
         }
@@ -121,6 +126,27 @@ public final class RowDatabase implements AutoCloseable {
         opened.damage.set(damage);
         opened.appliedIndexAtOpening = appliedIndex;
         return opened;
+    }
+
+    /** Switches automatic compaction on, unless the rows are damaged. */
+    public void startCompaction() {
+        use.lock();
+        try {
+            if (rocks != null) {
+                compactUnlessDamaged();
+            }
+        } finally {
+            use.unlock();
+        }
+    }
+
+    /** To be called under the lock. RocksDB would refuse all writes after a compaction has met the damage. */
+    private synchronized void compactUnlessDamaged() {
+        try {
+            rocks.setOptions(MutableColumnFamilyOptions.builder().setDisableAutoCompactions(damage.get() != null).build());
+        } catch (RocksDBException e) {
+            LOG.warn("compaction of the rows in {} may not have been switched: {}", directory, e.toString());
+        }
     }
 
     public long appliedIndexAtOpening() {
@@ -202,17 +228,13 @@ public final class RowDatabase implements AutoCloseable {
         }
     }
 
-    /** To be called under the lock. RocksDB would refuse all writes after a compaction has met the damage. */
+    /** To be called under the lock. */
     private void noteDamage(String what) {
         if (!damage.compareAndSet(null, what)) {
             return;
         }
         LOG.error("{}", what);
-        try {
-            rocks.setOptions(MutableColumnFamilyOptions.builder().setDisableAutoCompactions(true).build());
-        } catch (RocksDBException e) {
-            LOG.warn("compaction of the damaged rows in {} may go on: {}", directory, e.toString());
-        }
+        compactUnlessDamaged();
         try {
             directory.noteDamage(what);
         } catch (IOException e) {

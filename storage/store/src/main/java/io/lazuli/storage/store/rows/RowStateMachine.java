@@ -298,11 +298,16 @@ public final class RowStateMachine implements RaftStateMachine, AutoCloseable {
         }
     }
 
-    /** Only when no thread applies any more. */
+    /** See {@link RowDatabase#startCompaction}. */
+    public void startCompaction() {
+        database.startCompaction();
+    }
+
     public Map<String, Long> properties(Set<String> names) {
         return database.properties(names);
     }
 
+    /** Only when no thread applies any more. */
     @Override
     public void close() {
         database.close();

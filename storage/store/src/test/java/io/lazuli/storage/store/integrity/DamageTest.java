@@ -249,7 +249,7 @@ class DamageTest {
         awaitSound(returned, "node 1");
         Path kept = cloud.directory(1).resolve("diverged-0-1/rows");
         try (RocksResources resources = new RocksResources(TestSettings.defaults(), 0);
-                RowDatabase rows = RowDatabase.open(kept, resources, true)) {
+                RowDatabase rows = RowDatabase.openUncompacted(kept, resources, true)) {
             assertEquals(VALUE_BYTES, rows.get(PartitionPrefix.of(PARTITION).rowKey(key(common.size() + 24))).length);
         }
         assertEquals(List.of(StoreDamage.Kind.DIVERGED), returned.damage().findings().stream().map(one -> one.kind()).toList());
