@@ -40,6 +40,7 @@ final class RoomKeeper implements AutoCloseable {
     private final StoreNode node;
     private final StoreRoom room;
     private final Ballast ballast;
+    private final CompactionDelay compactionDelay = new CompactionDelay();
     private final Map<Integer, Long> reopenedAtNanos = new HashMap<>();
     private final ScheduledExecutorService looking = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("lazuli-store-room").factory());
@@ -62,6 +63,18 @@ final class RoomKeeper implements AutoCloseable {
         looking.scheduleWithFixedDelay(() -> logged("looking at the disk", this::look), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
         mending.scheduleWithFixedDelay(
                 () -> logged("looking after the disk", this::mend), MEND_MILLIS, MEND_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Starts the compaction of replicas that have just been opened: at once, or later if the disk is full. */
+    void opened() {
+        compactionDelay.opened(System.nanoTime());
+        startCompactionIfDue();
+    }
+
+    private void startCompactionIfDue() {
+        if (compactionDelay.ends(room.level(), System.nanoTime())) {
+            node.startCompaction();
+        }
     }
 
     private interface Work {
@@ -107,6 +120,7 @@ final class RoomKeeper implements AutoCloseable {
         if (troubledLately && room.hasRoomFor(REOPENING_BYTES)) {
             reopenStopped();
         }
+        startCompactionIfDue();
         if (room.level() == Level.FULL) {
             node.reclaim();
         }

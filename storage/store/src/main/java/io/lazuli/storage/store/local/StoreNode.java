@@ -146,7 +146,7 @@ public final class StoreNode implements AutoCloseable {
                     started.openUncompacted(group, Opening.USUAL);
                 }
             }
-            started.replicas.values().forEach(Replica::startCompaction);
+            started.roomKeeper.opened();
             started.refusesDamage = false;
             if (alone && !started.setAside.groups(Cause.DAMAGED).isEmpty()) {
                 throw new DamagedFileException(directory, started.damage.findings().getFirst().what());
@@ -356,7 +356,7 @@ public final class StoreNode implements AutoCloseable {
 
     private synchronized void openKept(int group, Opening opening) throws IOException {
         openUncompacted(group, opening);
-        Optional.ofNullable(replicas.get(group)).ifPresent(Replica::startCompaction);
+        roomKeeper.opened();
     }
 
     /** Sets the replica aside if it may have forgotten something. */
@@ -467,6 +467,10 @@ public final class StoreNode implements AutoCloseable {
         directory.drop(group);
         LOG.info("the replica of group {} is deleted: other nodes keep the group now", group);
         leaderships.tellListeners();
+    }
+
+    void startCompaction() {
+        replicas.values().forEach(Replica::startCompaction);
     }
 
     /** Gives back the room of what was deleted, replica by replica; blocks. */

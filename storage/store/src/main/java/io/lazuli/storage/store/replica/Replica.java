@@ -169,7 +169,7 @@ public final class Replica implements GroupAccess, AutoCloseable {
         reclaimedIndex = applied;
     }
 
-    /** Call it once the node's Raft logs are open. */
+    /** Switches the automatic compaction of the rows on. A second call does no harm. */
     public void startCompaction() {
         machine.startCompaction();
     }

@@ -103,7 +103,7 @@ public final class RowDatabase implements AutoCloseable {
 
     /**
      * Opens the rows with automatic compaction off until {@link #startCompaction}. RocksDB would start a pending compaction at
-     * once. On a full disk that takes the space which the Raft logs need to open.
+     * once. On a full disk that takes the space which the node needs to start.
      *
      * @param mustExist whether the database was opened before
      * @throws DamagedFileException if damage keeps it from opening
