@@ -24,6 +24,7 @@
     <module>runtime/service</module>
     <module>storage/partition</module>
     <module>storage/protocol</module>
+    <module>storage/workflow</module>
     <module>runtime/host</module>
     <module>runtime/gateway</module>
     <module>runtime/meter</module>
@@ -59,6 +60,8 @@
     <kryo.version>5.6.2</kryo.version>
     <jraft.version>1.4.1</jraft.version>
     <rocksdb.version>9.8.4</rocksdb.version>
+    <!-- The Raft library has classes that only version 3 can run. -->
+    <protobuf.version>3.25.5</protobuf.version>
     <vertx.version>5.2.3</vertx.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jackson.version>2.23.0</jackson.version>
@@ -103,6 +106,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-journal</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-partition</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-protocol</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-workflow</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-meter</artifactId><version>${project.version}</version></dependency>
@@ -136,6 +140,10 @@
       <!-- Vert.x uses Jackson 2 where it has both. The jars of Jackson 3 have the same names, by which the launcher finds them. -->
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId><version>${vertx.version}</version>
         <exclusions><exclusion><groupId>tools.jackson.core</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      <!-- Only its JSON form of messages needs the utilities, and that is off. -->
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc-server</artifactId><version>${vertx.version}</version>
+        <exclusions><exclusion><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>

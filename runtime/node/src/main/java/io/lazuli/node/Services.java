@@ -21,6 +21,8 @@ import io.lazuli.service.Service;
 import io.lazuli.storage.service.NodeAccounts;
 import io.lazuli.storage.service.NodeFrontEnds;
 import io.lazuli.storage.service.NodeStorage;
+import io.lazuli.storage.workflow.service.NodeWorkflowPort;
+import io.lazuli.storage.workflow.service.NodeWorkflows;
 import java.util.List;
 
 /** The services of a node. Within its stage each comes after those that it requires. */
@@ -36,6 +38,7 @@ public final class Services {
                 new NodeCluster(),
                 new NodeStorage(),
                 new NodeMonitoring(),
+                new NodeWorkflows(),
                 new NodeFabric(),
                 new NodeEntities(),
                 new NodeUsage(),
@@ -49,6 +52,7 @@ public final class Services {
                 new NodeGateway(),
                 new NodeAcme(),
                 new NodeFrontEnds(),
+                new NodeWorkflowPort(),
                 new NodeAdmin(),
                 new NodeMembership());
     }

@@ -165,6 +165,11 @@ public interface Cloud extends AutoCloseable {
         return endpoint(nodeId, "gateway");
     }
 
+    /** The URL of a node's own workflow port. All nodes share that of the first. */
+    default String workflowEndpoint(String nodeId) {
+        return endpoint(nodeId, "workflow");
+    }
+
     /** What an Azure SDK is given to use this node's services. */
     default String connectionString(String nodeId) {
         Map<String, String> endpoints = localNode(nodeId).conf().endpoints();

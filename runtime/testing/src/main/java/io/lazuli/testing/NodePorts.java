@@ -60,6 +60,11 @@ final class NodePorts implements AutoCloseable {
         return claim.getLocalPort() + 1 + NAMES.indexOf(name);
     }
 
+    /** The last of the block. */
+    int workflow() {
+        return claim.getLocalPort() + BLOCK_PORTS - 1;
+    }
+
     boolean contains(int port) {
         return port > claim.getLocalPort() && port < claim.getLocalPort() + BLOCK_PORTS;
     }

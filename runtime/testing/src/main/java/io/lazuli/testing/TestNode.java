@@ -52,6 +52,8 @@ final class TestNode {
         lines.add("lazuli.node { id = " + id + ", data-dir = ${" + DataDirectory.HERE + "} }");
         ports.byName().forEach((name, port) -> lines.add("lazuli.ports." + name + " = " + port));
         lines.add("lazuli.ports.shared-gateway = " + first.orElse(this).ports.of("gateway"));
+        lines.add("lazuli.ports.workflow = " + ports.workflow());
+        lines.add("lazuli.ports.shared-workflow = " + first.orElse(this).ports.workflow());
         first.ifPresent(node -> lines.add("lazuli.join = [\"" + NodePorts.HOST + ":" + node.ports.of("cluster") + "\"]"));
         lines.add(settings);
         Files.write(configFile, lines);

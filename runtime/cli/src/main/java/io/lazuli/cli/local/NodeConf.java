@@ -8,6 +8,7 @@ import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.kernel.config.MovedAddresses;
+import io.lazuli.kernel.config.WorkflowPorts;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.net.tls.TlsMode;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the command line needs to know of a node's {@code node.conf}. It is written once, when the node is added, and
@@ -30,6 +32,7 @@ import java.util.stream.Collectors;
  * @param dataDirectory {@code lazuli.node.data-dir} as it is written; see {@link DataDirectory#locate}
  * @param join cluster addresses that the node asks besides those that it is started with
  * @param ports by name: blob, queue, table, admin, gateway, cluster, raft, chunk
+ * @param workflowPort its own, which is in no plan because it may be taken
  * @param sharedGatewayPort that the nodes of this machine have together; 0 if this node has none
  * @param adminToken what requests to the management API must carry
  * @param moved the entries of {@code lazuli.cloud.moved}
@@ -37,7 +40,8 @@ import java.util.stream.Collectors;
  */
 public record NodeConf(
         String id, String dataDirectory, String host, List<String> roles, List<String> join, Map<String, Integer> ports,
-        int sharedGatewayPort, Optional<String> adminToken, List<String> moved, boolean development, Tls tls) {
+        int sharedGatewayPort, Optional<String> adminToken, List<String> moved, boolean development, Tls tls,
+        int workflowPort) {
 
     /** Beside the files of a recovered cloud's nodes, which include it: the cloud's name, accounts and settings. */
     public static final String CLOUD_FILE = "cloud.conf";
@@ -58,7 +62,8 @@ public record NodeConf(
     public record Tls(Map<String, TlsMode> modes, boolean betweenNodes, Optional<Path> ca) {
 
         static Tls of(Config config) {
-            return new Tls(PortPlan.ports(1, 0).keySet().stream().filter(port -> !BETWEEN_NODES.contains(port))
+            return new Tls(Stream.concat(PortPlan.ports(1, 0).keySet().stream(), Stream.of("workflow"))
+                    .filter(port -> !BETWEEN_NODES.contains(port))
                     .collect(Collectors.toMap(port -> port, port -> TlsMode.ofPort(config, port))),
                     TlsSettings.isBetweenNodes(config), TlsSettings.authoritiesOf(config));
         }
@@ -88,6 +93,7 @@ public record NodeConf(
         for (String name : PortPlan.ports(1, 0).keySet()) {
             endpoints.put(name, BETWEEN_NODES.contains(name) ? host + ":" + ports.get(name) : url(name));
         }
+        endpoints.put("workflow", scheme("workflow") + "://" + host + ":" + workflowPort);
         return endpoints;
     }
 
@@ -127,7 +133,7 @@ public record NodeConf(
                     config.getStringList("lazuli.node.roles"), config.getStringList("lazuli.join"), ports, shared,
                     Optional.of(config.getString("lazuli.admin.token")).filter(token -> !token.isBlank()),
                     config.getStringList(MovedAddresses.KEY), config.getString("lazuli.mode").equals("development"),
-                    Tls.of(config));
+                    Tls.of(config), WorkflowPorts.own(config));
         } catch (ConfigException | SettingsException e) {
             throw new CliException("cannot use " + file + ": " + e.getMessage());
         }

@@ -31,6 +31,7 @@ public final class ClientAcceptor implements Acceptor {
     private final HandshakeSlots handshakes;
     private final BooleanSupplier busy;
     private final RefusalLog log;
+    private volatile boolean http2;
 
     /**
      * @param port its name, for the log
@@ -50,6 +51,12 @@ public final class ClientAcceptor implements Acceptor {
     public static ClientAcceptor ofLoopback(PortSecurity security, int maxConnections) {
         return new ClientAcceptor("loopback", security.withoutTls(), maxConnections,
                 List.of(AddressRange.parse("0.0.0.0/0").orElseThrow()), () -> false);
+    }
+
+    /** Its handshakes agree on HTTP/2 from now on. */
+    public ClientAcceptor withHttp2() {
+        http2 = true;
+        return this;
     }
 
     public PortSecurity security() {
@@ -116,7 +123,8 @@ public final class ClientAcceptor implements Acceptor {
                 // Each is put right behind this handler, so the guard comes last.
                 context.pipeline()
                         .addAfter(context.name(), null, new HandshakeGuard(security.limits().handshakeTimeoutMillis(), this))
-                        .addAfter(context.name(), null, new NamedTls(context.channel(), security.certificates().get()));
+                        .addAfter(context.name(), null,
+                                new NamedTls(context.channel(), security.certificates().get(), http2));
             }
             context.fireChannelRead(message);
             if (!context.isRemoved()) {
@@ -144,14 +152,14 @@ public final class ClientAcceptor implements Acceptor {
 
         private final Executor threads;
 
-        NamedTls(Channel channel, ServerCertificates certificates) {
+        NamedTls(Channel channel, ServerCertificates certificates, boolean http2) {
             super((String name, Promise<SslContext> chosen) -> {
                 String host = name != null ? name : ((InetSocketAddress) channel.localAddress()).getAddress().getHostAddress();
                 // Meanwhile nothing is read, so nothing piles up.
                 channel.config().setAutoRead(false);
                 certificates.handshakeThreads().execute(() -> {
                     try {
-                        chosen.setSuccess(certificates.contextFor(host));
+                        chosen.setSuccess(certificates.contextFor(host, http2));
                     } catch (SSLException | RuntimeException e) {
                         // The handler looks again when the channel closes, and would then fail where nobody listens.
                         if (channel.isActive()) {

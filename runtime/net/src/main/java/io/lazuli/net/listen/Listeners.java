@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -22,6 +23,7 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.transport.Transport;
+import java.net.StandardSocketOptions;
 import java.util.function.Supplier;
 
 /**
@@ -31,7 +33,10 @@ import java.util.function.Supplier;
 public final class Listeners {
 
     /** Vert.x asks its transport for the server's channel within {@code listen}, and tells it nothing of the server. */
-    private static final ThreadLocal<Acceptor> LISTENING = ThreadLocal.withInitial(() -> Acceptor.ALL);
+    private static final ThreadLocal<Listening> LISTENING = ThreadLocal.withInitial(() -> new Listening(Acceptor.ALL, false));
+
+    /** @param shared whether other processes may listen on the same port */
+    private record Listening(Acceptor acceptor, boolean shared) {}
 
     private Listeners() {}
 
@@ -61,6 +66,7 @@ public final class Listeners {
     /**
      * Opens a port for HTTP. Servers that ask for the same port share it, behind the acceptor of the first.
      *
+     * @param options {@code setReusePort} lets other processes share the port, where the system spreads connections among them
      * @param address whose port is 0 for any free one, or negative for a free one that servers with the same number share
      */
     public static Future<HttpServer> http(
@@ -70,7 +76,17 @@ public final class Listeners {
                     ClientAcceptor.watchRequests(((HttpServerConnection) connection).channelHandlerContext());
                     handlers.connected(connection);
                 });
-        return behind(vertx, acceptor, () -> server.listen(address.port(), address.host()));
+        return behind(vertx, new Listening(acceptor, options.isReusePort()), () -> server.listen(address.port(), address.host()));
+    }
+
+    public static boolean isSecure(HttpConnection connection) {
+        return TlsChannels.isSecure(((HttpServerConnection) connection).channelHandlerContext().channel());
+    }
+
+    /** Closes at once, without waiting for a peer that does not read. */
+    public static void abort(HttpConnection connection) {
+        Channel channel = ((HttpServerConnection) connection).channelHandlerContext().channel();
+        channel.pipeline().firstContext().close();
     }
 
     /**
@@ -79,14 +95,14 @@ public final class Listeners {
      * @param options with the host and port
      */
     public static Future<NetServer> tcp(Vertx vertx, NetServerOptions options, Acceptor acceptor, Handler<NetSocket> connected) {
-        return behind(vertx, acceptor, vertx.createNetServer(options).connectHandler(connected)::listen);
+        return behind(vertx, new Listening(acceptor, false), vertx.createNetServer(options).connectHandler(connected)::listen);
     }
 
-    private static <T> T behind(Vertx vertx, Acceptor acceptor, Supplier<T> listen) {
+    private static <T> T behind(Vertx vertx, Listening listening, Supplier<T> listen) {
         if (!(((VertxInternal) vertx).transport() instanceof AcceptingTransport)) {
             throw new IllegalArgumentException("only the event loops of Listeners.vertx have acceptors");
         }
-        LISTENING.set(acceptor);
+        LISTENING.set(listening);
         try {
             return listen.get();
         } finally {
@@ -99,9 +115,13 @@ public final class Listeners {
         @Override
         public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
             ChannelFactory<? extends ServerChannel> channels = super.serverChannelFactory(domainSocket);
-            Acceptor acceptor = LISTENING.get();
+            Acceptor acceptor = LISTENING.get().acceptor();
+            boolean shared = LISTENING.get().shared() && System.getProperty("os.name").equals("Linux");
             return () -> {
                 ServerChannel server = channels.newChannel();
+                if (shared) {
+                    server.config().setOption(NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT), true);
+                }
                 server.pipeline().addLast(new ChannelInboundHandlerAdapter() {
                     @Override
                     public void channelRead(ChannelHandlerContext context, Object accepted) {

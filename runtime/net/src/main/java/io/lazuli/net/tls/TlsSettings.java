@@ -32,7 +32,7 @@ public record TlsSettings(
         SettingsReader keys = new SettingsReader(config).under("lazuli.tls");
         Optional<Path> directory = path(config, "lazuli.tls.directory");
         Map<String, TlsMode> modes = new LinkedHashMap<>();
-        List.of("storage", "admin", "metrics", "gateway").forEach(key -> modes.put(key, TlsMode.ofPort(config, key)));
+        List.of("storage", "admin", "metrics", "gateway", "workflow").forEach(key -> modes.put(key, TlsMode.ofPort(config, key)));
         TlsSettings settings = new TlsSettings(modes, TlsMode.read(config, "nodes"), authoritiesOf(config),
                 identity(config, config, "lazuli.tls.node.")
                         .or(() -> directory.map(place -> new IdentityFiles(place.resolve(CaDirectory.NODE)))),

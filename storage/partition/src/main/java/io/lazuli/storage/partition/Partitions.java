@@ -92,7 +92,8 @@ public final class Partitions {
 
     /** What the front ends of a node use. */
     public record Services(QueueService queues, TableService tables, BlobService blobs, BlobUpkeepStart blobUpkeep,
-            RangeImport tableImport, RangeImport containerImport, QueueImport queueImport, ContainerRangeInfos containerRanges) {}
+            RangeImport tableImport, RangeImport containerImport, QueueImport queueImport, ContainerRangeInfos containerRanges,
+            PartitionCaller caller) {}
 
     /** As {@link TableService#ranges}, with blobs in the place of entities. A container that is not there has none. */
     public interface ContainerRangeInfos {
@@ -175,7 +176,15 @@ public final class Partitions {
                         system, reads, tables.ranges(), tables.directories(), caller, requestTimeout, settings.maxTableRoutes(),
                         Duration.ofMillis(settings.tableDirectory().readsIntervalMillis())),
                 blobServices.service, blobServices.upkeep, tableImport, containerImport,
-                new QueueImport(queueService, reads, leaders::takesGrowth, clock, random::nextLong), blobServices.ranges);
+                new QueueImport(queueService, reads, leaders::takesGrowth, clock, random::nextLong), blobServices.ranges, caller);
+    }
+
+    /** Places the actors of another kind of partitions as those of queues are. They have to passivate themselves. */
+    public static <M, E> Entity<M, E> atLeaders(ActorSystem<?> system, LeaderBoard leaders, Clock clock, Entity<M, E> entity) {
+        return entity.withRole(MemberFacts.STORAGE)
+                .withSettings(ClusterShardingSettings.create(system).withNoPassivationStrategy())
+                .withAllocationStrategy(
+                        new LeaderAllocation(leaders, Cluster.get(system).selfMember().address(), () -> isSettled(system), clock));
     }
 
     private static Blobs blobs(ActorSystem<?> system, RowStore store, RangeSharding.Started blobs, PartitionCaller caller, ChunkStore chunks,

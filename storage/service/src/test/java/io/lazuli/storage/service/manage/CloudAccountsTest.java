@@ -83,7 +83,7 @@ class CloudAccountsTest {
         storage.vanishing.add("vanished");
         LeaderBoard leaders = (LeaderBoard) Proxy.newProxyInstance(
                 LeaderBoard.class.getClassLoader(), new Class<?>[] {LeaderBoard.class}, (proxy, method, args) -> Optional.empty());
-        Partitions.Services services = new Partitions.Services(null, storage.tableService(), null, null, null, null, null, null);
+        Partitions.Services services = new Partitions.Services(null, storage.tableService(), null, null, null, null, null, null, null);
         CloudPartitions partitions = new CloudPartitions(services, null, accounts, leaders, Clock.system());
         List<String> seen = new ArrayList<>();
         Optional<String> marker = Optional.of("");

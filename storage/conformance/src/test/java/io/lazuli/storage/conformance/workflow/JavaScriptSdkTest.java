@@ -1,0 +1,59 @@
+package io.lazuli.storage.conformance.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.lazuli.testing.Await;
+import io.lazuli.testing.TestCloud;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code js/workflows}, which uses Microsoft's Durable Task SDK for JavaScript. */
+class JavaScriptSdkTest {
+
+    private static final Path DIRECTORY = Path.of("js/workflows");
+
+    @TempDir
+    private Path temporary;
+
+    @Test
+    void theSdkWorksUnchanged() throws Exception {
+        if (run(Map.of(), "sh", "-c", "command -v node && command -v npm") != 0) {
+            assertNotEquals("true", System.getenv("CI"), "Node.js and npm are missing");
+            System.out.println("the tests of the JavaScript SDK are skipped, because Node.js or npm is missing");
+            assumeTrue(false);
+        }
+        if (!Files.isDirectory(DIRECTORY.resolve("node_modules/@microsoft/durabletask-js"))) {
+            assertEquals(0, run(Map.of(), "npm", "install", "--no-audit", "--no-fund", "--no-package-lock"), this::output);
+        }
+        try (TestCloud cloud = TestCloud.start(1)) {
+            assertEquals(0, run(Map.of("WORKFLOW_ENDPOINT", cloud.workflowEndpoint("node-1")), "node", "workflows.test.mjs"),
+                    this::output);
+        }
+    }
+
+    private int run(Map<String, String> environment, String... command) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command).directory(DIRECTORY.toFile()).redirectErrorStream(true)
+                .redirectOutput(temporary.resolve("output").toFile());
+        builder.environment().putAll(environment);
+        Process process = builder.start();
+        try {
+            assertTrue(process.waitFor(2 * Await.PATIENCE.toSeconds(), TimeUnit.SECONDS), this::output);
+            return process.exitValue();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private String output() {
+        return assertDoesNotThrow(() -> Files.readString(temporary.resolve("output")));
+    }
+}

@@ -1,0 +1,293 @@
+package io.lazuli.storage.conformance.workflow;
+
+import static io.lazuli.storage.conformance.workflow.RawHub.end;
+import static io.lazuli.storage.conformance.workflow.RawHub.refusal;
+import static io.lazuli.storage.conformance.workflow.RawHub.task;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.Int32Value;
+import io.grpc.Status.Code;
+import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.proto.AbandonRequest;
+import io.lazuli.storage.workflow.proto.Action;
+import io.lazuli.storage.workflow.proto.Child;
+import io.lazuli.storage.workflow.proto.EpisodeAnswer;
+import io.lazuli.storage.workflow.proto.Event;
+import io.lazuli.storage.workflow.proto.Nothing;
+import io.lazuli.storage.workflow.proto.PurgeReply;
+import io.lazuli.storage.workflow.proto.PurgeRequest;
+import io.lazuli.storage.workflow.proto.Query;
+import io.lazuli.storage.workflow.proto.QueryReply;
+import io.lazuli.storage.workflow.proto.QueryRequest;
+import io.lazuli.storage.workflow.proto.StartRequest;
+import io.lazuli.storage.workflow.proto.Status;
+import io.lazuli.storage.workflow.proto.TaskRequest;
+import io.lazuli.storage.workflow.proto.WorkFilter;
+import io.lazuli.storage.workflow.proto.WorkFilters;
+import io.lazuli.storage.workflow.proto.WorkItem;
+import io.lazuli.storage.workflow.proto.WorkRequest;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.TestCloud;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** What the SDKs at hand do not show: chunks, tokens, leases, limits and races. */
+class ProtocolTest {
+
+    private static final AtomicInteger HUBS = new AtomicInteger();
+    private static final String MEBIBYTE = "m".repeat(1 << 20);
+    private static TestCloud cloud;
+
+    private final String name = "raw" + HUBS.incrementAndGet();
+    private final RawHub hub = new RawHub(cloud.workflowEndpoint("node-1"), name);
+
+    @BeforeAll
+    static void startCloud() {
+        cloud = TestCloud.start(1);
+    }
+
+    @AfterAll
+    static void stopCloud() {
+        cloud.close();
+    }
+
+    @AfterEach
+    void disconnect() {
+        hub.close();
+    }
+
+    @Test
+    void aHistoryHasTheEventsThatAzuresSchedulerRecords() {
+        RawHub.Worker worker = hub.work();
+        hub.start("one", "flow");
+        hub.answer(worker.next(), task(1, "step", "in"));
+        hub.complete(worker.next(), "out");
+        hub.answer(worker.next(), end("result"));
+
+        assertEquals("result", hub.finished("one").getOutput().getValue());
+        assertEquals(List.of("EPISODE_STARTED", "STARTED", "TASK_SCHEDULED", "EPISODE_STARTED", "TASK_COMPLETED", "ENDED"),
+                hub.history("one", false).stream().map(event -> event.getKindCase().name()).toList());
+    }
+
+    @Test
+    void anAnswerInChunksCountsAsOneAlsoIfAChunkComesTwice() {
+        RawHub.Worker worker = hub.work();
+        hub.start("wide", "flow");
+        String token = worker.next().getToken();
+        for (int chunk : List.of(0, 1, 1, 2, 3, 4)) {
+            EpisodeAnswer.Builder answer = EpisodeAnswer.newBuilder().setId("wide").setToken(token).setPartial(chunk < 4)
+                    .setChunk(Int32Value.of(chunk)).addActions(task(chunk, "step", MEBIBYTE));
+            hub.call("CompleteOrchestratorTask", chunk == 0 ? answer : answer.setEventsProcessed(Int32Value.of(0)));
+        }
+
+        List<TaskRequest> tasks = Stream.generate(worker::next).limit(5).map(WorkItem::getTask).toList();
+
+        assertEquals(Set.of(0, 1, 2, 3, 4), tasks.stream().map(TaskRequest::getTaskId).collect(Collectors.toSet()));
+        assertTrue(tasks.stream().allMatch(task -> task.getInput().getValue().equals(MEBIBYTE)));
+    }
+
+    @Test
+    void aWorkerThatStreamsHistoriesGetsOneThatFitsNoItem() {
+        hub.start("long", "flow");
+        try (RawHub.Worker worker = hub.work()) {
+            for (int step = 0; step < 2; step++) {
+                hub.answer(worker.next(), task(step, "step", MEBIBYTE));
+                hub.complete(worker.next(), MEBIBYTE);
+            }
+            hub.start("short", "flow");
+            WorkItem other = worker.next();
+            assertEquals("short", other.getEpisode().getId());
+            hub.answer(other, end(""));
+        }
+
+        WorkItem item = hub.work(WorkRequest.newBuilder().addCapabilities(1)).next();
+
+        assertEquals(List.of(true, 0, 2), List.of(item.getEpisode().getPastIsStreamed(), item.getEpisode().getPastCount(),
+                item.getEpisode().getFreshCount()));
+        assertEquals(6, hub.history("long", true).size());
+    }
+
+    @Test
+    void filtersRouteWorkAndANameThatNobodyServesHoldsUpNoOther() {
+        IntStream.range(0, 50).forEach(i -> hub.start("unserved-" + i, "other"));
+        hub.call("StartInstance", StartRequest.newBuilder().setId("old").setName("flow").setVersion(Events.text("1")));
+        hub.call("StartInstance", StartRequest.newBuilder().setId("new").setName("flow").setVersion(Events.text("2")));
+        RawHub.Worker flows = hub.work(WorkRequest.newBuilder()
+                .setFilters(WorkFilters.newBuilder().addWorkflows(WorkFilter.newBuilder().setName("Flow").addVersions("2"))));
+        RawHub.Worker steps = hub.work(WorkRequest.newBuilder()
+                .setFilters(WorkFilters.newBuilder().addTasks(WorkFilter.newBuilder().setName("step").addVersions("2"))));
+
+        WorkItem episode = flows.next();
+        hub.answer(episode, task(0, "unserved", ""), task(1, "step", ""));
+
+        assertEquals(List.of("new", "step"), List.of(episode.getEpisode().getId(), steps.next().getTask().getName()));
+        assertEquals(Optional.empty(), flows.poll(Duration.ofMillis(200)));
+    }
+
+    @Test
+    void theItemsOfAClosedStreamAndAnAbandonedOneComeAgainAndOnlyOneResultCounts() {
+        RawHub.Worker first = hub.work();
+        hub.start("one", "flow");
+        hub.answer(first.next(), task(0, "step", ""));
+        WorkItem lost = first.next();
+        first.close();
+        RawHub.Worker second = hub.work();
+        hub.call("AbandonTaskActivityWorkItem", AbandonRequest.newBuilder().setToken(second.next().getToken()));
+        WorkItem again = second.next();
+
+        hub.complete(lost, "first");
+        hub.complete(again, "second");
+
+        assertEquals(List.of("first"), second.next().getEpisode().getFreshList().stream().filter(Event::hasTaskCompleted)
+                .map(event -> event.getTaskCompleted().getResult().getValue()).toList());
+    }
+
+    @Test
+    void aWorkerGetsNoMoreThanItAsksFor() {
+        RawHub.Worker worker = hub.work(WorkRequest.newBuilder().setMaxTasks(2));
+        hub.start("one", "flow");
+        hub.answer(worker.next(), task(0, "step", ""), task(1, "step", ""), task(2, "step", ""));
+        WorkItem first = worker.next();
+        worker.next();
+        assertEquals(Optional.empty(), worker.poll(Duration.ofMillis(200)));
+
+        hub.complete(first, "");
+
+        assertTrue(Stream.generate(worker::next).limit(2).anyMatch(WorkItem::hasTask));
+    }
+
+    @Test
+    void aTerminateReachesAllDescendantsAndAPurgeLeavesNone() {
+        RawHub.Worker worker = hub.work();
+        hub.start("root", "flow");
+        for (String child : List.of("child", "grandchild")) {
+            hub.answer(worker.next(), Action.newBuilder().setChild(Child.newBuilder().setId(child).setName("flow")).build());
+        }
+        WorkItem late = worker.next();
+
+        hub.terminate("root");
+        assertEquals(Status.TERMINATED, hub.finished("grandchild").getStatus());
+        hub.answer(late, task(0, "step", ""));
+
+        assertEquals(Optional.empty(), worker.poll(Duration.ofMillis(200)));
+        assertEquals(3, hub.call("PurgeInstances", PurgeRequest.newBuilder().setId("root").setRecursive(true),
+                PurgeReply.getDefaultInstance())
+                .getPurged());
+        assertFalse(hub.get("grandchild").getExists());
+    }
+
+    @Test
+    void startTerminateAndSignalAtOnceOnOneIdAlwaysLeadToAnEnd() throws Exception {
+        RawHub.Worker worker = hub.work();
+        hub.start("raced", "flow");
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<?> working =
+                    threads.submit(() -> Stream.generate(() -> worker.poll(Await.PATIENCE)).takeWhile(Optional::isPresent)
+                    .forEach(item -> hub.answer(item.orElseThrow(), end(""))));
+            for (int round = 0; round < 1_000; round++) {
+                List<Future<?>> calls =
+                        List.of(threads.submit(this::startUnlessOpen), threads.submit(() -> hub.terminate("raced")),
+                        threads.submit(() -> hub.signal("raced", "signal", "")));
+                for (Future<?> call : calls) {
+                    call.get();
+                }
+                assertTrue(Events.FINISHED.contains(hub.finished("raced").getStatus()));
+            }
+            working.cancel(true);
+        }
+    }
+
+    @Test
+    void eachLimitOfAClientIsNamed() {
+        hub.start("one", "flow");
+
+        assertRefused(Code.RESOURCE_EXHAUSTED, "an input has at most 1048576 bytes, not 1048577",
+                () -> hub.call("StartInstance", StartRequest.newBuilder().setName("flow").setInput(Events.text(MEBIBYTE + "!"))));
+        assertRefused(Code.RESOURCE_EXHAUSTED, "an id has at most 200 bytes, not 202",
+                () -> hub.start("\u00e4".repeat(101), "flow"));
+        assertRefused(Code.INVALID_ARGUMENT, "control characters", () -> hub.start("a\0b", "flow"));
+        assertRefused(Code.INVALID_ARGUMENT, "the name of a workflow must not be empty", () -> hub.start("two", ""));
+        assertRefused(Code.NOT_FOUND, "there is no workflow '\u00e4 100%'", () -> hub.signal("\u00e4 100%", "signal", ""));
+        assertRefused(Code.RESOURCE_EXHAUSTED, "8388608 bytes together may wait",
+                () -> IntStream.range(0, 9).forEach(i -> hub.signal("one", "signal", MEBIBYTE)));
+        assertRefused(Code.RESOURCE_EXHAUSTED, "a message has at most", () -> hub.signal("one", "signal", MEBIBYTE.repeat(33)));
+        assertRefused(Code.INVALID_ARGUMENT, "continuation token",
+                () -> hub.call("QueryInstances",
+                QueryRequest.newBuilder().setQuery(Query.newBuilder().setCursor(Events.text("?")))));
+        assertRefused(Code.UNIMPLEMENTED, "no durable entities", () -> hub.call("SignalEntity", Nothing.newBuilder()));
+        assertRefused(Code.UNIMPLEMENTED, "cannot rewind", () -> hub.call("RewindInstance", Nothing.newBuilder()));
+        try (RawHub odd = new RawHub(cloud.workflowEndpoint("node-1"), "my_hub")) {
+            assertRefused(Code.INVALID_ARGUMENT, "3 to 45 letters and digits", () -> odd.start("one", "flow"));
+        }
+        assertEquals(Status.PENDING, hub.get("one").getState().getStatus());
+    }
+
+    @Test
+    void anAnswerBeyondALimitFailsItsWorkflowAlone() {
+        RawHub.Worker worker = hub.work();
+        Map<String, Action[]> answers = Map.of(
+                "all that one episode schedules has at most",
+                IntStream.range(0, 7).mapToObj(i -> task(i, "step", MEBIBYTE)).toArray(Action[]::new),
+                "at most 10000 open activities",
+                IntStream.range(0, 10_001).mapToObj(i -> task(i, "step", "")).toArray(Action[]::new),
+                "the result of a workflow has at most", new Action[] {end(MEBIBYTE + "!")},
+                "an id of its own", new Action[] {task(1, "step", ""), task(1, "step", "")},
+                "no durable entities",
+                new Action[] {Action.newBuilder().setEntityMessage(com.google.protobuf.ByteString.EMPTY).build()});
+
+        answers.forEach((words, actions) -> {
+            String id = hub.start("", "flow");
+            hub.answer(worker.next(), actions);
+            String message = hub.finished(id).getFailure().getMessage();
+            assertTrue(message.contains(words), message);
+        });
+    }
+
+    @Test
+    void aPageOfLargePayloadsFitsIntoAnAnswer() {
+        IntStream.range(0, 6).forEach(i ->
+                hub.call("StartInstance", StartRequest.newBuilder().setName("flow").setInput(Events.text(MEBIBYTE))));
+        Query.Builder query = Query.newBuilder().setWithPayloads(true);
+        Set<String> ids = new HashSet<>();
+        do {
+            QueryReply page =
+                    hub.call("QueryInstances", QueryRequest.newBuilder().setQuery(query), QueryReply.getDefaultInstance());
+            page.getStatesList()
+                    .forEach(state -> assertTrue(ids.add(state.getId()) && state.getInput().getValue().equals(MEBIBYTE)));
+            query.setCursor(page.getCursor());
+        } while (!query.getCursor().getValue().isEmpty());
+
+        assertEquals(6, ids.size());
+    }
+
+    private void startUnlessOpen() {
+        try {
+            hub.start("raced", "flow");
+        } catch (io.grpc.StatusRuntimeException e) {
+            assertEquals(Code.ALREADY_EXISTS, e.getStatus().getCode());
+        }
+    }
+
+    private static void assertRefused(Code code, String words, Runnable call) {
+        io.grpc.Status status = refusal(call);
+        assertEquals(code, status.getCode(), status.toString());
+        assertTrue(status.getDescription().contains(words), status.getDescription());
+    }
+}

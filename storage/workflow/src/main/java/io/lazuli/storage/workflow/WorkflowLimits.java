@@ -1,0 +1,36 @@
+package io.lazuli.storage.workflow;
+
+/** The limits that users meet. Together they keep the rows of any one command within a batch of the store. */
+public final class WorkflowLimits {
+
+    /** Of an input, a result, a signal or a custom status, in UTF-8. */
+    public static final int MAX_PAYLOAD_BYTES = 1 << 20;
+    /** Of what an event has beside its payload: names, tags, a trace or a failure. */
+    public static final int MAX_DETAIL_BYTES = 64 << 10;
+    public static final int MAX_ID_BYTES = 200;
+    /** Of the name or version of a workflow, an activity or a signal. */
+    public static final int MAX_NAME_BYTES = 200;
+    public static final int MAX_TAGS_BYTES = 8 << 10;
+
+    /** Of one execution, with its inbox. */
+    public static final int MAX_HISTORY_EVENTS = 50_000;
+    public static final long MAX_HISTORY_BYTES = 32L << 20;
+    /** Signals are refused beyond these, so that no sender can end a workflow. */
+    public static final int MAX_INBOX_EVENTS = 5_000;
+    public static final long MAX_INBOX_BYTES = 8L << 20;
+    /** Activities, timers and children of one workflow that have no outcome yet. */
+    public static final int MAX_OPEN_STEPS = 10_000;
+    /** Of the rows that the actions of one episode make. The input of a child and a sent signal are in two rows. */
+    public static final int MAX_ANSWER_BYTES = 6 << 20;
+    /** Of a work item with its history. The default of gRPC is 4 MiB. */
+    public static final int MAX_ITEM_BYTES = (4 << 20) - (16 << 10);
+
+    /** Workflows of one hub that have events for a worker. Beyond them, starts and signals are refused as busy. */
+    public static final int MAX_OPEN_EPISODES = 100_000;
+    /** Activities of one hub. Beyond them, workflows that schedule more have to wait. */
+    public static final int MAX_OPEN_TASKS = 100_000;
+    public static final int MAX_WORKERS = 1_024;
+    public static final int MAX_HUBS_PER_ACCOUNT = 1_000;
+
+    private WorkflowLimits() {}
+}

@@ -1,0 +1,89 @@
+package io.lazuli.storage.workflow.client;
+
+import io.lazuli.storage.model.StorageErrorCode;
+import io.lazuli.storage.workflow.HubName;
+import io.lazuli.storage.workflow.WorkflowException;
+import io.lazuli.storage.workflow.WorkflowException.Reason;
+import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.hub.HubReply;
+import io.lazuli.storage.workflow.hub.HubRequest;
+import io.lazuli.storage.workflow.proto.Command;
+import io.lazuli.storage.workflow.rows.HubReader;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Finds one hub by its name, and asks its actor or reads its rows.
+ *
+ * @param creates whether a missing hub is made
+ */
+record HubAccess(Hubs hubs, HubName name, boolean creates) {
+
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The work is repeated if the hub has another place by now, or cannot be reached for a moment. */
+    <T> CompletionStage<T> atPlace(Function<HubPlace, CompletionStage<T>> work) {
+        return hubs.retries.patiently(() -> hubs.locate(name, creates).thenCompose(work));
+    }
+
+    /** @param isNothing whether a result is what the rows of a deleted hub would give */
+    <T> CompletionStage<T> read(Function<HubReader, CompletionStage<T>> read, Predicate<T> isNothing) {
+        return atPlace(place -> read.apply(hubs.rows(place)).thenCompose(result -> !isNothing.test(result)
+                ? CompletableFuture.completedStage(result) : confirmed(place).thenApply(same -> result)));
+    }
+
+    /** Fails so that {@link #atPlace} looks again, unless the directory names this place. */
+    CompletionStage<Void> confirmed(HubPlace place) {
+        return hubs.directory().names(place).thenAccept(named -> {
+            if (!named) {
+                throw gone(place);
+            }
+        });
+    }
+
+    /** Whether it has changed something. It is done once, however often it has to be sent. */
+    CompletionStage<Boolean> change(Command.Builder command) {
+        long call = hubs.needs.caller().newCall();
+        byte[] bytes = command.build().toByteArray();
+        return atPlace(place -> change(place, call, bytes));
+    }
+
+    CompletionStage<Boolean> change(HubPlace place, long call, byte[] command) {
+        return ask(place, HubReply.Done.class, (entity, replyTo) -> new HubRequest.Change(entity, call, command, replyTo))
+                .thenApply(HubReply.Done::changed);
+    }
+
+    <R extends HubReply> CompletionStage<R> ask(
+            HubPlace place, Class<R> expected, BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
+        return ask(place, expected, ATTEMPT_TIMEOUT, request);
+    }
+
+    <R extends HubReply> CompletionStage<R> ask(
+            HubPlace place, Class<R> expected, Duration timeout, BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
+        ActorRef<HubRequest> region = hubs.needs.region().ref()
+                .orElseThrow(() -> new Retries.Passing("this node starts or stops"));
+        String entity = place.partition().toString();
+        return hubs.needs.caller().<HubRequest, HubReply>ask(region, replyTo -> request.apply(entity, replyTo), timeout)
+                .thenApply(reply -> switch (reply) {
+                    case HubReply.Rejected rejected -> throw new WorkflowException(rejected.reason(), rejected.message());
+                    case HubReply.Gone gone -> throw gone(place);
+                    case HubReply.Refused refused when refused.error() != StorageErrorCode.SERVER_BUSY ->
+                            throw new CompletionException(new TimeoutException());
+                    case HubReply.Refused refused when refused.askAgain() -> throw new Retries.Passing("the hub is moving");
+                    case HubReply.Refused refused -> throw new WorkflowException(Reason.BUSY, "the hub has too much to do");
+                    default -> expected.cast(reply);
+                });
+    }
+
+    private RuntimeException gone(HubPlace place) {
+        hubs.forget(place);
+        return new Retries.Passing("the hub was deleted or replaced");
+    }
+}

@@ -1,0 +1,250 @@
+package io.lazuli.storage.workflow.client;
+
+import io.lazuli.kernel.Failures;
+import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.HubName;
+import io.lazuli.storage.workflow.WorkflowException;
+import io.lazuli.storage.workflow.WorkflowException.Reason;
+import io.lazuli.storage.workflow.hub.Hub;
+import io.lazuli.storage.workflow.hub.HubReply;
+import io.lazuli.storage.workflow.hub.HubRequest;
+import io.lazuli.storage.workflow.hub.WorkerProfile;
+import io.lazuli.storage.workflow.proto.Command;
+import io.lazuli.storage.workflow.proto.Header;
+import io.lazuli.storage.workflow.proto.Remark;
+import io.lazuli.storage.workflow.proto.Signal;
+import io.lazuli.storage.workflow.proto.Start;
+import io.lazuli.storage.workflow.proto.Started;
+import io.lazuli.storage.workflow.proto.Status;
+import io.lazuli.storage.workflow.proto.TerminateRequest;
+import io.lazuli.storage.workflow.rows.History;
+import io.lazuli.storage.workflow.rows.HubReader;
+import io.lazuli.storage.workflow.rows.Phase;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * What clients and workers do with one hub, on any node. No method blocks or throws: stages fail with
+ * {@link WorkflowException}. A change is durable when it is answered, and a read sees all that was answered before. A call waits
+ * for up to 25 s while its hub moves. Any thread.
+ */
+public final class HubClient {
+
+    private static final Duration AWAIT_TIMEOUT = Duration.ofMillis(Hub.MAX_WAIT_MILLIS).plusSeconds(5);
+
+    /** @param complete false if its time was over before all were purged */
+    public record Purged(int count, boolean complete) {}
+
+    private final HubAccess hub;
+
+    HubClient(HubAccess hub) {
+        this.hub = hub;
+    }
+
+    public HubName name() {
+        return hub.name();
+    }
+
+    /** Fails unless the hub exists, or is made by this call. */
+    public CompletionStage<Void> check() {
+        return hub.atPlace(hub::confirmed);
+    }
+
+    /**
+     * Starts a workflow, and returns its id. Fails with {@code EXISTS} if the id is taken.
+     *
+     * @param id empty for a new random one
+     * @param replaceable a workflow of this id is replaced if it has one of these; empty to start only if there is none
+     */
+    public CompletionStage<String> start(String id, Started started, Collection<Status> replaceable) {
+        String chosen = id.isEmpty() ? UUID.randomUUID().toString() : id;
+        return change(chosen, command -> {
+            Checks.started(started);
+            return command.setStart(Start.newBuilder().setStarted(started).addAllReplaceable(replaceable));
+        }).thenApply(changed -> chosen);
+    }
+
+    /** Starts a workflow again with its last input. Under its own id it must have finished. */
+    public CompletionStage<String> restart(String id, boolean withNewId) {
+        return get(id, true).thenCompose(found -> {
+            Snapshot former = found.orElseThrow(() -> noWorkflow(id));
+            if (!withNewId && !Phase.of(former.head()).isFinished()) {
+                throw new WorkflowException(Reason.WRONG_STATUS,
+                        "the workflow '" + id + "' is " + Phase.of(former.head()).word()
+                        + "; terminate it, or restart it with a new id");
+            }
+            return start(withNewId ? "" : id, former.started().orElseThrow(() -> noWorkflow(id)).toBuilder().clearExecution()
+                    .clearParent().clearStartAt().build(), Events.FINISHED);
+        });
+    }
+
+    /** False if the workflow has finished. */
+    public CompletionStage<Boolean> signal(String id, Signal signal) {
+        return change(id, command -> {
+            Checks.name("a signal", signal.getName());
+            Checks.payload("a signal", signal.getInput());
+            return command.setSignal(signal);
+        });
+    }
+
+    /** False if the workflow has finished. Children end a moment later. */
+    public CompletionStage<Boolean> terminate(TerminateRequest request) {
+        return change(request.getId(), command -> {
+            Checks.payload("an output", request.getOutput());
+            TerminateRequest.Builder known = TerminateRequest.newBuilder().setRecursive(request.getRecursive());
+            Events.copy(request.hasOutput(), Events.text(request.getOutput().getValue()), known::setOutput);
+            return command.setTerminate(known);
+        });
+    }
+
+    /** False if it is suspended or has finished. Its activities that are scheduled still run. */
+    public CompletionStage<Boolean> suspend(String id, String reason) {
+        return change(id, command -> command.setSuspend(remark(reason)));
+    }
+
+    /** False unless it was suspended or held. */
+    public CompletionStage<Boolean> resume(String id, String reason) {
+        return change(id, command -> command.setResume(remark(reason)));
+    }
+
+    public CompletionStage<Optional<Snapshot>> get(String id, boolean withPayloads) {
+        return hub.read(rows -> Snapshot.read(rows, Checks.id(id), withPayloads), Optional::isEmpty);
+    }
+
+    /**
+     * Waits until the workflow has started or finished, or does not exist.
+     *
+     * @param wanted is asked about every ten seconds. If it says no, the result is the workflow as it is then
+     */
+    public CompletionStage<Optional<Snapshot>> await(String id, boolean untilFinished, boolean withPayloads,
+            BooleanSupplier wanted) {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        awaitAgain(id, untilFinished, wanted, over);
+        return over.thenCompose(done -> get(id, withPayloads));
+    }
+
+    /** Of the present execution. */
+    public CompletionStage<Optional<History>> history(String id) {
+        return hub.read(rows -> rows.head(Checks.id(id)).thenCompose(head -> head.isEmpty()
+                ? CompletableFuture.completedStage(Optional.empty())
+                : hub.hubs().histories.read(rows, head.get()).thenApply(read -> Optional.of(
+                        read.orElseThrow(() -> new Retries.Passing("the workflow changes too fast to be read"))))),
+                        Optional::isEmpty);
+    }
+
+    /**
+     * @param max 1 to {@link Listing#MAX_PAGE}
+     * @param cursor empty for the first page
+     */
+    public CompletionStage<Listing.Page<Snapshot>> list(
+            Selection selection, boolean newestFirst, int max, String cursor, boolean withPayloads) {
+        return hub.read(rows -> Listing.heads(rows, selection, newestFirst, max, cursor)
+                .thenCompose(page -> Listing.snapshots(rows, page, withPayloads)), page -> page.values().isEmpty());
+    }
+
+    /** The ids of finished workflows. The order and the selection's times are those of their ends. */
+    public CompletionStage<Listing.Page<String>> listFinished(Selection selection, int max, String cursor) {
+        return hub.read(rows -> Listing.finished(rows, selection, max, cursor), page -> page.values().isEmpty());
+    }
+
+    /** Returns how many were deleted. Fails with {@code WRONG_STATUS} if the workflow is open. */
+    public CompletionStage<Integer> purge(String id, boolean recursive) {
+        Purging purging = new Purging(hub, recursive);
+        return Retries.guarded(() -> purging.one(Checks.id(id))).thenApply(done -> purging.purged());
+    }
+
+    /** Deletes those of them that have finished. */
+    public CompletionStage<Integer> purge(List<String> ids, boolean recursive) {
+        Purging purging = new Purging(hub, recursive);
+        return Retries.guarded(() -> purging.finishedOf(ids.stream().map(Checks::id).toList(), head -> true))
+                .thenApply(done -> purging.purged());
+    }
+
+    /**
+     * Deletes those of the selection that have finished.
+     *
+     * @param goesOn is asked after each page
+     */
+    public CompletionStage<Purged> purge(Selection selection, boolean recursive, BooleanSupplier goesOn) {
+        Purging purging = new Purging(hub, recursive);
+        Selection finished = new Selection(selection.phases().stream().filter(Phase::isFinished).collect(Collectors.toSet()),
+                selection.fromMillis(), selection.toMillis(), selection.idPrefix());
+        return purging.selected(finished, "", goesOn).thenApply(complete -> new Purged(purging.purged(), complete));
+    }
+
+    /** Deletes all that have ended by then. */
+    public CompletionStage<Integer> purgeEndedBy(long millis) {
+        Purging purging = new Purging(hub, false);
+        return purging.endedBy(millis, "").thenApply(done -> purging.purged());
+    }
+
+    /** The counts, from the rows. */
+    public CompletionStage<Header> header() {
+        return hub.read(HubReader::header, Optional::isEmpty).thenApply(header -> header.orElse(Header.getDefaultInstance()));
+    }
+
+    /** It wakes the hub, and may be a moment old. */
+    public CompletionStage<HubReply.Overview> overview() {
+        return hub.atPlace(place -> hub.ask(place, HubReply.Overview.class, HubRequest.Describe::new));
+    }
+
+    /** It wakes the hub, and may be a moment old. */
+    public CompletionStage<HubReply.OpenWork> openWork(String id) {
+        return hub.atPlace(place ->
+                hub.ask(place, HubReply.OpenWork.class, (entity, replyTo) -> new HubRequest.Inspect(entity, id, replyTo)));
+    }
+
+    /** Lets a restored hub hand out work and fire timers. False if it was not paused. */
+    public CompletionStage<Boolean> resumeHub() {
+        return hub.atPlace(place -> hub.ask(place, HubReply.Done.class, HubRequest.Resume::new))
+                .thenApply(HubReply.Done::changed);
+    }
+
+    /** Takes the answers of workers, whichever node has handed out their items. */
+    public Completions completions() {
+        return new Completions(hub);
+    }
+
+    /** Begins to hand out work. The caller closes the session when the worker is gone. */
+    public WorkerSession serve(WorkerProfile profile, WorkerSession.Sink sink) {
+        return WorkerSession.start(hub, profile, sink);
+    }
+
+    /** Each round is a stage of its own, so that a wait of months builds no chain. */
+    private void awaitAgain(String id, boolean untilFinished, BooleanSupplier wanted, CompletableFuture<Void> over) {
+        Retries.guarded(() -> hub.atPlace(place -> hub.ask(place, HubReply.Done.class, AWAIT_TIMEOUT,
+                (entity, replyTo) -> new HubRequest.Await(entity, Checks.id(id), untilFinished, replyTo))))
+                .whenComplete((done, failure) -> {
+                    boolean moving = Failures.cause(failure) instanceof WorkflowException known
+                            && known.reason() == Reason.TIMED_OUT;
+                    if (failure != null && !moving) {
+                        over.completeExceptionally(failure);
+                    } else if (done != null && done.changed() || !wanted.getAsBoolean()) {
+                        over.complete(null);
+                    } else {
+                        awaitAgain(id, untilFinished, wanted, over);
+                    }
+                });
+    }
+
+    private CompletionStage<Boolean> change(String id, UnaryOperator<Command.Builder> fill) {
+        return Retries.guarded(() -> hub.change(fill.apply(Command.newBuilder().setId(Checks.id(id)))));
+    }
+
+    private static Remark.Builder remark(String reason) {
+        Checks.payload("a reason", Events.text(reason));
+        return Remark.newBuilder().setText(Events.text(reason));
+    }
+
+    private static WorkflowException noWorkflow(String id) {
+        return new WorkflowException(Reason.NO_WORKFLOW, "there is no workflow '" + id + "'");
+    }
+}

@@ -1,0 +1,194 @@
+package io.lazuli.storage.workflow.grpc;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.lazuli.storage.workflow.Right;
+import io.lazuli.storage.workflow.client.HubClient;
+import io.lazuli.storage.workflow.proto.AbandonRequest;
+import io.lazuli.storage.workflow.proto.CreateHubRequest;
+import io.lazuli.storage.workflow.proto.EpisodeAnswer;
+import io.lazuli.storage.workflow.proto.HistoryChunk;
+import io.lazuli.storage.workflow.proto.HistoryRequest;
+import io.lazuli.storage.workflow.proto.IdsRequest;
+import io.lazuli.storage.workflow.proto.Nothing;
+import io.lazuli.storage.workflow.proto.PauseRequest;
+import io.lazuli.storage.workflow.proto.PurgeRequest;
+import io.lazuli.storage.workflow.proto.QueryRequest;
+import io.lazuli.storage.workflow.proto.RestartRequest;
+import io.lazuli.storage.workflow.proto.SignalRequest;
+import io.lazuli.storage.workflow.proto.StartRequest;
+import io.lazuli.storage.workflow.proto.StateReply;
+import io.lazuli.storage.workflow.proto.StateRequest;
+import io.lazuli.storage.workflow.proto.TaskAnswer;
+import io.lazuli.storage.workflow.proto.TerminateRequest;
+import io.lazuli.storage.workflow.proto.WorkItem;
+import io.lazuli.storage.workflow.proto.WorkRequest;
+import io.vertx.core.Context;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.grpc.common.GrpcMessageDecoder;
+import io.vertx.grpc.common.GrpcMessageEncoder;
+import io.vertx.grpc.common.GrpcStatus;
+import io.vertx.grpc.common.ServiceMethod;
+import io.vertx.grpc.common.ServiceName;
+import io.vertx.grpc.server.GrpcProtocol;
+import io.vertx.grpc.server.GrpcServer;
+import io.vertx.grpc.server.GrpcServerOptions;
+import io.vertx.grpc.server.GrpcServerRequest;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+
+/** Serves the methods of the Durable Task protocol on the requests of HTTP servers that share one event loop. */
+final class TaskHubService {
+
+    static final String NO_ENTITIES = "Lazuli has no durable entities; use an entity role";
+
+    /**
+     * Far more than an answer may have, so that one which is too large can still be told from the others, and fail its workflow.
+     */
+    private static final int MAX_MESSAGE_BYTES = 32 << 20;
+    private static final int MAX_CALLS = 50_000;
+    private static final ServiceName SERVICE = ServiceName.create("", "TaskHubSidecarService");
+
+    private final Context context;
+    private final Gate gate;
+    private final GrpcServer server;
+    private final Map<HttpConnection, Peer> peers = new HashMap<>();
+    private int calls;
+
+    TaskHubService(Context context, Gate gate) {
+        this.context = context;
+        this.gate = gate;
+        server = GrpcServer.server(context.owner(), new GrpcServerOptions().setMaxMessageSize(MAX_MESSAGE_BYTES)
+                .removeEnabledProtocol(GrpcProtocol.WEB).removeEnabledProtocol(GrpcProtocol.WEB_TEXT)
+                .removeEnabledProtocol(GrpcProtocol.TRANSCODING));
+        server.callHandler(request ->
+                Call.refuse(request, new CallException(GrpcStatus.UNIMPLEMENTED, whyNot(request.methodName()))));
+        addClientMethods(new ClientCalls(gate.hubs(), gate.clock()));
+        addWorkerMethods();
+    }
+
+    void handle(HttpServerRequest request) {
+        server.handle(request);
+    }
+
+    void closed(HttpConnection connection) {
+        Optional.ofNullable(peers.remove(connection)).ifPresent(Peer::closed);
+    }
+
+    /** Workers go to other nodes, and answer there. */
+    void endStreams() {
+        peers.values().forEach(peer -> peer.endStreams(new CallException(GrpcStatus.UNAVAILABLE, "this node stops")));
+    }
+
+    private void addClientMethods(ClientCalls client) {
+        unary("Hello", null, Nothing.parser(),
+                (Call<Nothing> call, Nothing request) -> CompletableFuture.completedStage(request));
+        unary("StartInstance", Right.WRITE, StartRequest.parser(), client::start);
+        unary("RestartInstance", Right.WRITE, RestartRequest.parser(), client::restart);
+        unary("GetInstance", Right.READ, StateRequest.parser(), client::get);
+        unary("WaitForInstanceStart", Right.READ, StateRequest.parser(),
+                (Call<StateReply> call, StateRequest request) -> client.await(call, request, false));
+        unary("WaitForInstanceCompletion", Right.READ, StateRequest.parser(),
+                (Call<StateReply> call, StateRequest request) -> client.await(call, request, true));
+        unary("RaiseEvent", Right.WRITE, SignalRequest.parser(), client::signal);
+        unary("TerminateInstance", Right.WRITE, TerminateRequest.parser(), client::terminate);
+        unary("SuspendInstance", Right.WRITE, PauseRequest.parser(), client::suspend);
+        unary("ResumeInstance", Right.WRITE, PauseRequest.parser(), client::resume);
+        unary("QueryInstances", Right.READ, QueryRequest.parser(), client::query);
+        unary("ListInstanceIds", Right.READ, IdsRequest.parser(), client::listIds);
+        unary("PurgeInstances", Right.WRITE, PurgeRequest.parser(), client::purge);
+        unary("CreateTaskHub", Right.MANAGE, CreateHubRequest.parser(), client::createHub);
+        unary("DeleteTaskHub", Right.MANAGE, Nothing.parser(), client::deleteHub);
+        // Workers stream histories too, so the right depends on the request.
+        method("StreamInstanceHistory", null, HistoryRequest.parser(), (Call<HistoryChunk> call, HistoryRequest request) -> {
+            readmit(call, request.getForWorker() ? Right.WORK : Right.READ);
+            client.history(call, request);
+        });
+    }
+
+    private void addWorkerMethods() {
+        method("GetWorkItems", Right.WORK, WorkRequest.parser(),
+                (Call<WorkItem> call, WorkRequest request) -> WorkStream.open(call, request, () -> readmit(call, Right.WORK)));
+        unary("CompleteOrchestratorTask", Right.WORK, EpisodeAnswer.parser(), WorkerCalls::completeEpisode);
+        unary("CompleteActivityTask", Right.WORK, TaskAnswer.parser(), WorkerCalls::completeTask);
+        unary("AbandonTaskOrchestratorWorkItem", Right.WORK, AbandonRequest.parser(), WorkerCalls::abandon);
+        unary("AbandonTaskActivityWorkItem", Right.WORK, AbandonRequest.parser(), WorkerCalls::abandon);
+    }
+
+    private static String whyNot(String method) {
+        if (method.contains("Entit")) {
+            return NO_ENTITIES;
+        }
+        return method.equals("RewindInstance") ? "Lazuli cannot rewind a workflow; restart it"
+                : "this port serves the Durable Task protocol, which has no such method here";
+    }
+
+    private <Q, A extends MessageLite> void unary(
+            String name, Right right, Parser<Q> parser, BiFunction<Call<A>, Q, CompletionStage<A>> handler) {
+        method(name, right, parser, (Call<A> call, Q request) -> call.answerWith(handler.apply(call, request)));
+    }
+
+    /** @param right null if any token will do */
+    private <Q, A extends MessageLite> void method(String name, Right right, Parser<Q> parser, BiConsumer<Call<A>, Q> handler) {
+        ServiceMethod<Buffer, A> method =
+                ServiceMethod.server(SERVICE, name, GrpcMessageEncoder.encoder(), GrpcMessageDecoder.IDENTITY);
+        server.callHandler(method, request -> {
+            Call<A> call = admit(request, right);
+            if (call == null) {
+                return;
+            }
+            request.invalidMessageHandler(invalid -> {
+                CallException reason = new CallException(GrpcStatus.RESOURCE_EXHAUSTED,
+                        "a message has at most " + MAX_MESSAGE_BYTES + " bytes, and no other encoding than gzip");
+                call.fail(reason);
+                call.peer.endStreams(reason);
+            });
+            request.last().onFailure(cut -> call.lost()).onSuccess(message -> {
+                try {
+                    handler.accept(call, parser.parseFrom(message == null ? new byte[0] : message.getBytes()));
+                } catch (InvalidProtocolBufferException e) {
+                    call.fail(new CallException(GrpcStatus.INVALID_ARGUMENT, "the request cannot be read: " + e.getMessage()));
+                } catch (RuntimeException e) {
+                    call.fail(CallException.of(e));
+                }
+            });
+        });
+    }
+
+    /** Null if the call was refused. */
+    private <A> Call<A> admit(GrpcServerRequest<Buffer, A> request, Right right) {
+        try {
+            if (calls >= MAX_CALLS) {
+                throw new CallException(GrpcStatus.UNAVAILABLE, "this node has " + MAX_CALLS + " calls under way");
+            }
+            HubClient hub = gate.admit(request.headers().get("taskhub"), request.headers().get("authorization"), right);
+            Peer peer = peers.computeIfAbsent(request.connection(),
+                    connection -> new Peer(String.valueOf(connection.remoteAddress())));
+            Call<A> call = new Call<>(request, hub, peer, context);
+            calls++;
+            peer.calls.add(call);
+            call.onEnd(() -> {
+                calls--;
+                peer.calls.remove(call);
+            });
+            request.errorHandler(reset -> call.lost());
+            request.response().exceptionHandler(failure -> call.lost());
+            return call;
+        } catch (RuntimeException e) {
+            Call.refuse(request, CallException.of(e));
+            return null;
+        }
+    }
+
+    private void readmit(Call<?> call, Right right) {
+        gate.admit(call.header("taskhub"), call.header("authorization"), right);
+    }
+}

@@ -1,0 +1,130 @@
+package io.lazuli.storage.workflow.grpc;
+
+import io.lazuli.security.KeysUnknownException;
+import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.WorkflowException;
+import io.lazuli.storage.workflow.WorkflowLimits;
+import io.lazuli.storage.workflow.client.WorkerSession;
+import io.lazuli.storage.workflow.hub.WorkerProfile;
+import io.lazuli.storage.workflow.proto.WorkFilter;
+import io.lazuli.storage.workflow.proto.WorkItem;
+import io.lazuli.storage.workflow.proto.WorkRequest;
+import io.vertx.core.Vertx;
+import io.vertx.grpc.common.GrpcStatus;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** The stream on which one worker gets its items. Its session lasts as long as it does. For the port's event loop. */
+final class WorkStream implements WorkerSession.Sink {
+
+    /** Some SDKs drop a stream that is silent for two minutes. The token is looked at as often. */
+    private static final long PING_MILLIS = 5_000;
+    /** The window of a worker that names none, as those for Java and JavaScript. */
+    private static final int USUAL_EPISODES = 64;
+    private static final int USUAL_TASKS = 128;
+    /** The Java SDK runs one item after the other, so what it gets beyond a few would only wait. */
+    private static final int ITEMS_OF_JAVA = 8;
+    private static final int HISTORY_STREAMING = 1;
+    private static final WorkItem PING = WorkItem.newBuilder().setPing(Events.NOTHING).build();
+
+    private final Call<WorkItem> call;
+    private final WorkerProfile profile;
+    private WorkerSession session;
+
+    private WorkStream(Call<WorkItem> call, WorkerProfile profile) {
+        this.call = call;
+        this.profile = profile;
+    }
+
+    /** @param readmit throws {@link CallException} once the call's token does not count any more */
+    static void open(Call<WorkItem> call, WorkRequest request, Runnable readmit) {
+        WorkStream stream = new WorkStream(call, profileOf(request, call.peer.address, call.header("user-agent")));
+        stream.session = call.hub.serve(stream.profile, stream);
+        call.peer.streams.add(stream);
+        Vertx vertx = call.context.owner();
+        long timer = vertx.setPeriodic(PING_MILLIS, fired -> stream.ping(readmit));
+        call.onEnd(() -> {
+            vertx.cancelTimer(timer);
+            call.peer.ended(stream);
+            stream.session.close();
+        });
+    }
+
+    static WorkerProfile profileOf(WorkRequest request, String address, String userAgent) {
+        List<WorkerProfile.Filter> filters = Stream.concat(
+                request.getFilters().getWorkflowsList().stream().map(filter -> filterOf(true, filter)),
+                request.getFilters().getTasksList().stream().map(filter -> filterOf(false, filter))).toList();
+        if (filters.size() > WorkerProfile.MAX_FILTERS
+                || request.getFilters().getSerializedSize() > WorkflowLimits.MAX_DETAIL_BYTES) {
+            throw new CallException(GrpcStatus.RESOURCE_EXHAUSTED,
+                    "a worker has at most " + WorkerProfile.MAX_FILTERS + " filters of "
+                    + WorkflowLimits.MAX_DETAIL_BYTES + " bytes together");
+        }
+        if (filters.isEmpty() && request.getFilters().getEntitiesCount() > 0) {
+            throw new CallException(GrpcStatus.UNIMPLEMENTED, TaskHubService.NO_ENTITIES);
+        }
+        boolean java = userAgent.contains("grpc-java");
+        return new WorkerProfile(address, filters, window(request.getMaxEpisodes(), java ? ITEMS_OF_JAVA : USUAL_EPISODES),
+                window(request.getMaxTasks(), java ? ITEMS_OF_JAVA : USUAL_TASKS),
+                request.getCapabilitiesList().contains(HISTORY_STREAMING), java, "");
+    }
+
+    private static WorkerProfile.Filter filterOf(boolean workflow, WorkFilter filter) {
+        return new WorkerProfile.Filter(workflow, filter.getName(), List.copyOf(filter.getVersionsList()));
+    }
+
+    private static int window(int wanted, int usual) {
+        return wanted <= 0 ? usual : Math.min(wanted, WorkerProfile.MAX_ITEMS);
+    }
+
+    /** Any thread. */
+    void forget(String token) {
+        session.forget(token);
+    }
+
+    void fail(CallException reason) {
+        call.fail(reason);
+    }
+
+    @Override
+    public CompletionStage<Boolean> send(WorkItem item) {
+        boolean streamed = profile.streamsHistory() && item.getSerializedSize() > WorkflowLimits.MAX_ITEM_BYTES;
+        WorkItem fitting = !streamed ? item
+                : item.toBuilder().setEpisode(item.getEpisode().toBuilder().clearPast().setPastIsStreamed(true)).build();
+        CompletableFuture<Boolean> sent = new CompletableFuture<>();
+        call.context.runOnContext(now -> {
+            if (call.isOpen() && call.peer.deliver(call.hub.name(), item.getToken(), this)) {
+                call.write(fitting).thenAccept(sent::complete);
+            } else {
+                sent.complete(false);
+            }
+        });
+        return sent;
+    }
+
+    @Override
+    public void obsolete(String token) {
+        call.context.runOnContext(now -> call.peer.obsolete(call.hub.name(), token));
+    }
+
+    @Override
+    public void end(WorkflowException reason) {
+        call.context.runOnContext(now -> fail(CallException.of(reason)));
+    }
+
+    private void ping(Runnable readmit) {
+        try {
+            readmit.run();
+        } catch (CallException refused) {
+            fail(refused);
+        } catch (KeysUnknownException unknown) {
+            fail(CallException.of(unknown));
+        }
+        // The Java SDK needs none, and 1.5.0 logs a warning for each.
+        if (!profile.loneSignals()) {
+            call.write(PING);
+        }
+    }
+}

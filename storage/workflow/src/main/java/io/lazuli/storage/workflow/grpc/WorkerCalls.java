@@ -1,0 +1,57 @@
+package io.lazuli.storage.workflow.grpc;
+
+import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.WorkToken;
+import io.lazuli.storage.workflow.proto.AbandonRequest;
+import io.lazuli.storage.workflow.proto.EpisodeAnswer;
+import io.lazuli.storage.workflow.proto.Nothing;
+import io.lazuli.storage.workflow.proto.TaskAnswer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** The calls with which a worker answers. For the port's event loop. */
+final class WorkerCalls {
+
+    private WorkerCalls() {}
+
+    static CompletionStage<Nothing> completeEpisode(Call<Nothing> call, EpisodeAnswer chunk) {
+        Chunks.Result joined = call.peer.chunks.add(chunk);
+        if (joined == Chunks.Open.WAITING) {
+            return CompletableFuture.completedStage(Events.NOTHING);
+        }
+        // A worker that has lost its cached history asks for one. Every item has it, so the next delivery will do.
+        if (!(joined instanceof Chunks.Whole whole) || chunk.getNeedsHistory()) {
+            return abandon(call, AbandonRequest.newBuilder().setToken(chunk.getToken()).build());
+        }
+        return complete(call, chunk.getToken(), chunk.getId(), WorkToken.EPISODE,
+                token -> call.hub.completions().complete(whole.answer().toBuilder().setToken(token).build(), call::isOpen));
+    }
+
+    static CompletionStage<Nothing> completeTask(Call<Nothing> call, TaskAnswer answer) {
+        return complete(call, answer.getToken(), answer.getId(), answer.getTaskId(),
+                token -> call.hub.completions().complete(answer.toBuilder().setToken(token).build(), call::isOpen));
+    }
+
+    static CompletionStage<Nothing> abandon(Call<Nothing> call, AbandonRequest request) {
+        String token = request.getToken();
+        if (token.isEmpty()) {
+            return CompletableFuture.completedStage(Events.NOTHING);
+        }
+        call.peer.answered(call.hub.name(), token, "", 0).ifPresent(delivered -> delivered.stream().forget(token));
+        return call.hub.completions().abandon(token).thenApply(done -> Events.NOTHING);
+    }
+
+    private static CompletionStage<Nothing> complete(
+            Call<Nothing> call, String given, String id, int taskId, Function<String, CompletionStage<Void>> send) {
+        Optional<Peer.Delivered> delivered = call.peer.answered(call.hub.name(), given, id, taskId);
+        String token = delivered.map(Peer.Delivered::token).orElse(given);
+        return send.apply(token).whenComplete((done, failure) -> {
+            delivered.ifPresent(known -> known.stream().forget(token));
+            if (failure != null && given.isEmpty()) {
+                call.context.runOnContext(now -> call.peer.endStreams(CallException.of(failure)));
+            }
+        }).thenApply(done -> Events.NOTHING);
+    }
+}

@@ -1,0 +1,283 @@
+package io.lazuli.storage.workflow.hub;
+
+import com.google.protobuf.ByteString;
+import io.lazuli.kernel.CloudClock;
+import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.WorkflowLimits;
+import io.lazuli.storage.workflow.proto.Action;
+import io.lazuli.storage.workflow.proto.Child;
+import io.lazuli.storage.workflow.proto.Command;
+import io.lazuli.storage.workflow.proto.End;
+import io.lazuli.storage.workflow.proto.Ended;
+import io.lazuli.storage.workflow.proto.EpisodeAnswer;
+import io.lazuli.storage.workflow.proto.EpisodeRow;
+import io.lazuli.storage.workflow.proto.Event;
+import io.lazuli.storage.workflow.proto.Execution;
+import io.lazuli.storage.workflow.proto.Head;
+import io.lazuli.storage.workflow.proto.OpenTask;
+import io.lazuli.storage.workflow.proto.Parent;
+import io.lazuli.storage.workflow.proto.ParentInfo;
+import io.lazuli.storage.workflow.proto.SendSignal;
+import io.lazuli.storage.workflow.proto.Signal;
+import io.lazuli.storage.workflow.proto.SignalSent;
+import io.lazuli.storage.workflow.proto.Start;
+import io.lazuli.storage.workflow.proto.Started;
+import io.lazuli.storage.workflow.proto.Status;
+import io.lazuli.storage.workflow.proto.Step;
+import io.lazuli.storage.workflow.rows.HubRows;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Records a worker's answer: the episode joins the history, and its actions become tasks, timers and mail. */
+final class EpisodeRecording {
+
+    /** One more event joins a row while it has fewer. */
+    private static final int ROW_BYTES = 256 << 10;
+    /** A larger activity, or one behind so many others, is read from the rows when its turn comes. */
+    private static final int MAX_CACHED_TASK_BYTES = 4 << 10;
+    private static final int MAX_CACHED_TASKS = 4_096;
+
+    private final Transition change;
+    private final Head.Builder head;
+    private final Lease lease;
+    private final EpisodeAnswer answer;
+    private final Optional<Action> ending;
+
+    private EpisodeRecording(Transition change, Lease lease, EpisodeAnswer answer) {
+        this.change = change;
+        this.head = change.head;
+        this.lease = lease;
+        this.answer = answer;
+        this.ending = answer.getActionsList().stream().filter(Action::hasEnd).findFirst();
+    }
+
+    static HubReply apply(Transition change, EpisodeAnswer answer) {
+        Lease lease = change.hub.backlog.leaseOf(answer.getToken());
+        if (lease == null || !lease.work.isEpisode() || lease.taken == 0) {
+            return HubReply.UNCHANGED;
+        }
+        if (change.hub.backlog.tasks() >= WorkflowLimits.MAX_OPEN_TASKS
+                && answer.getActionsList().stream().anyMatch(Action::hasTask)) {
+            change.hub.backlog.release(lease, true);
+            return HubReply.UNCHANGED;
+        }
+        new EpisodeRecording(change, lease, answer).record();
+        change.save();
+        return HubReply.CHANGED;
+    }
+
+    private void record() {
+        change.dropEpisode();
+        head.clearHold().setStatus(Status.RUNNING).setEpisodeMillis(Math.max(head.getEpisodeMillis(), lease.startedMillis));
+        setCustomStatus(answer.getCustomStatus().getValueBytes());
+        List<Action> actions = answer.getActionsList().stream().filter(this::counts).toList();
+        List<Event> events = actions.stream().map(this::eventOf).toList();
+        Optional<String> excess = excess(actions, events);
+        if (excess.isPresent()) {
+            change.failForLimit(excess.get());
+            return;
+        }
+        change.hub.meterActions(actions.size());
+        // The first event of an episode only tells its time. At least one more is taken, or the episode would come for ever.
+        int taken = !answer.hasEventsProcessed() ? lease.taken
+                : Math.min(lease.taken, Inbox.placesOf(head, Math.max(1, answer.getEventsProcessed().getValue() - 1)));
+        int[] rows = appendEpisode(taken, events);
+        for (int i = 0; i < actions.size(); i++) {
+            begin(events.get(i), rows[i]);
+        }
+        answer.getActionsList().stream().filter(Action::hasTerminate).map(Action::getTerminate)
+                .forEach(request -> change.hub.send(Command.newBuilder().setId(request.getId()).setTerminate(request)));
+        ending.ifPresent(this::end);
+    }
+
+    /** Nobody would take the outcome of an activity or timer of the last episode. */
+    private boolean counts(Action action) {
+        return switch (action.getKindCase()) {
+            case TASK, TIMER -> ending.isEmpty();
+            case CHILD -> true;
+            case SIGNAL -> action.getId() >= head.getSentBelow();
+            case END, TERMINATE, ENTITY_MESSAGE, KIND_NOT_SET -> false;
+        };
+    }
+
+    private Optional<String> excess(List<Action> actions, List<Event> events) {
+        if (ending.isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Action> repeated = actions.stream().filter(action -> change.workflow.steps.containsKey(action.getId())
+                || change.hub.backlog.find(change.id, action.getId()) != null).findFirst();
+        if (repeated.isPresent()) {
+            return Optional.of("each step needs an id of its own, but the worker has used " + repeated.get().getId() + " twice");
+        }
+        long more = actions.stream().filter(action -> !action.hasSignal()).count();
+        if (more > 0 && change.workflow.steps.size() + change.hub.backlog.tasksOf(change.id).size() + more
+                > WorkflowLimits.MAX_OPEN_STEPS) {
+            return Optional.of("a workflow has at most " + WorkflowLimits.MAX_OPEN_STEPS
+                    + " open activities, timers and children");
+        }
+        return change.historyExcess(1 + events.size(), events.stream().mapToLong(Events::bytesOf).sum());
+    }
+
+    private Event eventOf(Action action) {
+        Event.Builder event = Events.at(change.nowMillis).setId(action.getId());
+        if (action.hasTask()) {
+            event.setTaskScheduled(Events.scheduled(action.getTask()));
+        } else if (action.hasTimer()) {
+            event.setTimerCreated(action.getTimer());
+        } else if (action.hasChild()) {
+            Child child = action.getChild();
+            event.setChildCreated(child.getId().isEmpty() ? child.toBuilder().setId(change.hub.randomId()).build() : child);
+        } else {
+            SendSignal signal = action.getSignal();
+            SignalSent.Builder sent = event.getSignalSentBuilder().setId(signal.getTarget().getId()).setName(signal.getName());
+            if (signal.hasInput()) {
+                sent.setInput(signal.getInput());
+            }
+        }
+        return event.build();
+    }
+
+    /** Returns the row of each event. */
+    private int[] appendEpisode(int taken, List<Event> events) {
+        List<Integer> rest = List.copyOf(head.getInboxList().subList(taken, head.getInboxCount()));
+        head.setHistoryEvents(head.getHistoryEvents() + 1 + Inbox.events(head, taken))
+                .setHistoryBytes(head.getHistoryBytes() + Inbox.bytes(head, taken)
+                        + Events.bytesOf(Events.episodeStarted(lease.startedMillis)))
+                .setInboxFrom(head.getInboxFrom() + taken).clearInbox().addAllInbox(rest);
+        if (change.workflow.cached != null) {
+            change.workflow.cached.record(lease.startedMillis, taken, events);
+        }
+        int[] rows = new int[events.size()];
+        EpisodeRow.Builder row = EpisodeRow.newBuilder().setStartedMillis(lease.startedMillis).setTakenTo(head.getInboxFrom());
+        long bytes = 0;
+        for (int i = 0; i < events.size(); i++) {
+            if (bytes >= ROW_BYTES) {
+                change.record(row);
+                row = EpisodeRow.newBuilder();
+                bytes = 0;
+            }
+            row.addEvents(events.get(i));
+            bytes += Events.bytesOf(events.get(i));
+            rows[i] = head.getEpisodeRows();
+        }
+        change.record(row);
+        return rows;
+    }
+
+    private void begin(Event event, int row) {
+        switch (event.getKindCase()) {
+            case TASK_SCHEDULED -> beginTask(event, row);
+            case TIMER_CREATED -> beginTimer(event);
+            case CHILD_CREATED -> beginChild(event);
+            default -> {
+                SignalSent sent = event.getSignalSent();
+                Signal.Builder signal = Signal.newBuilder().setName(sent.getName());
+                change.hub.send(Command.newBuilder().setId(sent.getId())
+                        .setSignal(sent.hasInput() ? signal.setInput(sent.getInput()) : signal));
+                head.setSentBelow(Math.max(head.getSentBelow(), event.getId() + 1));
+            }
+        }
+    }
+
+    private void beginTask(Event event, int row) {
+        OpenTask task = OpenTask.newBuilder().setName(event.getTaskScheduled().getName())
+                .setVersion(event.getTaskScheduled().getVersion().getValue()).setExecution(head.getExecution()).setEpisodeRow(row)
+                .setBytes(Events.bytesOf(event)).setSinceMillis(change.nowMillis).build();
+        change.hub.batch.put(HubRows.task(change.id, event.getId()), task.toByteArray());
+        boolean cached = task.getBytes() <= MAX_CACHED_TASK_BYTES && change.hub.backlog.tasks() < MAX_CACHED_TASKS;
+        change.hub.backlog.addTask(new Work.Key(change.id, event.getId()), task,
+                cached ? Events.taskRequest(change.id, head.getExecutionId(), event) : null);
+    }
+
+    /** A workflow that has seen a clock far ahead keeps that time. Its timers then take as long as they would have. */
+    private void beginTimer(Event event) {
+        long aheadMillis = lease.startedMillis - change.nowMillis;
+        long dueMillis =
+                Events.millis(event.getTimerCreated().getFireAt()) - (aheadMillis > CloudClock.NEAR_MILLIS ? aheadMillis : 0);
+        Event fired = Event.newBuilder().setTimerFired(event.getTimerCreated().toBuilder().setTimerId(event.getId())).build();
+        byte[] key = change.hub.schedule(Command.newBuilder().setId(change.id).setExecution(head.getExecution())
+                .setOutcome(fired),
+                dueMillis, change.nowMillis);
+        change.openStep(event.getId(), Step.newBuilder().setMailKey(ByteString.copyFrom(key)));
+    }
+
+    private void beginChild(Event event) {
+        Child child = event.getChildCreated();
+        Start.Builder start = Start.newBuilder().setStarted(Events.started(child).setParent(parentInfo(event.getId())))
+                .addAllReplaceable(Events.FINISHED);
+        change.hub.send(Command.newBuilder().setId(child.getId()).setStart(start)
+                .setParent(Parent.newBuilder().setId(change.id).setExecution(head.getExecution()).setTaskId(event.getId())));
+        change.openStep(event.getId(), Step.newBuilder().setChildId(child.getId()));
+        head.setHasChildren(true);
+    }
+
+    private ParentInfo parentInfo(int taskId) {
+        ParentInfo.Builder parent = ParentInfo.newBuilder().setTaskId(taskId).setName(Events.text(head.getName()))
+                .setExecution(Execution.newBuilder().setId(change.id).setExecutionId(Events.text(head.getExecutionId())));
+        return (head.hasVersion() ? parent.setVersion(head.getVersion()) : parent).build();
+    }
+
+    private void setCustomStatus(ByteString status) {
+        if (!status.isEmpty()) {
+            change.hub.batch.put(HubRows.customStatus(change.id), status.toByteArray());
+        } else if (head.getCustomStatusBytes() > 0) {
+            change.hub.batch.delete(HubRows.customStatus(change.id));
+        }
+        head.setCustomStatusBytes(status.size());
+    }
+
+    private void end(Action action) {
+        End end = action.getEnd();
+        if (end.getStatus() == Status.CONTINUED_AS_NEW) {
+            continueAsNew(end, carriedOver(end));
+            return;
+        }
+        Ended.Builder ended = Ended.newBuilder().setStatus(end.getStatus());
+        if (end.hasResult()) {
+            ended.setResult(end.getResult());
+        }
+        change.end(action.getId(), (end.hasFailure() ? ended.setFailure(end.getFailure()) : ended).build());
+    }
+
+    /** A signal that has an episode to itself and ends it was consumed. */
+    private List<Event> carriedOver(End end) {
+        Stream<Event> signals = end.getCarriedOverList().stream().filter(Event::hasSignal);
+        return !lease.worker.profile.loneSignals() ? signals.toList()
+                : signals.filter(signal -> change.numberOf(signal) != head.getInboxFrom() - 1)
+                        .sorted(Comparator.comparingLong(change::numberOf)).toList();
+    }
+
+    /** The new start and what is carried over go in front of the signals that no episode has taken. */
+    private void continueAsNew(End end, List<Event> carried) {
+        change.closeAllSteps();
+        change.deleteHistory(head.getInboxFrom());
+        List<Integer> rest = new ArrayList<>(head.getInboxList());
+        for (int place = 0; place < rest.size(); place++) {
+            if (rest.get(place) < 0) {
+                change.hub.batch.delete(HubRows.event(change.id, head.getInboxFrom() + place));
+                rest.set(place, 0);
+            }
+        }
+        Started.Builder started = Started.newBuilder().setName(head.getName()).putAllTags(head.getTagsMap());
+        if (end.hasResult()) {
+            started.setInput(end.getResult());
+        }
+        if (!end.getNewVersion().getValue().isEmpty() || head.hasVersion()) {
+            started.setVersion(end.getNewVersion().getValue().isEmpty() ? head.getVersion() : end.getNewVersion());
+        }
+        if (head.hasParent()) {
+            started.setParent(ParentInfo.newBuilder().setTaskId(head.getParent().getTaskId())
+                    .setExecution(Execution.newBuilder().setId(head.getParent().getId())));
+        }
+        long first = head.getInboxFrom() - 1 - carried.size();
+        head.setFirstEvent(first).setInboxFrom(first).clearInbox();
+        change.workflow.cached = rest.isEmpty() ? new CachedHistory() : null;
+        change.receive(change.beginExecution(started));
+        carried.forEach(signal -> change.receive(change.signal(signal.getSignal(), change.nowMillis)));
+        head.addAllInbox(rest);
+        change.hub.meterActions(1);
+    }
+}

@@ -1,0 +1,55 @@
+package io.lazuli.storage.workflow.hub;
+
+import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.storage.model.StorageErrorCode;
+import io.lazuli.storage.partition.writer.Refusal;
+import io.lazuli.storage.workflow.WorkToken;
+import io.lazuli.storage.workflow.WorkflowException.Reason;
+import java.util.List;
+
+/** What a hub answers. */
+public sealed interface HubReply extends WireMessage {
+
+    HubReply CHANGED = new Done(true);
+    HubReply UNCHANGED = new Done(false);
+
+    /** @param changed false if there was nothing to do */
+    record Done(boolean changed) implements HubReply {}
+
+    /** The hub has decided against it. */
+    record Rejected(Reason reason, String message) implements HubReply {}
+
+    /** The hub could not decide. */
+    record Refused(StorageErrorCode error, boolean askAgain) implements HubReply, Refusal {}
+
+    /** The directory does not name this partition. */
+    record Gone() implements HubReply {}
+
+    /** @param lanes those with the oldest work, at most {@value #MAX_LANES} */
+    record Overview(boolean paused, int workers, int openEpisodes, int openTasks, List<LaneView> lanes) implements HubReply {
+
+        public static final int MAX_LANES = 200;
+    }
+
+    /**
+     * The open work of one name.
+     *
+     * @param large whether the histories fit into no item, so that only a worker that streams them can serve
+     * @param held whether some code does not match the histories
+     * @param served whether a connected worker could take it
+     * @param open all of it, with what is out
+     * @param oldestMillis since when the next in line is open; 0 if none waits
+     */
+    record LaneView(boolean episodes, String name, String version, boolean large, boolean held, boolean served, int open,
+            long oldestMillis) {}
+
+    record OpenWork(boolean paused, List<WorkView> items) implements HubReply {}
+
+    /**
+     * @param taskId {@link WorkToken#EPISODE} for the episode
+     * @param outSinceMillis 0 unless a worker has it
+     * @param deliveries since the hub's actor has started
+     * @param worker the label of the one that has it
+     */
+    record WorkView(int taskId, long outSinceMillis, int deliveries, boolean served, boolean large, String worker) {}
+}

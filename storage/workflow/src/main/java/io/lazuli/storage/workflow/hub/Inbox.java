@@ -1,0 +1,81 @@
+package io.lazuli.storage.workflow.hub;
+
+import io.lazuli.storage.workflow.WorkflowLimits;
+import io.lazuli.storage.workflow.proto.Head;
+import io.lazuli.storage.workflow.proto.HeadOrBuilder;
+import io.lazuli.storage.workflow.proto.OpenEpisode;
+import io.lazuli.storage.workflow.proto.Status;
+
+/** Reads the inbox of a head, which has only the sizes of the events. */
+final class Inbox {
+
+    /** A loop that continues after each signal carries the others over each time, so an episode takes few. */
+    private static final int MAX_EPISODE_EVENTS = 128;
+    /** One more event is taken while there are fewer. */
+    private static final int MAX_EPISODE_BYTES = 256 << 10;
+
+    private Inbox() {}
+
+    /** Of the first places. */
+    static long bytes(HeadOrBuilder head, int places) {
+        long bytes = 0;
+        for (int i = 0; i < places; i++) {
+            bytes += Math.abs(head.getInbox(i));
+        }
+        return bytes;
+    }
+
+    static long bytes(HeadOrBuilder head) {
+        return bytes(head, head.getInboxCount());
+    }
+
+    /** In the first places. The others are those of dropped events. */
+    static int events(HeadOrBuilder head, int places) {
+        int events = 0;
+        for (int i = 0; i < places; i++) {
+            events += head.getInbox(i) == 0 ? 0 : 1;
+        }
+        return events;
+    }
+
+    /** How many places the next episode takes. */
+    static int nextEpisode(HeadOrBuilder head, boolean loneSignals) {
+        int places = 0;
+        int events = 0;
+        long bytes = 0;
+        while (places < head.getInboxCount() && events < MAX_EPISODE_EVENTS && bytes < MAX_EPISODE_BYTES) {
+            int size = head.getInbox(places);
+            boolean alone = loneSignals && size > 0;
+            if (alone && events > 0) {
+                break;
+            }
+            places++;
+            events += size == 0 ? 0 : 1;
+            bytes += Math.abs(size);
+            if (alone) {
+                break;
+            }
+        }
+        return places;
+    }
+
+    /** How many places hold the first events. */
+    static int placesOf(HeadOrBuilder head, int events) {
+        int places = 0;
+        for (int found = 0; found < events && places < head.getInboxCount(); places++) {
+            found += head.getInbox(places) == 0 ? 0 : 1;
+        }
+        return places;
+    }
+
+    /** What a worker is needed for. Null if nothing is. */
+    static OpenEpisode openEpisode(Head head) {
+        if (head == null || head.getAwaitsStart() || head.getStatus() != Status.PENDING && head.getStatus() != Status.RUNNING) {
+            return null;
+        }
+        long bytes = bytes(head, nextEpisode(head, false));
+        return bytes == 0 ? null : OpenEpisode.newBuilder().setName(head.getName()).setVersion(head.getVersion().getValue())
+                .setLarge(head.getHistoryBytes() + bytes > WorkflowLimits.MAX_ITEM_BYTES)
+                .addAllHeldBy(head.getHold().getCodesList()).build();
+    }
+}

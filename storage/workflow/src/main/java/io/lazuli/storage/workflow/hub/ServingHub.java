@@ -1,0 +1,365 @@
+package io.lazuli.storage.workflow.hub;
+
+import io.lazuli.kernel.Failures;
+import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.StorageErrorCode;
+import io.lazuli.storage.partition.writer.Calls;
+import io.lazuli.storage.partition.writer.PartitionOpening;
+import io.lazuli.storage.partition.writer.Turns;
+import io.lazuli.storage.store.ReadPoint;
+import io.lazuli.storage.store.RowBatch;
+import io.lazuli.storage.workflow.WorkflowException.Reason;
+import io.lazuli.storage.workflow.WorkflowLimits;
+import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.proto.Command;
+import io.lazuli.storage.workflow.proto.Delivery;
+import io.lazuli.storage.workflow.proto.OpenEpisode;
+import io.lazuli.storage.workflow.rows.HubReader;
+import io.lazuli.storage.workflow.rows.HubRows;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * A {@link Hub} that has opened. Each request, mail and episode is a step that waits until its workflow is in memory and the open
+ * turn has room. Answers and activities leave when their turn is durable.
+ */
+final class ServingHub {
+
+    private static final HubReply BUSY = new HubReply.Refused(StorageErrorCode.SERVER_BUSY, false);
+    private static final HubReply TIMED_OUT = new HubReply.Refused(StorageErrorCode.OPERATION_TIMED_OUT, true);
+    private static final HubReply NO_ROOM = new HubReply.Rejected(Reason.NO_ROOM, "the disks of the cloud are full");
+
+    private static final int MAX_TURNS_IN_FLIGHT = 2;
+    private static final int MAX_TURN_ANSWERS = 2_048;
+    /** One more step joins a turn while it has fewer. With the largest step it fits into a batch of the store. */
+    private static final int MAX_TURN_BYTES = 512 << 10;
+    private static final long MAX_PENDING_BYTES = 48L << 20;
+    private static final int MAX_MAIL_IN_DELIVERY = 256;
+    /** Mail waits while so many workflows wait for a worker. */
+    private static final int MAX_EPISODES_FOR_MAIL = WorkflowLimits.MAX_OPEN_EPISODES * 3 / 2;
+    private static final int CONFIRM_TICKS = 10;
+    /** Three minutes without a request, a worker or a change. */
+    private static final int MAX_IDLE_TICKS = 1_800;
+
+    private final ActorContext<HubCommand> context;
+    private final HubPlace place;
+    private final PartitionId partition;
+    private final Hub.Needs needs;
+    private final Runnable passivate;
+    private final long epoch;
+    private final HubState state;
+    private final Calls<HubReply> calls;
+    private final Turns<HubReply> turns;
+    private final WorkingSet workflows = new WorkingSet();
+    private final Waiters waiters = new Waiters();
+    /** Reads what is durable. */
+    private HubReader rows;
+    private long durableBatch;
+    private int pendingRequests;
+    private long pendingBytes;
+    private long ticks;
+    private int idleTicks;
+    private boolean stopping;
+
+    ServingHub(ActorContext<HubCommand> context, HubPlace place, Hub.Needs needs, Runnable passivate, Hub.Opened opened) {
+        this.context = context;
+        this.place = place;
+        this.partition = place.partition();
+        this.needs = needs;
+        this.passivate = passivate;
+        this.epoch = opened.claim().epoch();
+        this.state = opened.state();
+        this.rows = new HubReader(needs.store(), partition, opened.claim().at(), needs.executor());
+        this.calls = new Calls<>(new HubAnswers(), HubRows.CALLS, opened.calls(), needs.clock()::nanos);
+        this.turns = new Turns<>(MAX_TURNS_IN_FLIGHT, MAX_TURN_ANSWERS, Hub.ENDING, TIMED_OUT, calls);
+    }
+
+    Behavior<HubCommand> behavior() {
+        return Behaviors.receive(HubCommand.class)
+                .onMessage(Hub.Result.class, result -> result.epoch() != epoch, ofFormerIncarnation -> Behaviors.same())
+                .onMessage(HubRequest.class, this::request)
+                .onMessage(Hub.TurnSettled.class, this::turnSettled)
+                .onMessage(Hub.Loaded.class, loaded -> afterRead(loaded.error(), () -> workflows.loaded(loaded.workflow())))
+                .onMessage(Hub.Refilled.class, read -> afterRead(read.error(), () -> read.mailbox().refilled(read.page())))
+                .onMessageEquals(Hub.Tick.TICK, this::tick)
+                .onMessageEquals(HubCommand.Stop.STOP, this::stop)
+                .onSignal(PreRestart.class, signal -> ended())
+                .onSignal(PostStop.class, signal -> ended())
+                .build();
+    }
+
+    private Behavior<HubCommand> request(HubRequest request) {
+        idleTicks = 0;
+        switch (request) {
+            case HubRequest.Asked asked -> admit(asked);
+            case HubRequest.Sync sync -> sync(sync);
+            case HubRequest.Release release ->
+                    Optional.ofNullable(state.backlog.leaseOf(release.token()))
+                    .ifPresent(lease -> state.backlog.release(lease, true));
+            case HubRequest.Leave leave -> state.backlog.leave(leave.session());
+        }
+        return work();
+    }
+
+    private void admit(HubRequest.Asked request) {
+        if (calls.isRepeated(request.call(), request.replyTo())) {
+            return;
+        }
+        if (stopping || pendingRequests >= Hub.MAX_PENDING_REQUESTS || pendingBytes >= MAX_PENDING_BYTES) {
+            request.replyTo().tell(stopping ? Hub.ENDING : BUSY);
+            return;
+        }
+        switch (request) {
+            case HubRequest.Change change -> change(change, HubRows.parse(Command.parser(), change.command()));
+            case HubRequest.Await await -> submit(await, await.id(), 0, workflow -> await(await, workflow));
+            case HubRequest.Describe describe ->
+                    turns.add(describe.replyTo()::tell, state.backlog.overview(state.header.getPaused()), 0);
+            case HubRequest.Inspect inspect -> turns.add(inspect.replyTo()::tell,
+                    new HubReply.OpenWork(state.header.getPaused(), state.backlog.workOf(inspect.id())), 0);
+            case HubRequest.Resume resume -> {
+                turns.add(resume.replyTo()::tell, new HubReply.Done(state.header.getPaused()), 0);
+                state.resume();
+            }
+        }
+    }
+
+    /** A full disk refuses new work. It takes the results of what has run, and all that ends or deletes. */
+    private void change(HubRequest.Change request, Command command) {
+        if ((command.hasStart() || command.hasSignal()) && !hasRoom()) {
+            request.replyTo().tell(NO_ROOM);
+            return;
+        }
+        submit(request, command.getId(), request.command().length,
+                workflow -> turns.add(request.call(), request.replyTo(), apply(workflow, command, false), 0));
+    }
+
+    private void await(HubRequest.Await request, Workflow workflow) {
+        if (Waiters.isOver(request, workflow)) {
+            turns.add(request.replyTo()::tell, HubReply.CHANGED, 0);
+        } else if (waiters.isFull()) {
+            request.replyTo().tell(BUSY);
+        } else {
+            waiters.add(request);
+        }
+    }
+
+    private void sync(HubRequest.Sync sync) {
+        if (!state.backlog.takes(sync.session())) {
+            sync.session().tell(
+                    new SessionNews.Dismissed(Reason.LIMIT, "a hub has at most " + WorkflowLimits.MAX_WORKERS + " workers"));
+            return;
+        }
+        List<String> obsolete = state.backlog.sync(sync, needs.clock().epochMillis());
+        if (!obsolete.isEmpty()) {
+            afterTurn(() -> sync.session().tell(new SessionNews.Obsolete(obsolete)));
+        }
+    }
+
+    private void submit(HubRequest.Asked request, String id, int bytes, Consumer<Workflow> decide) {
+        calls.begin(request.call(), request.replyTo());
+        pendingRequests++;
+        pendingBytes += bytes;
+        submit(id, new WorkingSet.Step() {
+            @Override
+            public void run(Workflow workflow) {
+                pendingRequests--;
+                pendingBytes -= bytes;
+                decide.accept(workflow);
+            }
+
+            @Override
+            public void refuse() {
+                calls.answer(request.call(), request.replyTo(), Hub.ENDING);
+            }
+        });
+    }
+
+    private void submit(String id, WorkingSet.Step step) {
+        if (workflows.add(id, step)) {
+            context.pipeToSelf(Workflow.read(rows, id), (workflow, error) -> new Hub.Loaded(epoch, workflow, error));
+        }
+    }
+
+    private HubReply apply(Workflow workflow, Command command, boolean mailed) {
+        HubReply reply = Commands.apply(new Transition(state, workflow, needs.clock().epochMillis()), command, mailed);
+        waiters.takeOver(workflow).forEach(waiter -> turns.add(waiter.replyTo()::tell, HubReply.CHANGED, 0));
+        return reply;
+    }
+
+    private Behavior<HubCommand> turnSettled(Hub.TurnSettled settled) {
+        if (settled.error() != null) {
+            return failed(settled.error(), Optional.of(settled.turn()));
+        }
+        rows = rows.at(rows.at().later(settled.at()));
+        for (Turns.Turn<HubReply> turn : turns.settled(settled.turn())) {
+            turn.changes().ifPresent(batch -> durableBatch = batch.number());
+            turn.answer();
+        }
+        workflows.trim(durableBatch);
+        return work();
+    }
+
+    private Behavior<HubCommand> afterRead(Throwable error, Runnable take) {
+        if (error != null) {
+            return failed(error, Optional.empty());
+        }
+        if (!stopping) {
+            take.run();
+        }
+        return work();
+    }
+
+    private Behavior<HubCommand> tick() {
+        state.backlog.tick();
+        workflows.tick();
+        workflows.trim(durableBatch);
+        waiters.tick().forEach(waiter -> waiter.replyTo().tell(HubReply.UNCHANGED));
+        // A deletion only fences the partition. So those who wait here learn of it by a confirmation that fails.
+        if (++ticks % CONFIRM_TICKS == 0 && turns.isEmpty() && (state.backlog.hasWorkers() || !waiters.isEmpty())) {
+            afterTurn(() -> { });
+        }
+        if (++idleTicks == MAX_IDLE_TICKS) {
+            passivate.run();
+        }
+        return work();
+    }
+
+    private Behavior<HubCommand> stop() {
+        stopping = true;
+        refuseUndecided();
+        return work();
+    }
+
+    /** Does whatever can be done now. */
+    private Behavior<HubCommand> work() {
+        do {
+            boolean progress = !stopping;
+            while (progress && !turns.isFull() && state.batch.bytes() < MAX_TURN_BYTES) {
+                progress = workflows.runNext(state::latestBatch) || !state.header.getPaused() && (deliverMail() || handOut());
+            }
+            if (!stopping) {
+                refill(state.mail);
+                refill(state.longMail);
+            }
+        } while (startTurn());
+        return stopping && turns.isEmpty() && state.batch.isEmpty() ? Behaviors.stopped() : Behaviors.same();
+    }
+
+    private boolean deliverMail() {
+        if (state.mail.inDelivery() + state.longMail.inDelivery() >= MAX_MAIL_IN_DELIVERY
+                || state.backlog.episodes() >= MAX_EPISODES_FOR_MAIL) {
+            return false;
+        }
+        Mailbox.Mail mail = state.takeMail(needs.clock());
+        if (mail != null) {
+            idleTicks = 0;
+            submit(mail.command().getId(), workflow -> {
+                state.deleteMail(mail.key());
+                if (apply(workflow, mail.command(), true) instanceof HubReply.Rejected rejected && !mail.command().hasStart()) {
+                    context.getLog().info("hub {} drops what a workflow has sent: {}", place.name(), rejected.message());
+                }
+            });
+        }
+        return mail != null;
+    }
+
+    private boolean handOut() {
+        Lease lease = state.backlog.hasWorkers() && hasRoom() ? state.backlog.next(needs.clock().epochMillis()) : null;
+        if (lease == null) {
+            return false;
+        }
+        if (lease.work.isEpisode()) {
+            submit(lease.work.key.id(), workflow -> sendEpisode(lease, workflow));
+        } else {
+            Delivery delivery = Deliveries.ofTask(lease);
+            afterTurn(() -> send(lease, delivery));
+        }
+        return true;
+    }
+
+    private void sendEpisode(Lease lease, Workflow workflow) {
+        if (!lease.isValid()) {
+            return;
+        }
+        // Its inbox may have grown since, or its rows may have been changed by a recovery.
+        OpenEpisode open = Inbox.openEpisode(workflow.head);
+        if (open == null) {
+            state.backlog.remove(lease.work);
+            state.batch.delete(HubRows.openEpisode(workflow.id));
+        } else if (!lease.worker.profile.serves(Lane.Key.of(open))) {
+            state.backlog.release(lease, false);
+        } else {
+            Delivery delivery = Deliveries.ofEpisode(lease, workflow, needs.clock().epochMillis());
+            state.backlog.weigh(lease, workflow.head.getHistoryBytes() + Inbox.bytes(workflow.head, lease.taken));
+            if (delivery.hasItem()) {
+                send(lease, delivery);
+            } else {
+                afterTurn(() -> send(lease, delivery));
+            }
+        }
+    }
+
+    private void send(Lease lease, Delivery delivery) {
+        if (lease.isValid()) {
+            state.backlog.sent(lease);
+            lease.worker.session.tell(new SessionNews.Deliver(rows.at().index(), delivery.toByteArray()));
+        }
+    }
+
+    private void refill(Mailbox mailbox) {
+        mailbox.beginRefill().ifPresent(range -> afterTurn(() ->
+                context.pipeToSelf(rows.page(range), (page, error) -> new Hub.Refilled(epoch, mailbox, page, error))));
+    }
+
+    /** Runs when all that is decided by now is durable, and this actor was still the writer then. */
+    private void afterTurn(Runnable action) {
+        turns.add(reply -> {
+            if (reply instanceof HubReply.Done) {
+                action.run();
+            }
+        }, HubReply.CHANGED, 0);
+    }
+
+    private boolean startTurn() {
+        boolean changed = !state.batch.isEmpty();
+        if (!turns.mayBegin(changed)) {
+            return false;
+        }
+        Turns.Turn<HubReply> turn = turns.begin(changed ? Optional.of(state.seal()) : Optional.empty());
+        CompletionStage<ReadPoint> settling = turn.changes()
+                .map(batch -> needs.store().commit(new RowBatch(
+                        partition, epoch, batch.ops(), state.takeUsage(place.name().account(), needs.clock().epochMillis()))))
+                .orElseGet(() -> needs.store().confirm(partition, epoch));
+        context.pipeToSelf(settling, (at, error) -> new Hub.TurnSettled(epoch, turn, at, error));
+        return true;
+    }
+
+    private boolean hasRoom() {
+        return needs.takesGrowth().test(partition.group());
+    }
+
+    private Behavior<HubCommand> failed(Throwable error, Optional<Turns.Turn<HubReply>> failing) {
+        Throwable cause = Failures.cause(error);
+        turns.failed(failing, cause);
+        ended();
+        return PartitionOpening.stopOrOpenAnew(context, partition, cause);
+    }
+
+    private Behavior<HubCommand> ended() {
+        turns.abandoned();
+        refuseUndecided();
+        return Behaviors.same();
+    }
+
+    private void refuseUndecided() {
+        workflows.refuseAll();
+        waiters.takeAll().forEach(waiter -> waiter.replyTo().tell(Hub.ENDING));
+    }
+}

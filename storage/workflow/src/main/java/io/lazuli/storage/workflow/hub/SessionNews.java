@@ -1,0 +1,21 @@
+package io.lazuli.storage.workflow.hub;
+
+import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.storage.workflow.WorkflowException.Reason;
+import java.util.List;
+
+/** What a hub tells the session of a worker. Any of it may be lost. */
+public sealed interface SessionNews extends WireMessage {
+
+    /**
+     * @param readIndex from which on the rows have all that the item names
+     * @param delivery a {@code Delivery} of {@code stored.proto}
+     */
+    record Deliver(long readIndex, byte[] delivery) implements SessionNews {}
+
+    /** These items need no answer any more. */
+    record Obsolete(List<String> tokens) implements SessionNews {}
+
+    /** The hub does not take this worker. */
+    record Dismissed(Reason reason, String message) implements SessionNews {}
+}

@@ -1,0 +1,252 @@
+package io.lazuli.storage.workflow.hub;
+
+import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.WorkToken;
+import io.lazuli.storage.workflow.WorkflowLimits;
+import io.lazuli.storage.workflow.proto.Command;
+import io.lazuli.storage.workflow.proto.Ended;
+import io.lazuli.storage.workflow.proto.EpisodeRow;
+import io.lazuli.storage.workflow.proto.Event;
+import io.lazuli.storage.workflow.proto.Execution;
+import io.lazuli.storage.workflow.proto.Head;
+import io.lazuli.storage.workflow.proto.OpenEpisode;
+import io.lazuli.storage.workflow.proto.Parent;
+import io.lazuli.storage.workflow.proto.Signal;
+import io.lazuli.storage.workflow.proto.Started;
+import io.lazuli.storage.workflow.proto.Status;
+import io.lazuli.storage.workflow.proto.Step;
+import io.lazuli.storage.workflow.proto.Succeeded;
+import io.lazuli.storage.workflow.rows.HubRows;
+import io.lazuli.storage.workflow.rows.Phase;
+import java.util.List;
+import java.util.Optional;
+
+/** One change of one workflow. It has the moves that commands and episodes share, and {@link #save} keeps the indexes in line. */
+final class Transition {
+
+    private static final int NANOS_PER_MILLI = 1_000_000;
+
+    final HubState hub;
+    final Workflow workflow;
+    final String id;
+    final long nowMillis;
+    /** Null while no workflow has the id. */
+    Head.Builder head;
+
+    Transition(HubState hub, Workflow workflow, long nowMillis) {
+        this.hub = hub;
+        this.workflow = workflow;
+        this.id = workflow.id;
+        this.nowMillis = nowMillis;
+        this.head = workflow.head == null ? null : workflow.head.toBuilder();
+    }
+
+    boolean isOpen() {
+        return head != null && !Phase.of(head.getStatus()).isFinished();
+    }
+
+    /** Gives the head a new execution with an empty history, and returns its first event. */
+    Event beginExecution(Started.Builder started) {
+        String executionId = started.getExecution().getExecutionId().getValue();
+        head.setExecution(hub.nextNumber()).setExecutionId(executionId.isEmpty() ? hub.randomId() : executionId)
+                .setName(started.getName()).clearVersion().clearEpisodeRows().clearHistoryEvents().clearHistoryBytes()
+                .clearSentBelow().clearHasChildren();
+        if (started.hasVersion()) {
+            head.setVersion(started.getVersion());
+        }
+        started.setExecution(Execution.newBuilder().setId(id).setExecutionId(Events.text(head.getExecutionId())));
+        Event event = Events.at(nowMillis).setStarted(started).build();
+        head.setStartBytes(Events.bytesOf(event));
+        return event;
+    }
+
+    /**
+     * The next event of the inbox. Below the millisecond its time has its number, because the Java SDK 1.5.0 keeps signals in a
+     * set. That would merge equal ones, and it forgets their order.
+     */
+    Event signal(Signal signal, long millis) {
+        Event.Builder event = Events.at(millis).setSignal(signal);
+        int number = Math.floorMod(head.getInboxFrom() + head.getInboxCount(), NANOS_PER_MILLI);
+        return event.setTime(event.getTime().toBuilder().setNanos(event.getTime().getNanos() + number)).build();
+    }
+
+    /** The number that a {@link #signal} of this execution has. */
+    long numberOf(Event signal) {
+        return head.getFirstEvent() + Math.floorMod(signal.getTime().getNanos() - head.getFirstEvent(), NANOS_PER_MILLI);
+    }
+
+    /** Appends to the inbox. */
+    void receive(Event event) {
+        hub.batch.put(HubRows.event(id, head.getInboxFrom() + head.getInboxCount()), event.toByteArray());
+        head.addInbox(event.hasSignal() || event.hasStarted() ? Events.bytesOf(event) : -Events.bytesOf(event));
+        if (workflow.cached != null) {
+            workflow.cached.inbox.add(event);
+        }
+    }
+
+    /** Appends a row to the history, and returns its number. */
+    int record(EpisodeRow.Builder row) {
+        int number = head.getEpisodeRows();
+        hub.batch.put(HubRows.episode(id, number), row.build().toByteArray());
+        head.setEpisodeRows(number + 1).setHistoryEvents(head.getHistoryEvents() + row.getEventsCount())
+                .setHistoryBytes(head.getHistoryBytes() + row.getEventsList().stream().mapToLong(Events::bytesOf).sum());
+        return number;
+    }
+
+    /** Says which limit the history would pass with so much more. */
+    Optional<String> historyExcess(int moreEvents, long moreBytes) {
+        String advice = "; a workflow that goes on for long has to continue as new";
+        if (head.getHistoryEvents() + head.getInboxCount() + moreEvents > WorkflowLimits.MAX_HISTORY_EVENTS) {
+            return Optional.of("a history has at most " + WorkflowLimits.MAX_HISTORY_EVENTS + " events" + advice);
+        }
+        return head.getHistoryBytes() + Inbox.bytes(head) + moreBytes > WorkflowLimits.MAX_HISTORY_BYTES
+                ? Optional.of("a history has at most " + WorkflowLimits.MAX_HISTORY_BYTES + " bytes" + advice) : Optional.empty();
+    }
+
+    void openStep(int taskId, Step.Builder step) {
+        workflow.steps.put(taskId, step.build());
+        hub.batch.put(HubRows.step(id, taskId), step.build().toByteArray());
+    }
+
+    /** False if it was not open. */
+    boolean closeStep(int taskId) {
+        boolean open = workflow.steps.remove(taskId) != null;
+        if (open) {
+            hub.batch.delete(HubRows.step(id, taskId));
+        }
+        return open;
+    }
+
+    /** Nothing of the execution is handed out or delivered any more. Its children go on. */
+    void closeAllSteps() {
+        List<Work> tasks = List.copyOf(hub.backlog.tasksOf(id));
+        hub.deleteRows(tasks.stream().map(task -> HubRows.task(id, task.key.taskId())).toList(),
+                HubRows.task(id, 0), HubRows.task(id, -1));
+        tasks.forEach(hub.backlog::remove);
+        workflow.steps.values().stream().filter(step -> !step.getMailKey().isEmpty())
+                .forEach(timer -> hub.deleteMail(timer.getMailKey().toByteArray()));
+        hub.deleteRows(workflow.steps.keySet().stream().map(taskId -> HubRows.step(id, taskId)).toList(),
+                HubRows.step(id, 0), HubRows.stepsEnd(id));
+        workflow.steps.clear();
+    }
+
+    /** An answer to the episode that is out would now be refused. */
+    void dropEpisode() {
+        Work episode = hub.backlog.find(id, WorkToken.EPISODE);
+        if (episode != null) {
+            hub.backlog.remove(episode);
+        }
+    }
+
+    void failForLimit(String message) {
+        end(Events.INCOMING,
+                Ended.newBuilder().setStatus(Status.FAILED).setFailure(Events.failure(Events.LIMIT_EXCEEDED, message)).build());
+    }
+
+    void end(int actionId, Ended ended) {
+        closeAllSteps();
+        Event event = Events.at(nowMillis).setId(actionId).setEnded(ended).build();
+        hub.batch.put(HubRows.ending(id), event.toByteArray());
+        head.setStatus(ended.getStatus()).setCompletedMillis(nowMillis).setEndBytes(Events.bytesOf(event)).clearHold()
+                .clearAwaitsStart();
+        workflow.cached = null;
+        if (head.hasParent()) {
+            tellParent(head.getParent(), ended);
+        }
+    }
+
+    void tellParent(Parent parent, Ended ended) {
+        Event.Builder outcome = Event.newBuilder();
+        if (ended.getStatus() == Status.COMPLETED) {
+            Succeeded.Builder completed = outcome.getChildCompletedBuilder().setTaskId(parent.getTaskId());
+            if (ended.hasResult()) {
+                completed.setResult(ended.getResult());
+            }
+        } else {
+            String word = Phase.of(ended.getStatus()).word();
+            outcome.getChildFailedBuilder().setTaskId(parent.getTaskId()).setFailure(ended.hasFailure() ? ended.getFailure()
+                    : Events.failure(word, "the workflow " + id + " has ended as " + word));
+        }
+        hub.send(Command.newBuilder().setId(parent.getId()).setExecution(parent.getExecution()).setOutcome(outcome));
+    }
+
+    /** Deletes the history, and the incoming events below that number. */
+    void deleteHistory(long eventsTo) {
+        hub.deleteRows(head.getFirstEvent(), eventsTo, number -> HubRows.event(id, number));
+        hub.deleteRows(0, head.getEpisodeRows(), number -> HubRows.episode(id, (int) number));
+    }
+
+    /** Deletes all rows of a finished workflow. */
+    void erase() {
+        deleteHistory(head.getInboxFrom() + head.getInboxCount());
+        hub.batch.delete(HubRows.ending(id));
+        if (head.getCustomStatusBytes() > 0) {
+            hub.batch.delete(HubRows.customStatus(id));
+        }
+        head = null;
+        save();
+    }
+
+    /** Writes the head, and all that follows from it. */
+    void save() {
+        Head before = workflow.head;
+        Head after = head == null ? null : head.setUpdatedMillis(nowMillis).setStepRows(workflow.steps.size()).build();
+        workflow.head = after;
+        if (after == null) {
+            hub.batch.delete(HubRows.head(id));
+        } else {
+            hub.batch.put(HubRows.head(id), after.toByteArray());
+        }
+        if (after == null || bytesOf(after) > CachedHistory.MAX_BYTES) {
+            workflow.cached = null;
+        }
+        hub.header.setBytes(hub.header.getBytes() + bytesOf(after) - bytesOf(before));
+        if (before == null || after == null || Phase.of(before) != Phase.of(after)) {
+            unlist(before);
+            list(after);
+        }
+        offer(Inbox.openEpisode(before), Inbox.openEpisode(after));
+    }
+
+    private void unlist(Head former) {
+        if (former != null) {
+            Phase phase = Phase.of(former);
+            hub.count(phase, -1);
+            hub.batch.delete(HubRows.index(phase, former.getCreatedMillis(), id));
+            if (phase.isFinished()) {
+                hub.batch.delete(HubRows.finished(former.getCompletedMillis(), id));
+            }
+        }
+    }
+
+    private void list(Head current) {
+        if (current != null) {
+            Phase phase = Phase.of(current);
+            byte[] code = {(byte) phase.code()};
+            hub.count(phase, 1);
+            hub.batch.put(HubRows.index(phase, current.getCreatedMillis(), id), code);
+            if (phase.isFinished()) {
+                hub.batch.put(HubRows.finished(current.getCompletedMillis(), id), code);
+            }
+        }
+    }
+
+    private void offer(OpenEpisode before, OpenEpisode after) {
+        if (after == null) {
+            dropEpisode();
+            if (before != null) {
+                hub.batch.delete(HubRows.openEpisode(id));
+            }
+            return;
+        }
+        OpenEpisode dated = after.toBuilder().setSinceMillis(nowMillis).build();
+        if (!after.equals(before)) {
+            hub.batch.put(HubRows.openEpisode(id), dated.toByteArray());
+        }
+        hub.backlog.putEpisode(id, dated);
+    }
+
+    private static long bytesOf(Head of) {
+        return of == null ? 0 : of.getHistoryBytes() + Inbox.bytes(of) + of.getCustomStatusBytes() + of.getEndBytes();
+    }
+}

@@ -1,0 +1,53 @@
+package io.lazuli.storage.workflow.hub;
+
+import io.lazuli.storage.workflow.WorkToken;
+import io.lazuli.storage.workflow.proto.OpenEpisode;
+import io.lazuli.storage.workflow.proto.OpenTask;
+import io.lazuli.storage.workflow.proto.TaskRequest;
+
+/** One open activity, or the next episode of a workflow. {@link Backlog} changes it. */
+final class Work {
+
+    /** @param taskId {@link WorkToken#EPISODE} for the episode */
+    record Key(String id, int taskId) implements Comparable<Key> {
+
+        @Override
+        public int compareTo(Key other) {
+            int order = id.compareTo(other.id);
+            return order != 0 ? order : Integer.compare(taskId, other.taskId);
+        }
+    }
+
+    final Key key;
+    final long sinceMillis;
+    /** Of an activity. */
+    final long execution;
+    final int episodeRow;
+    final int bytes;
+    /** The item of a small activity, until its first delivery. */
+    TaskRequest request;
+    Lane lane;
+    /** Null unless it is out. */
+    Lease lease;
+    int deliveries;
+    /** The number of the worker that had it last. */
+    long lastWorker;
+    /** While it is delayed, the tick at which it joins its lane. */
+    long dueTick;
+
+    Work(String id, OpenEpisode episode) {
+        this(new Key(id, WorkToken.EPISODE), OpenTask.newBuilder().setSinceMillis(episode.getSinceMillis()).build());
+    }
+
+    Work(Key key, OpenTask task) {
+        this.key = key;
+        this.sinceMillis = task.getSinceMillis();
+        this.execution = task.getExecution();
+        this.episodeRow = task.getEpisodeRow();
+        this.bytes = task.getBytes();
+    }
+
+    boolean isEpisode() {
+        return key.taskId == WorkToken.EPISODE;
+    }
+}

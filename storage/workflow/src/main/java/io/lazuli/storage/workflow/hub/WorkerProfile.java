@@ -1,0 +1,44 @@
+package io.lazuli.storage.workflow.hub;
+
+import java.util.List;
+
+/**
+ * What one worker serves.
+ *
+ * @param label for people, such as an address or an instance
+ * @param filters empty if it takes all
+ * @param maxEpisodes that it has at a time
+ * @param streamsHistory whether it takes a history that fits into no item
+ * @param loneSignals whether each signal needs an episode of its own. The Java SDK 1.5.0 carries over all signals of its last
+ *     episode, also those that it has consumed
+ * @param code names the version of a role's code; empty for a worker that never holds a workflow
+ */
+public record WorkerProfile(String label, List<Filter> filters, int maxEpisodes, int maxTasks, boolean streamsHistory,
+        boolean loneSignals, String code) {
+
+    public static final int MAX_FILTERS = 2_000;
+    /** Of each kind. */
+    public static final int MAX_ITEMS = 1_024;
+
+    /**
+     * @param workflow false for an activity
+     * @param name letter case does not count
+     * @param versions empty for all
+     */
+    public record Filter(boolean workflow, String name, List<String> versions) {}
+
+    /** The same worker, which takes nothing new. */
+    public WorkerProfile draining() {
+        return new WorkerProfile(label, filters, 0, 0, streamsHistory, loneSignals, code);
+    }
+
+    boolean serves(Lane.Key lane) {
+        if (lane.large() && !streamsHistory || lane.heldBy().contains(code)) {
+            return false;
+        }
+        // Workers with a strict version put it on their activities too, although those are scheduled without one.
+        return filters.isEmpty() || filters.stream().anyMatch(filter -> filter.workflow == lane.episodes()
+                && filter.name.equalsIgnoreCase(lane.name()) && (filter.versions.isEmpty()
+                        || filter.versions.contains(lane.version()) || !lane.episodes() && lane.version().isEmpty()));
+    }
+}
