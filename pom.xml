@@ -34,6 +34,7 @@
     <module>runtime/admin</module>
     <module>runtime/cluster</module>
     <module>runtime/entity</module>
+    <module>runtime/workflow-link</module>
     <module>runtime/certs</module>
     <module>runtime/monitor</module>
     <module>storage/service</module>
@@ -121,6 +122,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-entity</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-workflow-link</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-monitor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-storage-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-node</artifactId><version>${project.version}</version></dependency>

@@ -32,6 +32,7 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cluster</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-certs</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-entity</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-workflow-link</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-monitor</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-storage-service</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-workflow</artifactId></dependency>

@@ -2,15 +2,17 @@ package io.lazuli.host;
 
 import io.lazuli.kernel.FormatLevel;
 import java.net.URI;
+import java.util.function.Function;
 
 /**
- * Where the web instances of a node listen, and how its roles reach web roles.
+ * Where the web instances of a node listen, and how its roles reach web roles and the workflow port.
  *
  * @param host as in {@link WebInstance}
  * @param bindHost the address that web instances listen on
  * @param gateway such as {@code http://127.0.0.1:10088}, without a path
+ * @param workflows by the name of a deployment
  */
-public record RoleNetwork(String host, String bindHost, URI gateway) {
+public record RoleNetwork(String host, String bindHost, URI gateway, Function<String, WorkflowAccess> workflows) {
 
     /** Below it a gateway serves every web role as {@code DEPLOYMENT/ROLE/}, so that no name has to be resolved. */
     public static final String ROLES_PATH = "/.lazuli/roles/";
@@ -18,9 +20,9 @@ public record RoleNetwork(String host, String bindHost, URI gateway) {
     /** Between the deployment and the role generation of a web instance that calls, so that staged roles reach each other. */
     public static final String CALLER_MARK = "~";
 
-    /** Instances listen on the address at which they are reached. */
+    /** Instances listen on the address at which they are reached. There is no workflow port. */
     public RoleNetwork(String host, URI gateway) {
-        this(host, host, gateway);
+        this(host, host, gateway, deployment -> WorkflowAccess.NONE);
     }
 
     /** A role's URL is this, its name and a slash. */

@@ -10,6 +10,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.config.MovedAddresses;
+import io.lazuli.kernel.config.WorkflowPorts;
 import io.lazuli.kernel.files.VoterName;
 import io.lazuli.service.NodePlace;
 import java.net.InetAddress;
@@ -62,13 +63,16 @@ record NodeSettings(
         Ports ports = ports(reader);
         List<HostPort> queueEndpoints = roleQueueEndpoints(reader, roles, new HostPort(host, ports.queue()));
         HostPort nearestGateway = new HostPort(queueEndpoints.isEmpty() ? host : queueEndpoints.getFirst().host(), ports.gateway());
+        HostPort nearestWorkflows = new HostPort(nearestGateway.host(), WorkflowPorts.own(config));
         return new NodeSettings(
                 cloudName, development, id(reader), Path.of(dataDirectory).toAbsolutePath().normalize(), host, bindHost, roles,
                 reader.stringOrEmpty("lazuli.node.fault-domain"), ports, addresses(reader, "lazuli.join"),
                 new RoleEndpoints(queueEndpoints,
                         roleEndpoint(reader, roles, "lazuli.node.role-table-endpoint", new HostPort(host, ports.table())),
                         roleEndpoint(reader, roles, "lazuli.node.role-blob-endpoint", new HostPort(host, ports.blob())),
-                        roleEndpoint(reader, roles, "lazuli.node.role-gateway-endpoint", nearestGateway).orElse(nearestGateway)),
+                        roleEndpoint(reader, roles, "lazuli.node.role-gateway-endpoint", nearestGateway).orElse(nearestGateway),
+                        roleEndpoint(reader, roles, "lazuli.node.role-workflow-endpoint", nearestWorkflows)
+                                .orElse(nearestWorkflows)),
                 reader.millisIn("lazuli.cluster.heartbeat-interval", 100, 10_000),
                 reader.millisIn("lazuli.cluster.acceptable-pause", 500, 60_000),
                 reader.millisIn("lazuli.cluster.stable-after", 500, 60_000),

@@ -23,6 +23,7 @@ import io.lazuli.storage.service.NodeFrontEnds;
 import io.lazuli.storage.service.NodeStorage;
 import io.lazuli.storage.workflow.service.NodeWorkflowPort;
 import io.lazuli.storage.workflow.service.NodeWorkflows;
+import io.lazuli.workflow.NodeWorkflowLinks;
 import java.util.List;
 
 /** The services of a node. Within its stage each comes after those that it requires. */
@@ -39,6 +40,7 @@ public final class Services {
                 new NodeStorage(),
                 new NodeMonitoring(),
                 new NodeWorkflows(),
+                new NodeWorkflowLinks(),
                 new NodeFabric(),
                 new NodeEntities(),
                 new NodeUsage(),

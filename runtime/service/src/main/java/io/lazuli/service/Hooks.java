@@ -23,6 +23,20 @@ public final class Hooks {
         CompletionStage<Void> purge(String account);
     }
 
+    /** What a service keeps for deployments. Their removal treats it as it treats the state of entities. */
+    public interface DeploymentData {
+
+        CompletionStage<Boolean> existsFor(String deployment);
+
+        /**
+         * For a deployment that runs nowhere. It is called again after a failure, and after a crash.
+         *
+         * @param fence fails if the name may have a new deployment by now. Only what was found before it has succeeded may be
+         *     deleted
+         */
+        CompletionStage<?> delete(String deployment, Supplier<CompletionStage<?>> fence);
+    }
+
     /** Keeps a service's work away from a node, or lets it come back. It completes when the cloud remembers the order. */
     public interface Drain {
         CompletionStage<Void> setDrained(NodeId node, boolean drained);

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Destroys
-@Command(name = "rm", description = "Stops and removes a deployment, with what its actors and entities have stored. "
+@Command(name = "rm", description = "Stops and removes a deployment, with what its actors, entities and workflows have stored. "
         + "Queues, tables and blobs are kept.")
 public final class RemoveCommand extends CloudCommand {
 
@@ -28,7 +28,7 @@ public final class RemoveCommand extends CloudCommand {
     private boolean noWait;
 
     @Option(names = "--keep-state",
-            description = "Keep what its actors and entities have stored, for the next deployment of this name.")
+            description = "Keep what its actors, entities and workflows have stored, for the next deployment of this name.")
     private boolean keepState;
 
     @Option(names = "--delete-state", description = "Also delete the events that it stored under an earlier release of Lazuli.")
@@ -52,8 +52,8 @@ public final class RemoveCommand extends CloudCommand {
             Processes.pause();
         }
         console().print("Removed " + name + "." + switch (fate) {
-            case "deleted" -> " What its actors and entities stored is deleted.";
-            case "kept" -> " What its actors and entities stored is kept for the next deployment of this name.";
+            case "deleted" -> " What its actors, entities and workflows stored is deleted.";
+            case "kept" -> " What its actors, entities and workflows stored is kept for the next deployment of this name.";
             case "adopted-kept" -> " Its events from an earlier release of Lazuli are kept; any others are deleted.";
             case null, default -> "";
         });

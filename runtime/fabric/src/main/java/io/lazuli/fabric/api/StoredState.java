@@ -2,7 +2,7 @@ package io.lazuli.fabric.api;
 
 import java.util.concurrent.CompletionStage;
 
-/** What the actors and entities of deployments have stored. The node provides it. */
+/** What the actors, entities and workflows of deployments have stored. The node provides it. */
 public interface StoredState {
 
     /** What a removal does with it. The names are stored. */

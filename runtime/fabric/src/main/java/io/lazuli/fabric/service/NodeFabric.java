@@ -51,7 +51,7 @@ public final class NodeFabric implements Service {
         LeaderBoard leaders = node.stores().leaderBoard();
         StoredPackages packages = node.own(new StoredPackages(node.rows(), node.require(Partitions.Services.class).blobs(),
                 NodeRoles.hostDirectory(node), node.formatLevel()::current));
-        RoleState state = new RoleState(node.system(), node.rows(), leaders);
+        RoleState state = new RoleState(node.system(), node.rows(), leaders, () -> node.all(Hooks.DeploymentData.class));
         FabricSettings settings = FabricSettings.of(node.config());
         FabricService fabric = Fabric.start(node.system(), settings, packages, state, node.clock(), node.blocking());
         node.provide(PackageSource.class, packages);

@@ -7,6 +7,7 @@ import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.RunListener;
+import io.lazuli.host.WorkflowAccess;
 import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.exit.NodeExits;
@@ -18,6 +19,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.config.WorkflowPorts;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.LoopbackPort;
@@ -73,8 +75,11 @@ public final class NodeRoles implements Service {
         RoleEndpoints.Urls urls = (port, endpoint) -> url(node, port, endpoint);
         URI gateway = URI.create(urls.of("gateway", endpoints.gateway()));
         Optional<HostPort> relay = RelayPort.address(node);
-        RoleNetwork network = relay.map(address -> new RoleNetwork(address.toString(), LoopbackPort.HOST, gateway))
-                .orElseGet(() -> new RoleNetwork(place.host(), place.bindHost(), gateway));
+        String workflowUrl = urls.of("workflow", endpoints.workflows());
+        WorkflowAccess.Source hubs = node.require(WorkflowAccess.Source.class);
+        RoleNetwork network = new RoleNetwork(relay.map(HostPort::toString).orElse(place.host()),
+                relay.isPresent() ? LoopbackPort.HOST : place.bindHost(), gateway,
+                deployment -> hubs.of(deployment, workflowUrl));
         ActorRef<NodeAgentProtocol.Command> agent = node.spawn(NodeAgent.create(
                 HostSettings.of(node.config(), node.all(TrustFiles.class).stream().findAny()), place.id(),
                 place.facts().faultDomain(), place.directory(), node.require(PackageSource.class),
@@ -90,8 +95,8 @@ public final class NodeRoles implements Service {
 
     /** Where TLS is required, roles speak plain HTTP only to their own node, on loopback. */
     private static String url(ServiceContext node, String port, HostPort endpoint) {
-        boolean own = node.place().hasRole(MemberFacts.EDGE)
-                && endpoint.equals(new HostPort(node.place().host(), node.config().getInt("lazuli.ports." + port)));
+        int number = port.equals("workflow") ? WorkflowPorts.own(node.config()) : node.config().getInt("lazuli.ports." + port);
+        boolean own = node.place().hasRole(MemberFacts.EDGE) && endpoint.equals(new HostPort(node.place().host(), number));
         Optional<LoopbackPort> loopback = own ? node.require(ClientPorts.class).of(port).loopback() : Optional.empty();
         return loopback.map(plain -> ConnectionString.root("http", LoopbackPort.HOST, plain.number())).orElseGet(
                 () -> ConnectionString.root(TlsMode.ofPort(node.config(), port).scheme(), endpoint.host(), endpoint.port()));

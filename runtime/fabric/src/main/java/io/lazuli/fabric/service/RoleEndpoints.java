@@ -14,7 +14,8 @@ import java.util.function.BiFunction;
  *
  * @param queues the first is preferred; empty only on a node that runs no roles
  */
-public record RoleEndpoints(List<HostPort> queues, Optional<HostPort> tables, Optional<HostPort> blobs, HostPort gateway) {
+public record RoleEndpoints(
+        List<HostPort> queues, Optional<HostPort> tables, Optional<HostPort> blobs, HostPort gateway, HostPort workflows) {
 
     /** Turns an endpoint into the URL that roles use, without a path. */
     interface Urls {

@@ -1,5 +1,6 @@
 package io.lazuli.host.code;
 
+import io.lazuli.host.WorkflowAccess;
 import io.lazuli.host.link.LinkAddress;
 import java.io.IOException;
 import java.net.URI;
@@ -15,7 +16,11 @@ import java.nio.file.attribute.PosixFilePermissions;
  * @param workDirectory exists only after {@link #makeWorkDirectory}; removed after the run
  * @param rolesUrl a web role of the same deployment is reached at this, its name and a slash
  */
-public record CodePlace(String host, int port, Path workDirectory, URI rolesUrl, LinkAddress link) {
+public record CodePlace(String host, int port, Path workDirectory, URI rolesUrl, LinkAddress link, WorkflowAccess workflows) {
+
+    public CodePlace(String host, int port, Path workDirectory, URI rolesUrl, LinkAddress link) {
+        this(host, port, workDirectory, rolesUrl, link, WorkflowAccess.NONE);
+    }
 
     /** Where the node connects to the instance. For a wildcard address Java would look up the machine's name, which may fail. */
     public String localHost() {

@@ -12,6 +12,9 @@ import java.util.TreeSet;
 public final class ProgramVariables {
 
     public static final String STORAGE = "AZURE_STORAGE_CONNECTION_STRING";
+    /** The name that Azure gives it. A setting may replace it, since the program may use another scheduler. */
+    public static final String WORKFLOWS = "DURABLE_TASK_SCHEDULER_CONNECTION_STRING";
+    public static final String WORKFLOW_TOKEN = "LAZULI_WORKFLOW_TOKEN";
     public static final String INSTANCE_ID = "LAZULI_INSTANCE_ID";
     public static final String ROLES_URL = "LAZULI_ROLES_URL";
     public static final String PACKAGE = "LAZULI_PACKAGE";

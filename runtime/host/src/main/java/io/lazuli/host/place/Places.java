@@ -47,7 +47,8 @@ public final class Places {
         return CompletableFuture.supplyAsync(() -> {
             int port = spec.servesHttp() ? reservePort() : NO_PORT;
             return new CodePlace(
-                    network.bindHost(), port, directories.reserve(spec.key()), network.rolesOf(spec, level), links.admit(spec));
+                    network.bindHost(), port, directories.reserve(spec.key()), network.rolesOf(spec, level), links.admit(spec),
+                    network.workflows().apply(spec.key().deployment()));
         }, blocking);
     }
 

@@ -15,6 +15,7 @@ import io.lazuli.host.NodeAgentProtocol.PeerInfo;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.StorageAccess;
+import io.lazuli.host.WorkflowAccess;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.link.LinkAddress;
@@ -162,6 +163,8 @@ final class RoleHostLine {
         json.put("linkPort", code.place().link().port());
         json.put("linkToken", code.place().link().token());
         json.put("maxFrameBytes", code.place().link().maxFrameBytes());
+        json.put("workflowConnectionString", code.place().workflows().connectionString());
+        json.put("workflowToken", code.place().workflows().token());
     }
 
     private static CodeSpec code(Config json) {
@@ -180,7 +183,8 @@ final class RoleHostLine {
                 new CodePlace(
                         json.getString("host"), json.getInt("port"), Path.of(json.getString("workDirectory")),
                         URI.create(json.getString("rolesUrl")),
-                        new LinkAddress(json.getInt("linkPort"), json.getString("linkToken"), json.getInt("maxFrameBytes"))),
+                        new LinkAddress(json.getInt("linkPort"), json.getString("linkToken"), json.getInt("maxFrameBytes")),
+                        new WorkflowAccess(json.getString("workflowConnectionString"), json.getString("workflowToken"))),
                 json.getStringList("arguments"));
     }
 

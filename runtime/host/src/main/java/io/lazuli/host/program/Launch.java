@@ -27,6 +27,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
 
     static Launch of(CodeSpec code, String connectionString, Map<String, String> inherited) {
         Map<String, String> environment = defaults(inherited);
+        environment.putIfAbsent(ProgramVariables.WORKFLOWS, code.place().workflows().connectionString());
         environment.putAll(code.settings());
         environment.putAll(reserved(code, connectionString));
         List<String> command = code.options().command();
@@ -59,6 +60,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
     private static Map<String, String> reserved(CodeSpec code, String connectionString) {
         Map<String, String> variables = new TreeMap<>(Map.of(
                 ProgramVariables.STORAGE, connectionString,
+                ProgramVariables.WORKFLOW_TOKEN, code.place().workflows().token(),
                 ProgramVariables.INSTANCE_ID, code.instanceId(),
                 ProgramVariables.ROLES_URL, code.place().rolesUrl().toString(),
                 ProgramVariables.PACKAGE, code.jars().jar().toAbsolutePath().toString(),

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -45,11 +47,18 @@ public final class JournalRemoval {
 
     /** @param revision names the removal, and grows from one to the next */
     public CompletionStage<Void> delete(long revision, boolean adoptedToo) {
+        return delete(revision, adoptedToo, fence -> CompletableFuture.completedFuture(null));
+    }
+
+    /** @param others deletes more within the same attempt. It is given a check that fails once a later attempt has begun */
+    public CompletionStage<Void> delete(
+            long revision, boolean adoptedToo, Function<Supplier<CompletionStage<?>>, CompletionStage<?>> others) {
         return claim(JournalLocation.removalOf(deployment)).thenCompose(fence -> fence.get(JournalLocation.KEY)
                 .thenCompose(done -> done.isPresent() && new StoredReader("a removal", done.get(), VERSION).number() >= revision
                         ? CompletableFuture.completedFuture(null)
-                        : deleteAfter(prefix, fence, adoptedToo).thenCompose(deleted -> fence.commit(List.of(
-                                new RowOp.Put(JournalLocation.KEY, new StoredWriter(VERSION).number(revision).toByteArray()))))));
+                        : deleteAfter(prefix, fence, adoptedToo).thenCompose(deleted -> others.apply(fence::confirm))
+                                .thenCompose(deleted -> fence.commit(List.of(new RowOp.Put(
+                                        JournalLocation.KEY, new StoredWriter(VERSION).number(revision).toByteArray()))))));
     }
 
     /** Adopted ids too, for as long as the caller holds the fence. */

@@ -77,7 +77,7 @@ final class FabricCloud {
                 """).withFallback(system.settings().config());
         JournalStore.get(system).provide(store);
         packages = new StoredPackages(store, stack.services.blobs(), directory.resolve("host"), store.formatLevel()::current);
-        RoleState state = new RoleState(system, store, stack.stores.leaderBoard());
+        RoleState state = new RoleState(system, store, stack.stores.leaderBoard(), List::of);
         journals = state.journals();
         fabric = Fabric.start(system, FabricSettings.of(config), packages, state, Clock.system(), Thread::startVirtualThread);
         configured = ConfiguredAccounts.of(config);

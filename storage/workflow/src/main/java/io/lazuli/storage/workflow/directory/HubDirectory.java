@@ -29,6 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -118,8 +119,13 @@ public final class HubDirectory {
 
     /** Deletes the hub with its rows. False if there was none. */
     public CompletionStage<Boolean> delete(HubName hub) {
+        return delete(hub, any -> true);
+    }
+
+    /** The same, but a hub whose entry is not meant counts as none. */
+    public CompletionStage<Boolean> delete(HubName hub, Predicate<HubEntry> meant) {
         return find(hub).thenCompose(found -> found.isEmpty() ? CompletableFuture.completedStage(false)
-                : change(hub.account(), entries -> named(entries, hub.name())
+                : change(hub.account(), entries -> named(entries, hub.name()).filter(meant)
                         .map(entry -> new Change<>(true, List.of(new RowOp.Delete(key(HUB, hub.name())), deleted(entry))))
                         .orElseGet(() -> new Change<>(false, List.of()))))
                 .thenCompose(existed -> finishDeletions(hub.account()).thenApply(done -> existed));

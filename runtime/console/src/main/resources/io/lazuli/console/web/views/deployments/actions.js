@@ -5,8 +5,8 @@ import { changeQuery, newRequestId, policy, policyFields } from './changes.js';
 import { instanceName, shortDigest } from './parts.js';
 
 const FATES = {
-  deleted: ' What its actors and entities stored is deleted.',
-  kept: ' What its actors and entities stored is kept for the next deployment of this name.',
+  deleted: ' What its actors, entities and workflows stored is deleted.',
+  kept: ' What its actors, entities and workflows stored is kept for the next deployment of this name.',
   'adopted-kept': ' Its events from an earlier release of Lazuli are kept; any others are deleted.',
 };
 
@@ -36,7 +36,7 @@ export function remove(live) {
     ? notice({}, 'Its settings and history cannot be brought back. The next deployment of this name finds the state again.')
     : notice({ tone: 'warn' }, 'Its settings, its history and this state cannot be brought back, except from a backup.'));
   const state = field({
-    label: 'What its actors and entities have stored', name: 'state', onchange: explain,
+    label: 'What its actors, entities and workflows have stored', name: 'state', onchange: explain,
     options: [
       { value: 'keep', label: 'Keep it' }, { value: 'delete', label: 'Delete it' },
       { value: 'delete-all', label: 'Delete it, also events from an earlier release' },
