@@ -1,5 +1,6 @@
 package io.lazuli.role;
 
+import io.lazuli.role.workflow.WorkflowRef;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,6 +122,23 @@ public interface RoleContext {
     /** An instance of an actor role of this deployment. This call does not check that it exists. */
     default <M> EntityRef<M> actor(String role, int index) {
         return entity(role, Integer.toString(index));
+    }
+
+    /**
+     * A workflow of the role of this deployment that has this class. Nothing is started or sent by this call.
+     *
+     * @param id 1 to 200 bytes in UTF-8, without control characters and without {@code @} in front. Letter case counts. All
+     *     workflow roles of a deployment share the ids
+     * @throws IllegalArgumentException if no workflow can have this id, or not exactly one role has this class
+     * @throws UnsupportedOperationException in a context that is neither the cloud's nor the testkit's
+     */
+    default <I, O> WorkflowRef<I, O> workflow(Class<? extends WorkflowRole<I, O>> role, String id) {
+        throw new UnsupportedOperationException("this context has no workflows");
+    }
+
+    /** As {@link #workflow(Class, String)}, by the role's name. This call does not check that the role exists. */
+    default <I, O> WorkflowRef<I, O> workflow(String role, String id, Class<I> input, Class<O> result) {
+        throw new UnsupportedOperationException("this context has no workflows");
     }
 
     /** Whether this is a run of a job, which is done when it returns. Also true for a worker under {@code lazuli run}. */

@@ -1,0 +1,48 @@
+package io.lazuli.role.workflow;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A workflow at one moment. A value that cannot be read as its type causes an {@link IllegalArgumentException}.
+ *
+ * @param <I> the input
+ * @param <O> the result
+ */
+public interface WorkflowState<I, O> {
+
+    /** As {@code lazuli workflow list} shows it. */
+    enum Status {
+        /** No instance has begun it yet. */
+        PENDING,
+        RUNNING,
+        SUSPENDED,
+        /** The code does not match its history. It goes on when a version runs that does. */
+        HELD,
+        COMPLETED,
+        FAILED,
+        CANCELED,
+        TERMINATED;
+
+        /** Whether the workflow has ended, in any way. */
+        public boolean isFinished() {
+            return compareTo(COMPLETED) >= 0;
+        }
+    }
+
+    Status status();
+
+    Instant created();
+
+    /** That of the start, or of the last {@link Workflow#continueAsNew}. */
+    I input();
+
+    /** Empty unless it has completed with a result other than null. */
+    Optional<O> result();
+
+    /** Why it has failed, was canceled or is held. */
+    Optional<String> problem();
+
+    /** The last value of {@link Workflow#setCustomStatus}. */
+    <T> Optional<T> customStatus(Class<T> type);
+}

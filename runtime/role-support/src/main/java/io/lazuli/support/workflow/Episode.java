@@ -1,0 +1,12 @@
+package io.lazuli.support.workflow;
+
+import java.util.List;
+
+/**
+ * A workflow for which something has come in.
+ *
+ * @param executionId the seed of its random numbers, ids and idempotency keys
+ * @param past the recorded episodes
+ * @param fresh an {@link HistoryEvent.EpisodeStarted} and what has come in. All of them count as processed
+ */
+public record Episode(String workflowId, String executionId, List<HistoryEvent> past, List<HistoryEvent> fresh) {}

@@ -1,0 +1,35 @@
+package io.lazuli.support.workflow;
+
+/**
+ * An event that a hub shows to workers. {@code step} is the id of the action that the event is or answers. Payloads are JSON, and
+ * null if they are absent.
+ */
+public sealed interface HistoryEvent {
+
+    /** The first event of each episode. What has come in follows, and then the events of the episode's actions. */
+    record EpisodeStarted(long timeMillis) implements HistoryEvent {}
+
+    /** @param version empty if the workflow has none */
+    record Started(String version, String input) implements HistoryEvent {}
+
+    /** @param name {@code ROLE.STEP} */
+    record TaskScheduled(int step, String name) implements HistoryEvent {}
+
+    record TimerCreated(int step) implements HistoryEvent {}
+
+    record ChildCreated(int step, String name, String workflowId) implements HistoryEvent {}
+
+    /** Of a task or a child. */
+    record Completed(int step, String result) implements HistoryEvent {}
+
+    /** Of a task or a child. */
+    record Failed(int step, Failure failure) implements HistoryEvent {}
+
+    record TimerFired(int step) implements HistoryEvent {}
+
+    record Signaled(String name, String payload) implements HistoryEvent {
+
+        /** The name of a cancellation. Its payload is the reason as a JSON string, or absent. */
+        public static final String CANCEL = "$cancel";
+    }
+}
