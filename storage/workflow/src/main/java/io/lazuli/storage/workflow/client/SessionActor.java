@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -38,6 +39,9 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
     /** More than a hub hands out, but a hub that has restarted does not know all that a slow worker has. */
     private static final int MAX_HELD = 4 * WorkerProfile.MAX_ITEMS;
 
+    /** An older delivery of an activity is checked against the rows. No hub gives an activity to a second worker sooner. */
+    private static final Duration MAX_DELIVERY_AGE = Duration.ofSeconds(2);
+
     sealed interface Command {}
 
     enum Signal implements Command { SYNC, DRAIN, CLOSE, READ_ENDED }
@@ -46,13 +50,13 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
 
     private record Located(HubPlace place, Throwable error) implements Command {}
 
-    private record Unread(Delivery delivery, long readIndex) {}
+    private record Sent(Delivery delivery, long readIndex, long syncNanos) {}
 
     private final HubAccess hub;
     private final WorkerSession.Sink sink;
     private final Set<String> held;
     private final ActorRef<SessionNews> inbox;
-    private final Deque<Unread> unread = new ArrayDeque<>();
+    private final Deque<Sent> unread = new ArrayDeque<>();
     private WorkerProfile profile;
     /** Null while it is looked up. */
     private HubPlace place;
@@ -110,7 +114,7 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
 
     private void sync() {
         if (place != null) {
-            tell(new HubRequest.Sync(place.partition().toString(), inbox, profile, List.copyOf(held)));
+            tell(new HubRequest.Sync(place.partition().toString(), inbox, profile, List.copyOf(held), nanos()));
         } else if (!locating) {
             locating = true;
             getContext().pipeToSelf(hub.atPlace(CompletableFuture::completedStage), Located::new);
@@ -132,8 +136,8 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
 
     private Behavior<Command> heard(SessionNews news) {
         switch (news) {
-            case SessionNews.Deliver deliver ->
-                    deliver(HubRows.parse(Delivery.parser(), deliver.delivery()), deliver.readIndex());
+            case SessionNews.Deliver deliver -> deliver(
+                    new Sent(HubRows.parse(Delivery.parser(), deliver.delivery()), deliver.readIndex(), deliver.syncNanos()));
             case SessionNews.Obsolete obsolete -> obsolete.tokens().stream().filter(held::remove).forEach(sink::obsolete);
             case SessionNews.Dismissed dismissed when dismissed.reason() != Reason.NO_HUB -> {
                 return end(new WorkflowException(dismissed.reason(), dismissed.message()));
@@ -149,35 +153,48 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
     }
 
     /** An item that is dropped here is not listed as held, so the hub offers it again. */
-    private void deliver(Delivery delivery, long readIndex) {
+    private void deliver(Sent sent) {
+        Delivery delivery = sent.delivery();
         if (place == null || held.size() >= MAX_HELD) {
             return;
         }
         held.add(delivery.getToken());
-        if (delivery.hasItem()) {
-            pass(place, delivery.getToken(), Retries.guarded(() -> sink.send(delivery.getItem())));
+        BooleanSupplier fresh = freshness(delivery, sent.syncNanos());
+        if (delivery.hasItem() && fresh.getAsBoolean()) {
+            pass(place, delivery.getToken(), Retries.guarded(() -> sink.send(delivery.getItem(), fresh)));
         } else {
-            unread.add(new Unread(delivery, readIndex));
+            unread.add(sent);
             readNext();
         }
     }
 
     private void readNext() {
         while (reads < MAX_READS && !unread.isEmpty()) {
-            Unread next = unread.remove();
+            Sent next = unread.remove();
             String token = next.delivery().getToken();
             if (place == null || WorkToken.parse(token).orElseThrow().hub() != place.number()) {
                 held.remove(token);
             } else if (held.contains(token)) {
                 reads++;
                 ActorRef<Command> self = getContext().getSelf();
-                HubReader rows = hub.hubs().rows(place).at(ReadPoint.at(next.readIndex()));
+                BooleanSupplier fresh = freshness(next.delivery(), nanos());
+                HubReader rows = hub.hubs().rows(place).at(freshness(next.delivery(), next.syncNanos()).getAsBoolean()
+                        ? ReadPoint.at(next.readIndex()) : ReadPoint.latest());
                 pass(place, token, ItemReading.read(rows, hub.hubs().histories, next.delivery()).thenCompose(item ->
-                        item.isPresent() && held.contains(token) ? sink.send(item.get())
+                        item.isPresent() && held.contains(token) ? sink.send(item.get(), fresh)
                         : CompletableFuture.completedStage(false)))
                         .whenComplete((passed, failure) -> self.tell(Signal.READ_ENDED));
             }
         }
+    }
+
+    /** An episode has no side effects, so it may be late. */
+    private BooleanSupplier freshness(Delivery delivery, long sinceNanos) {
+        return () -> !delivery.hasTask() || nanos() - sinceNanos < MAX_DELIVERY_AGE.toNanos();
+    }
+
+    private long nanos() {
+        return hub.hubs().needs.clock().nanos();
     }
 
     /** Gives the item back unless the worker has got it. */

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
 
@@ -22,9 +23,11 @@ public final class WorkerSession implements AutoCloseable {
         /**
          * Gives an item to the worker. An episode has its whole history.
          *
+         * @param fresh a sink that changes threads asks it right before it writes. It says no after a pause of this node, in
+         *     which another worker may have done the activity
          * @return completes when the item has left this node's memory; with false if the worker has not got it
          */
-        CompletionStage<Boolean> send(WorkItem item);
+        CompletionStage<Boolean> send(WorkItem item, BooleanSupplier fresh);
 
         /** The hub needs no answer to this item any more, as after a terminate. */
         default void obsolete(String token) {}

@@ -14,6 +14,7 @@ import io.vertx.grpc.common.GrpcStatus;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** The stream on which one worker gets its items. Its session lasts as long as it does. For the port's event loop. */
@@ -89,13 +90,13 @@ final class WorkStream implements WorkerSession.Sink {
     }
 
     @Override
-    public CompletionStage<Boolean> send(WorkItem item) {
+    public CompletionStage<Boolean> send(WorkItem item, BooleanSupplier fresh) {
         boolean streamed = profile.streamsHistory() && item.getSerializedSize() > WorkflowLimits.MAX_ITEM_BYTES;
         WorkItem fitting = !streamed ? item
                 : item.toBuilder().setEpisode(item.getEpisode().toBuilder().clearPast().setPastIsStreamed(true)).build();
         CompletableFuture<Boolean> sent = new CompletableFuture<>();
         call.context.runOnContext(now -> {
-            if (call.isOpen() && call.peer.deliver(call.hub.name(), item.getToken(), this)) {
+            if (call.isOpen() && fresh.getAsBoolean() && call.peer.deliver(call.hub.name(), item.getToken(), this)) {
                 call.write(fitting).thenAccept(sent::complete);
             } else {
                 sent.complete(false);

@@ -183,6 +183,7 @@ final class Backlog {
         Worker worker = workers.computeIfAbsent(sync.session(), session -> join(session, sync.profile()));
         worker.profile = sync.profile();
         worker.heardTick = tick;
+        worker.syncNanos = sync.sentNanos();
         worker.silent = false;
         Set<String> held = new HashSet<>(sync.held());
         worker.leases.values().stream().filter(lease -> isLost(lease, held)).toList().forEach(lease -> release(lease, false));

@@ -13,12 +13,12 @@ final class Deliveries {
 
     static Delivery ofTask(Lease lease) {
         Work work = lease.work;
-        Delivery.Builder delivery = Delivery.newBuilder().setToken(lease.token);
-        if (work.request == null) {
-            return delivery.setTask(OpenTask.newBuilder().setExecution(work.execution).setEpisodeRow(work.episodeRow)).build();
+        Delivery.Builder delivery = Delivery.newBuilder().setToken(lease.token)
+                .setTask(OpenTask.newBuilder().setExecution(work.execution).setEpisodeRow(work.episodeRow));
+        if (work.request != null) {
+            delivery.setItem(WorkItem.newBuilder().setToken(lease.token).setTask(work.request));
+            work.request = null;
         }
-        delivery.setItem(WorkItem.newBuilder().setToken(lease.token).setTask(work.request));
-        work.request = null;
         return delivery.build();
     }
 

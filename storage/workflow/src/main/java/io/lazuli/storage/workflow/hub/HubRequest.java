@@ -43,8 +43,12 @@ public sealed interface HubRequest extends HubCommand, PartitionRequest, WireMes
     /** Ends the pause of a restored hub. */
     record Resume(String entityId, ActorRef<HubReply> replyTo) implements Asked {}
 
-    /** @param held the tokens of the items that the worker has, or is about to get */
-    record Sync(String entityId, ActorRef<SessionNews> session, WorkerProfile profile, List<String> held) implements HubRequest {}
+    /**
+     * @param held the tokens of the items that the worker has, or is about to get
+     * @param sentNanos by the clock of the session's node
+     */
+    record Sync(String entityId, ActorRef<SessionNews> session, WorkerProfile profile, List<String> held, long sentNanos)
+            implements HubRequest {}
 
     /** The item is offered again, after a delay that grows with its deliveries. */
     record Release(String entityId, String token) implements HubRequest {}

@@ -309,7 +309,7 @@ final class ServingHub {
     private void send(Lease lease, Delivery delivery) {
         if (lease.isValid()) {
             state.backlog.sent(lease);
-            lease.worker.session.tell(new SessionNews.Deliver(rows.at().index(), delivery.toByteArray()));
+            lease.worker.session.tell(new SessionNews.Deliver(rows.at().index(), lease.worker.syncNanos, delivery.toByteArray()));
         }
     }
 

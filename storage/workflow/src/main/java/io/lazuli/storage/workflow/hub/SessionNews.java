@@ -9,9 +9,10 @@ public sealed interface SessionNews extends WireMessage {
 
     /**
      * @param readIndex from which on the rows have all that the item names
+     * @param syncNanos of the session's last sync that the hub had got. It tells the session how old this message is at most
      * @param delivery a {@code Delivery} of {@code stored.proto}
      */
-    record Deliver(long readIndex, byte[] delivery) implements SessionNews {}
+    record Deliver(long readIndex, long syncNanos, byte[] delivery) implements SessionNews {}
 
     /** These items need no answer any more. */
     record Obsolete(List<String> tokens) implements SessionNews {}

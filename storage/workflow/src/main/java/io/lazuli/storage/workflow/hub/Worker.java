@@ -18,6 +18,7 @@ final class Worker {
     int episodes;
     long bytes;
     long heardTick;
+    long syncNanos;
     /** Its session is late, so it gets nothing new. */
     boolean silent;
 

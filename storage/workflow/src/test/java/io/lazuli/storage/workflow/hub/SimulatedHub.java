@@ -81,7 +81,7 @@ final class SimulatedHub {
     Lease lease() {
         state.backlog.tick();
         state.backlog.sync(
-                new HubRequest.Sync("", null, new WorkerProfile("", List.of(), 1_000, 1_000, true, false, ""), List.of()), 0);
+                new HubRequest.Sync("", null, new WorkerProfile("", List.of(), 1_000, 1_000, true, false, ""), List.of(), 0), 0);
         Lease lease = state.backlog.next(clock.epochMillis());
         if (lease != null) {
             state.backlog.sent(lease);
