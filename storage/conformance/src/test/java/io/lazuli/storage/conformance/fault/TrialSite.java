@@ -1,16 +1,23 @@
 package io.lazuli.storage.conformance.fault;
 
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.security.SigningKey;
 import io.lazuli.storage.conformance.cloud.MachineCloud;
+import io.lazuli.storage.conformance.workflow.Channels;
+import io.lazuli.storage.conformance.workflow.RawHub;
+import io.lazuli.storage.workflow.AccessToken;
+import io.lazuli.storage.workflow.Right;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
-/** The cloud of {@link EntityTrialIT}, and how each fault is done to it: nodes in this JVM, or processes as on machines. */
+/** The cloud of a trial, and how each fault is done to it: nodes in this JVM, or processes as on machines. */
 sealed interface TrialSite extends AutoCloseable {
 
     /** Returns when the other nodes have taken over. */
@@ -21,6 +28,9 @@ sealed interface TrialSite extends AutoCloseable {
 
     /** The URL of a node's gateway, without a path. */
     String gateway(String node);
+
+    /** A connection to a hub of the cloud's own account. */
+    RawHub hub(String node, String name);
 
     AdminClient admin();
 
@@ -40,6 +50,11 @@ sealed interface TrialSite extends AutoCloseable {
         @Override
         public String gateway(String node) {
             return cloud.gatewayEndpoint(node);
+        }
+
+        @Override
+        public RawHub hub(String node, String name) {
+            return new RawHub(cloud.workflowEndpoint(node), name);
         }
 
         @Override
@@ -82,6 +97,14 @@ sealed interface TrialSite extends AutoCloseable {
         @Override
         public String gateway(String node) {
             return cloud.url(node, "gateway");
+        }
+
+        @Override
+        public RawHub hub(String node, String name) {
+            URI queue = URI.create(cloud.url(node, "queue"));
+            return new RawHub(Channels.plain("http://" + queue.getHost() + ":" + (queue.getPort() + 2)), name,
+                    new AccessToken(MachineCloud.ACCOUNT, "", EnumSet.allOf(Right.class), 0)
+                            .signedWith(SigningKey.ofBase64(cloud.key())));
         }
 
         @Override

@@ -9,12 +9,12 @@ import io.grpc.stub.MetadataUtils;
 import java.net.URI;
 
 /** Connections to the workflow port, as the manual shows them for the Java SDK. */
-final class Channels {
+public final class Channels {
 
     private Channels() {}
 
     /** @param endpoint such as {@code http://127.0.0.1:10003} */
-    static ManagedChannel plain(String endpoint) {
+    public static ManagedChannel plain(String endpoint) {
         return ManagedChannelBuilder.forTarget(URI.create(endpoint).getAuthority()).usePlaintext().build();
     }
 

@@ -42,12 +42,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** The protocol without an SDK, on a connection of its own. */
-final class RawHub implements AutoCloseable {
+public final class RawHub implements AutoCloseable {
 
     /** A stream of work items, without its pings. */
-    static final class Worker implements StreamObserver<WorkItem>, AutoCloseable {
+    public static final class Worker implements StreamObserver<WorkItem>, AutoCloseable {
 
-        final CompletableFuture<io.grpc.Status> ended = new CompletableFuture<>();
+        public final CompletableFuture<io.grpc.Status> ended = new CompletableFuture<>();
 
         private final BlockingQueue<WorkItem> items = new LinkedBlockingQueue<>();
         private final ClientCall<?, ?> call;
@@ -56,11 +56,11 @@ final class RawHub implements AutoCloseable {
             this.call = call;
         }
 
-        WorkItem next() {
+        public WorkItem next() {
             return poll(Await.PATIENCE).orElseThrow(() -> new AssertionError("no item has come"));
         }
 
-        Optional<WorkItem> poll(Duration wait) {
+        public Optional<WorkItem> poll(Duration wait) {
             try {
                 return Optional.ofNullable(items.poll(wait.toMillis(), TimeUnit.MILLISECONDS));
             } catch (InterruptedException e) {
@@ -95,12 +95,12 @@ final class RawHub implements AutoCloseable {
     private final ManagedChannel connection;
     private final Channel channel;
 
-    RawHub(ManagedChannel connection, String hub, String token) {
+    public RawHub(ManagedChannel connection, String hub, String token) {
         this.connection = connection;
         this.channel = Channels.toHub(connection, hub, token);
     }
 
-    RawHub(String endpoint, String hub) {
+    public RawHub(String endpoint, String hub) {
         this(Channels.plain(endpoint), hub, "");
     }
 
@@ -108,12 +108,12 @@ final class RawHub implements AutoCloseable {
         return assertThrows(StatusRuntimeException.class, call::run).getStatus();
     }
 
-    static Action task(int id, String name, String input) {
+    public static Action task(int id, String name, String input) {
         return Action.newBuilder().setId(id).setTask(ScheduleTask.newBuilder().setName(name).setInput(Events.text(input)))
                 .build();
     }
 
-    static Action end(String result) {
+    public static Action end(String result) {
         return Action.newBuilder().setId(Short.MAX_VALUE)
                 .setEnd(End.newBuilder().setStatus(Status.COMPLETED).setResult(Events.text(result))).build();
     }
@@ -123,33 +123,33 @@ final class RawHub implements AutoCloseable {
                 CallOptions.DEFAULT.withDeadlineAfter(Await.PATIENCE.toSeconds(), TimeUnit.SECONDS), request.build());
     }
 
-    void call(String method, Message.Builder request) {
+    public void call(String method, Message.Builder request) {
         call(method, request, Events.NOTHING);
     }
 
-    String start(String id, String name) {
+    public String start(String id, String name) {
         return call("StartInstance", StartRequest.newBuilder().setId(id).setName(name), IdReply.getDefaultInstance()).getId();
     }
 
-    void signal(String id, String name, String input) {
+    public void signal(String id, String name, String input) {
         call("RaiseEvent", SignalRequest.newBuilder().setId(id).setName(name).setInput(Events.text(input)));
     }
 
-    void terminate(String id) {
+    public void terminate(String id) {
         call("TerminateInstance", TerminateRequest.newBuilder().setId(id).setRecursive(true));
     }
 
-    StateReply get(String id) {
+    public StateReply get(String id) {
         return call("GetInstance", StateRequest.newBuilder().setId(id).setWithPayloads(true), StateReply.getDefaultInstance());
     }
 
-    State finished(String id) {
+    public State finished(String id) {
         return call("WaitForInstanceCompletion", StateRequest.newBuilder().setId(id).setWithPayloads(true),
                 StateReply.getDefaultInstance())
                 .getState();
     }
 
-    List<Event> history(String id, boolean forWorker) {
+    public List<Event> history(String id, boolean forWorker) {
         List<Event> events = new ArrayList<>();
         ClientCalls.blockingServerStreamingCall(channel,
                 descriptor("StreamInstanceHistory", MethodDescriptor.MethodType.SERVER_STREAMING,
@@ -168,17 +168,17 @@ final class RawHub implements AutoCloseable {
         return worker;
     }
 
-    Worker work() {
+    public Worker work() {
         return work(WorkRequest.newBuilder());
     }
 
-    void answer(WorkItem episode, Action... actions) {
+    public void answer(WorkItem episode, Action... actions) {
         call("CompleteOrchestratorTask",
                 EpisodeAnswer.newBuilder().setId(episode.getEpisode().getId()).setToken(episode.getToken())
                 .addAllActions(List.of(actions)));
     }
 
-    void complete(WorkItem task, String result) {
+    public void complete(WorkItem task, String result) {
         call("CompleteActivityTask", TaskAnswer.newBuilder().setId(task.getTask().getExecution().getId())
                 .setTaskId(task.getTask().getTaskId()).setToken(task.getToken()).setResult(Events.text(result)));
     }

@@ -1,0 +1,146 @@
+package io.lazuli.storage.conformance.workflow;
+
+import static io.lazuli.storage.conformance.workflow.RawHub.end;
+import static io.lazuli.storage.conformance.workflow.RawHub.refusal;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.microsoft.durabletask.DurableTaskClient;
+import com.microsoft.durabletask.DurableTaskGrpcClientBuilder;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Status.Code;
+import io.grpc.TlsChannelCredentials;
+import io.lazuli.security.SigningKey;
+import io.lazuli.storage.workflow.AccessToken;
+import io.lazuli.storage.workflow.Right;
+import io.lazuli.storage.workflow.proto.Nothing;
+import io.lazuli.testing.CommandLine;
+import io.lazuli.testing.TestCloud;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The port of a cloud in production mode that requires TLS. */
+class WorkflowPortTest {
+
+    private static final String ACCOUNT = "shop";
+    private static final Set<Right> ALL = EnumSet.allOf(Right.class);
+
+    @TempDir
+    static Path ca;
+
+    @AutoClose
+    private static TestCloud cloud;
+    @AutoClose
+    private static ServerSocket stranger;
+
+    @BeforeAll
+    static void start() throws IOException {
+        stranger = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Thread.ofVirtual().start(WorkflowPortTest::hangUpOnAll);
+        for (String command : List.of("init", "add node-1 --host 127.0.0.1")) {
+            assertEquals(0, CommandLine.run(Map.of("HOME", ca.toString()), Stream.concat(
+                    Stream.of(("certs " + command + " --dir").split(" ")), Stream.of(ca.toString())).toArray(String[]::new))
+                    .status());
+        }
+        cloud = TestCloud.start(1, "lazuli.mode = production", "lazuli.admin.token = " + "t".repeat(40),
+                "lazuli.accounts = [{ name = home, key1 = \"" + "k".repeat(64) + "\" }]",
+                "lazuli.tls { directory = \"" + ca.resolve("nodes/node-1") + "\", nodes = required, clients = required }",
+                "lazuli.ports.shared-workflow = " + stranger.getLocalPort());
+        cloud.command("account", "create", ACCOUNT);
+        try (RawHub hub = connect("orders", token("", ALL, 0))) {
+            hub.call("CreateTaskHub", Nothing.newBuilder());
+        }
+    }
+
+    @Test
+    void theJavaSdkWorksWithTlsAndAToken() throws IOException {
+        ManagedChannel channel = secureChannel();
+        try (DurableTaskClient client = new DurableTaskGrpcClientBuilder()
+                .grpcChannel(Channels.toHub(channel, "Orders", token("orders", ALL, 0))).build()) {
+            assertEquals("flow", client.getInstanceMetadata(client.scheduleNewOrchestrationInstance("flow"), false).getName());
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void aCallNeedsTlsAndATokenForItsHubWithItsRight() throws IOException {
+        assertStartRefused(Code.UNAUTHENTICATED, "needs a bearer token", connect("orders", ""));
+        assertStartRefused(Code.UNAUTHENTICATED, "none of this cloud", connect("orders",
+                new AccessToken(ACCOUNT, "", ALL, 0).signedWith(SigningKey.ofBase64("k".repeat(64)))));
+        assertStartRefused(Code.UNAUTHENTICATED, "has ended", connect("orders", token("", ALL, 1)));
+        assertStartRefused(Code.PERMISSION_DENIED, "is for the hub other", connect("orders", token("other", ALL, 0)));
+        assertStartRefused(Code.PERMISSION_DENIED, "lacks the right 'write'",
+                connect("orders", token("", Set.of(Right.READ, Right.WORK), 0)));
+        assertStartRefused(Code.NOT_FOUND, "has no hub 'other'", connect("other", token("", ALL, 0)));
+        assertStartRefused(Code.PERMISSION_DENIED, "requires TLS",
+                new RawHub(Channels.plain(cloud.workflowEndpoint("node-1")), "orders", token("", ALL, 0)));
+    }
+
+    @Test
+    void aTokenAndItsWorkerEndWhenTheKeyIsRolled() throws IOException {
+        String token = token("", ALL, 0);
+        try (RawHub hub = connect("rolled", token)) {
+            hub.call("CreateTaskHub", Nothing.newBuilder());
+            RawHub.Worker worker = hub.work();
+            hub.start("one", "flow");
+            hub.answer(worker.next(), end(""));
+
+            cloud.command("account", "roll-key", ACCOUNT, "1");
+
+            assertEquals(Code.UNAUTHENTICATED, worker.ended.join().getCode());
+        }
+        assertStartRefused(Code.UNAUTHENTICATED, "its account key was rolled", connect("rolled", token));
+    }
+
+    @Test
+    void aPortThatAnotherProgramHasIsAWarning() {
+        cloud.awaitStatus("the node warns", status -> status.findValues("warnings").toString()
+                .contains("workflows are not served at 127.0.0.1:" + stranger.getLocalPort()));
+    }
+
+    private static void hangUpOnAll() {
+        try {
+            while (!stranger.isClosed()) {
+                stranger.accept().close();
+            }
+        } catch (IOException e) {
+            System.out.println("the other program has ended: " + e);
+        }
+    }
+
+    private static String token(String hub, Set<Right> rights, long endMillis) {
+        return new AccessToken(ACCOUNT, hub, rights, endMillis).signedWith(
+                SigningKey.ofBase64(cloud.command("account", "keys", ACCOUNT, "--json").json().findValue("key1").asText()));
+    }
+
+    private static ManagedChannel secureChannel() throws IOException {
+        return Grpc.newChannelBuilder(URI.create(cloud.workflowEndpoint("node-1")).getAuthority(),
+                TlsChannelCredentials.newBuilder().trustManager(ca.resolve("ca.pem").toFile()).build()).build();
+    }
+
+    private static RawHub connect(String hub, String token) throws IOException {
+        return new RawHub(secureChannel(), hub, token);
+    }
+
+    private static void assertStartRefused(Code code, String words, RawHub connection) {
+        try (connection) {
+            io.grpc.Status status = refusal(() -> connection.start("", "flow"));
+            assertEquals(code, status.getCode(), status.toString());
+            assertTrue(status.getDescription().contains(words), status.getDescription());
+        }
+    }
+}
