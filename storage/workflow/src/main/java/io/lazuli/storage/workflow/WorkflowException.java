@@ -1,7 +1,9 @@
 package io.lazuli.storage.workflow;
 
+import io.lazuli.kernel.ServiceRefusal;
+
 /** Why a call on a hub has failed. The message is a sentence for people, without a capital or a full stop. */
-public final class WorkflowException extends RuntimeException {
+public final class WorkflowException extends RuntimeException implements ServiceRefusal {
 
     /** The names are stored among the answers of calls. */
     public enum Reason {
@@ -33,6 +35,11 @@ public final class WorkflowException extends RuntimeException {
 
     public Reason reason() {
         return reason;
+    }
+
+    @Override
+    public boolean isTemporary() {
+        return isTransient();
     }
 
     public boolean isTransient() {

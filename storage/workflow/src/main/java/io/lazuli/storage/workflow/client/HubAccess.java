@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -24,7 +25,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * @param creates whether a missing hub is made
  */
-record HubAccess(Hubs hubs, HubName name, boolean creates) {
+record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
 
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 

@@ -21,8 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** The hubs of the cloud, as any node calls them. Stages fail with {@link WorkflowException}. Any thread. */
@@ -37,6 +39,7 @@ public final class Hubs {
     final Needs needs;
     final Retries retries;
     final HistoryReads histories = new HistoryReads();
+    final Map<WorkerSession, HubName> sessions = new ConcurrentHashMap<>();
 
     private final Map<HubName, HubPlace> routes = new ConcurrentHashMap<>();
 
@@ -47,12 +50,22 @@ public final class Hubs {
 
     /** A client of a hub that has to exist. This call checks nothing. */
     public HubClient client(HubName hub) {
-        return new HubClient(new HubAccess(this, hub, false));
+        return new HubClient(new HubAccess(this, hub, () -> false));
     }
 
     /** A client that makes its hub whenever that does not exist. */
     public HubClient creatingClient(HubName hub) {
-        return new HubClient(new HubAccess(this, hub, true));
+        return creatingClient(hub, () -> true);
+    }
+
+    /** @param allowed is asked before each creation, because a wait or a worker may outlast the hub's account */
+    public HubClient creatingClient(HubName hub, BooleanSupplier allowed) {
+        return new HubClient(new HubAccess(this, hub, allowed));
+    }
+
+    /** How many workers of each hub are connected to this node. */
+    public Map<HubName, Long> workers() {
+        return sessions.values().stream().collect(Collectors.groupingBy(hub -> hub, Collectors.counting()));
     }
 
     /**
@@ -97,13 +110,13 @@ public final class Hubs {
     }
 
     /** The remembered place may be that of a hub which is gone. */
-    CompletionStage<HubPlace> locate(HubName hub, boolean creates) {
+    CompletionStage<HubPlace> locate(HubName hub, BooleanSupplier creates) {
         HubPlace known = routes.get(hub);
         if (known != null) {
             return CompletableFuture.completedStage(known);
         }
         return needs.directory().find(hub).thenCompose(found -> {
-            if (found.isEmpty() && !creates) {
+            if (found.isEmpty() && !creates.getAsBoolean()) {
                 throw new WorkflowException(Reason.NO_HUB, "the account " + hub.account() + " has no hub '" + hub.name() + "'");
             }
             return found.<CompletionStage<HubEntry>>map(CompletableFuture::completedStage)

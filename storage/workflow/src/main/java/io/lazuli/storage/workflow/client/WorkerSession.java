@@ -41,14 +41,18 @@ public final class WorkerSession implements AutoCloseable {
     final Set<String> held = ConcurrentHashMap.newKeySet();
 
     private final ActorRef<SessionActor.Command> actor;
+    private final Hubs hubs;
 
     private WorkerSession(HubAccess hub, WorkerProfile profile, Sink sink) {
         actor = hub.hubs().needs.system().systemActorOf(
                 SessionActor.create(hub, profile, sink, held), "workflow-worker-" + NUMBERS.incrementAndGet(), Props.empty());
+        hubs = hub.hubs();
     }
 
     static WorkerSession start(HubAccess hub, WorkerProfile profile, Sink sink) {
-        return new WorkerSession(hub, profile, sink);
+        WorkerSession session = new WorkerSession(hub, profile, sink);
+        session.hubs.sessions.put(session, hub.name());
+        return session;
     }
 
     /** The worker does not have this item any more. Call it when its completion has ended, however it did. */
@@ -64,6 +68,7 @@ public final class WorkerSession implements AutoCloseable {
     /** What the worker has is offered again. */
     @Override
     public void close() {
+        hubs.sessions.remove(this);
         actor.tell(SessionActor.Signal.CLOSE);
     }
 }

@@ -42,8 +42,8 @@ public record Gate(Hubs hubs, AccountKeys keys, String homeAccount, boolean deve
         if (right != null && !token.rights().contains(right)) {
             throw new CallException(GrpcStatus.PERMISSION_DENIED, "the token lacks the right '" + right.word() + "'");
         }
-        return development || hub.deployment().isPresent() && !token.hub().isEmpty() ? hubs.creatingClient(hub)
-                : hubs.client(hub);
+        return development || hub.deployment().isPresent() && !token.hub().isEmpty()
+                ? hubs.creatingClient(hub, () -> AccessToken.verified(bearer, keys).isPresent()) : hubs.client(hub);
     }
 
     private AccessToken verified(String bearer) {

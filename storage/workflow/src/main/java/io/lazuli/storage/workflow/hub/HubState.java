@@ -56,7 +56,7 @@ final class HubState {
     static CompletionStage<HubState> read(HubReader rows, Backlog backlog, RandomGenerator random) {
         List<Map.Entry<String, OpenEpisode>> episodes = new ArrayList<>();
         return rows.each(HubRows.first(HubRows.TASK), HubRows.end(HubRows.TASK), row -> backlog.addFoundTask(
-                        new Work.Key(HubRows.idOfTask(row.key()), HubRows.taskIdOf(row.key())),
+                        new Work.Key(HubRows.idOf(row.key()), HubRows.taskIdOf(row.key())),
                         HubRows.parse(OpenTask.parser(), row.value())))
                 .thenCompose(read -> rows.each(HubRows.first(HubRows.OPEN_EPISODE), HubRows.end(HubRows.OPEN_EPISODE),
                         row -> episodes.add(
@@ -131,7 +131,11 @@ final class HubState {
         deletes++;
     }
 
-    void resume() {
+    void resume(long nowMillis) {
+        if (header.getPaused()) {
+            header.setPauseMillis(header.getPauseMillis() + Math.max(0, nowMillis - header.getPausedSinceMillis()))
+                    .setResumedMillis(nowMillis).clearPausedSinceMillis();
+        }
         batch.put(HubRows.header(), header.setPaused(false).build().toByteArray());
     }
 

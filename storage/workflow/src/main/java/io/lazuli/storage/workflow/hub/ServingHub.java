@@ -125,7 +125,7 @@ final class ServingHub {
                     new HubReply.OpenWork(state.header.getPaused(), state.backlog.workOf(inspect.id())), 0);
             case HubRequest.Resume resume -> {
                 turns.add(resume.replyTo()::tell, new HubReply.Done(state.header.getPaused()), 0);
-                state.resume();
+                state.resume(needs.clock().epochMillis());
             }
         }
     }

@@ -205,6 +205,11 @@ final class Transition {
             unlist(before);
             list(after);
         }
+        if (HubRows.hasLongHistory(after) && !HubRows.hasLongHistory(before)) {
+            hub.batch.put(HubRows.longHistory(id), new byte[0]);
+        } else if (HubRows.hasLongHistory(before) && !HubRows.hasLongHistory(after)) {
+            hub.batch.delete(HubRows.longHistory(id));
+        }
         offer(Inbox.openEpisode(before), Inbox.openEpisode(after));
     }
 
@@ -246,7 +251,7 @@ final class Transition {
         hub.backlog.putEpisode(id, dated);
     }
 
-    private static long bytesOf(Head of) {
+    static long bytesOf(Head of) {
         return of == null ? 0 : of.getHistoryBytes() + Inbox.bytes(of) + of.getCustomStatusBytes() + of.getEndBytes();
     }
 }

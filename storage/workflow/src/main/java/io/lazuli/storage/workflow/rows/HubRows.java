@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.lazuli.storage.partition.writer.CallRows;
+import io.lazuli.storage.workflow.WorkflowLimits;
+import io.lazuli.storage.workflow.proto.Head;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -25,6 +27,7 @@ import java.util.Arrays;
  * o id                       the Event that has ended it
  * r id                       OpenEpisode
  * s id NUL task(4)           Step
+ * w id                       nothing: the index of open workflows with {@link #hasLongHistory long histories}
  * x phase(1) created(8) id   the code of its Phase: the index of all workflows
  * </pre>
  */
@@ -38,13 +41,13 @@ public final class HubRows {
     public static final byte LONG_MAIL = 'l';
     public static final byte MAIL = 'm';
     public static final byte OPEN_EPISODE = 'r';
-
-    private static final byte CUSTOM_STATUS = 'c';
-    private static final byte EVENT = 'e';
-    private static final byte EPISODE = 'h';
-    private static final byte END = 'o';
-    private static final byte STEP = 's';
-    private static final byte INDEX = 'x';
+    public static final byte CUSTOM_STATUS = 'c';
+    public static final byte EVENT = 'e';
+    public static final byte EPISODE = 'h';
+    public static final byte END = 'o';
+    public static final byte STEP = 's';
+    public static final byte LONG_HISTORY = 'w';
+    public static final byte INDEX = 'x';
 
     private HubRows() {}
 
@@ -88,6 +91,16 @@ public final class HubRows {
         return of(OPEN_EPISODE, id, 0).array();
     }
 
+    public static byte[] longHistory(String id) {
+        return of(LONG_HISTORY, id, 0).array();
+    }
+
+    /** Whether the workflow is open and has reached half of a limit of histories. False for null. */
+    public static boolean hasLongHistory(Head head) {
+        return head != null && !Phase.of(head).isFinished() && (head.getHistoryEvents() >= WorkflowLimits.MAX_HISTORY_EVENTS / 2
+                || head.getHistoryBytes() >= WorkflowLimits.MAX_HISTORY_BYTES / 2);
+    }
+
     public static byte[] task(String id, int taskId) {
         return numbered(TASK, id, taskId);
     }
@@ -118,18 +131,19 @@ public final class HubRows {
         return ByteBuffer.wrap(key).getInt(key.length - Integer.BYTES);
     }
 
-    public static String idOfTask(byte[] key) {
-        return new String(key, 1, key.length - 2 - Integer.BYTES, UTF_8);
-    }
-
-    /** Of a key that ends with the id. */
+    /** Of a key that has an id. */
     public static String idOf(byte[] key) {
         int from = switch (key[0]) {
             case INDEX -> 2 + Long.BYTES;
             case FINISHED -> 1 + Long.BYTES;
             default -> 1;
         };
-        return new String(key, from, key.length - from, UTF_8);
+        int to = key.length - switch (key[0]) {
+            case TASK, STEP, EPISODE -> 1 + Integer.BYTES;
+            case EVENT -> 1 + Long.BYTES;
+            default -> 0;
+        };
+        return new String(key, from, to - from, UTF_8);
     }
 
     public static byte[] mail(byte tag, long dueMillis, long number) {
