@@ -4,58 +4,34 @@ import io.lazuli.role.RoleContext;
 import io.lazuli.role.workflow.Step;
 import io.lazuli.role.workflow.StepContext;
 import java.lang.System.Logger.Level;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 
-/** Runs one attempt of a step, and decides whether another may follow. */
-final class Attempt implements StepContext {
+/** One attempt of a step. It decides whether another may follow. The testkit calls its parts, because it has its own time. */
+public final class Attempt implements StepContext {
 
     private final WorkflowCode code;
     private final Task task;
     private final Steps.Declared declared;
 
-    private Attempt(WorkflowCode code, Task task, Steps.Declared declared) {
+    Attempt(WorkflowCode code, Task task, Steps.Declared declared) {
         this.code = code;
         this.task = task;
         this.declared = declared;
     }
 
-    static TaskOutcome run(WorkflowCode code, Task task, Function<Step<?, ?>, Step.Body<?, ?>> bodies)
-            throws InterruptedException {
-        Optional<Steps.Declared> declared = code.steps.ofTask(task.name());
-        if (declared.isEmpty()) {
-            return new TaskOutcome.Failed(new Failure("UnknownStep", "the role has no step " + task.name(), "", true));
-        }
-        return new Attempt(code, task, declared.get()).runInTime(bodies.apply(declared.get().step()));
+    public Step<?, ?> step() {
+        return declared.step();
     }
 
-    private TaskOutcome runInTime(Step.Body<?, ?> body) throws InterruptedException {
-        FutureTask<TaskOutcome> outcome = new FutureTask<>(() -> call(body));
-        Thread thread = code.threads(task.workflowId()).unstarted(outcome);
-        thread.setContextClassLoader(code.role.getClass().getClassLoader());
-        thread.start();
-        Step<?, ?> step = declared.step();
-        try {
-            return outcome.get(step.timeout().toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            return failed(e.getCause(), step.retry().retries(attempt(), e.getCause()));
-        } catch (TimeoutException e) {
-            TimeoutException late = new TimeoutException("it has not ended within its timeout of " + step.timeout());
-            late.setStackTrace(thread.getStackTrace());
-            thread.interrupt();
-            return failed(late, step.retry().retries(attempt(), late));
-        } catch (InterruptedException e) {
-            thread.interrupt();
-            thread.join(step.timeout());
-            throw e;
-        }
-    }
-
-    private <I> TaskOutcome call(Step.Body<I, ?> body) throws Exception {
+    /**
+     * Runs code with the step's types on this thread.
+     *
+     * @throws Exception that of the code, for {@link #failed(Throwable)}
+     */
+    public <I> TaskOutcome call(Step.Body<I, ?> body) throws Exception {
         I input = code.payloads.read(task.input(), declared.types().input(), "the input");
         Object result = body.run(input, this);
         try {
@@ -66,12 +42,41 @@ final class Attempt implements StepContext {
         }
     }
 
+    /** Logs the failure. */
+    public TaskOutcome failed(Throwable thrown) {
+        return failed(thrown, step().retry().retries(attempt(), thrown));
+    }
+
+    /** Interrupts the thread of the code. The failure shows where that was. */
+    public TaskOutcome timedOut(Thread thread) {
+        TimeoutException late = new TimeoutException("it has not ended within its timeout of " + step().timeout());
+        late.setStackTrace(thread.getStackTrace());
+        thread.interrupt();
+        return failed(late);
+    }
+
+    TaskOutcome runInTime() throws InterruptedException {
+        FutureTask<TaskOutcome> outcome = new FutureTask<>(() -> call(step().body()));
+        Thread thread = code.newThread("step " + task.name(), outcome);
+        thread.start();
+        try {
+            return outcome.get(step().timeout().toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            return failed(e.getCause());
+        } catch (TimeoutException e) {
+            return timedOut(thread);
+        } catch (InterruptedException e) {
+            thread.interrupt();
+            thread.join(step().timeout());
+            throw e;
+        }
+    }
+
     private TaskOutcome failed(Throwable thrown, boolean retried) {
         Failure failure = Failure.of(thrown, !retried);
-        code.context.logger().log(Level.WARNING, "workflow " + task.workflowId() + ": attempt " + attempt() + " of the "
-                + declared.step() + " has failed, and " + (retried ? "another follows: " + failure.summary()
-                        : "was the last: "
-                        + (failure.stackTrace().isEmpty() ? failure.summary() : failure.stackTrace().strip())));
+        String detail = retried || failure.stackTrace().isEmpty() ? failure.summary() : failure.stackTrace().strip();
+        code.context.logger().log(Level.WARNING, "workflow " + task.workflowId() + ": attempt " + attempt() + " of the " + step()
+                + " has failed, and " + (retried ? "another follows: " : "was the last: ") + detail);
         return new TaskOutcome.Failed(failure);
     }
 

@@ -6,6 +6,11 @@ package io.lazuli.support.workflow;
  */
 public sealed interface HistoryEvent {
 
+    /** The event of an action. */
+    sealed interface Taken extends HistoryEvent {
+        int step();
+    }
+
     /** The first event of each episode. What has come in follows, and then the events of the episode's actions. */
     record EpisodeStarted(long timeMillis) implements HistoryEvent {}
 
@@ -13,11 +18,11 @@ public sealed interface HistoryEvent {
     record Started(String version, String input) implements HistoryEvent {}
 
     /** @param name {@code ROLE.STEP} */
-    record TaskScheduled(int step, String name) implements HistoryEvent {}
+    record TaskScheduled(int step, String name) implements Taken {}
 
-    record TimerCreated(int step) implements HistoryEvent {}
+    record TimerCreated(int step) implements Taken {}
 
-    record ChildCreated(int step, String name, String workflowId) implements HistoryEvent {}
+    record ChildCreated(int step, String name, String workflowId) implements Taken {}
 
     /** Of a task or a child. */
     record Completed(int step, String result) implements HistoryEvent {}

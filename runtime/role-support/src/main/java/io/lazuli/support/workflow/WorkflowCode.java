@@ -2,8 +2,8 @@ package io.lazuli.support.workflow;
 
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Step;
 import io.lazuli.support.json.Json;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -14,6 +14,9 @@ import java.util.function.Supplier;
  * loader.
  */
 public final class WorkflowCode {
+
+    /** Each is a second. */
+    private static final int MAX_REPLAY_TICKS = 60;
 
     final WorkflowRole<?, ?> role;
     final RoleContext context;
@@ -33,7 +36,9 @@ public final class WorkflowCode {
     public WorkflowCode(WorkflowRole<?, ?> role, RoleContext context, Supplier<Json> json, Function<Class<?>, String> roleNames) {
         this.role = role;
         this.context = context;
-        this.payloads = new Payloads(json);
+        // A package whose Jackson does not fit fails here, and not in each of its workflows.
+        Json ready = json.get();
+        this.payloads = new Payloads(() -> ready);
         this.roleNames = roleNames;
         this.types = Signature.of(role.getClass());
         this.steps = new Steps(context.role(), role);
@@ -61,7 +66,7 @@ public final class WorkflowCode {
      * @throws OutOfMemoryError if the code had one, which says nothing about this workflow; the episode should be abandoned
      */
     public Decision replay(Episode episode) throws InterruptedException {
-        return Replay.decide(this, episode);
+        return new Replay(this, episode).decide(MAX_REPLAY_TICKS);
     }
 
     /**
@@ -71,16 +76,20 @@ public final class WorkflowCode {
      *     should be abandoned, so that the attempt does not count
      */
     public TaskOutcome run(Task task) throws InterruptedException {
-        return run(task, Step::body);
+        Optional<Attempt> attempt = attempt(task);
+        return attempt.isPresent() ? attempt.get().runInTime()
+                : new TaskOutcome.Failed(new Failure("UnknownStep", "the role has no step " + task.name(), "", true));
     }
 
-    /** As {@link #run(Task)}, with other code for the step. It must have the step's types. */
-    public TaskOutcome run(Task task, Function<Step<?, ?>, Step.Body<?, ?>> bodies) throws InterruptedException {
-        return Attempt.run(this, task, bodies);
+    /** For a caller that has its own threads and time. Empty if this code has no such step. */
+    public Optional<Attempt> attempt(Task task) {
+        return steps.ofTask(task.name()).map(declared -> new Attempt(this, task, declared));
     }
 
-    /** Makes the threads of role code. */
-    Thread.Builder threads(String workflowId) {
-        return Thread.ofVirtual().name("workflow " + workflowId);
+    /** A thread for role code that is not started yet. */
+    Thread newThread(String name, Runnable code) {
+        Thread thread = Thread.ofVirtual().name(name).unstarted(code);
+        thread.setContextClassLoader(role.getClass().getClassLoader());
+        return thread;
     }
 }

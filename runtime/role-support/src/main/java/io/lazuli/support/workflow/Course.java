@@ -1,0 +1,127 @@
+package io.lazuli.support.workflow;
+
+import io.lazuli.role.WorkflowRole;
+import io.lazuli.role.workflow.CanceledException;
+import io.lazuli.role.workflow.StepFailedException;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/** Leads a workflow from its start to its end: its version, its code, the steps that still run, and its compensations. */
+final class Course {
+
+    private static final String INVALID_INPUT = "InvalidInput";
+    private static final int MAX_CAUSES = 10;
+    private static final int MAX_NAMED_COMPENSATIONS = 5;
+
+    private final Replay replay;
+    private final WorkflowCode code;
+    private final Execution execution;
+
+    Course(Replay replay) {
+        this.replay = replay;
+        this.code = replay.code;
+        this.execution = new Execution(replay);
+    }
+
+    /** Returns if the workflow ends in this episode. A wait or a hold leaves with {@link Replay.Exit}. */
+    Decision follow() {
+        execution.await("its start", () -> execution.started != null);
+        execution.take(end());
+        return execution.proceed();
+    }
+
+    private IntFunction<Action> end() {
+        String version = execution.started.version();
+        if (version.isEmpty() && code.version > 1 && execution.script.isFresh()) {
+            // Only a start or a continuation can give a version, and whoever starts a workflow does not know its code.
+            return continueWith(execution.started.input());
+        }
+        if (!version.matches("|[1-9][0-9]{0,8}")) {
+            return refuse("the version of a workflow of a role is a number from 1 on, not '" + version + "'");
+        }
+        int number = version.isEmpty() ? 1 : Integer.parseInt(version);
+        if (number > code.version) {
+            throw replay.held("the workflow has version " + number + ", but the code has only version " + code.version);
+        }
+        return run(code.role, new Flow(execution, number));
+    }
+
+    private <I> IntFunction<Action> run(WorkflowRole<I, ?> role, Flow flow) {
+        I input;
+        try {
+            input = code.payloads.read(execution.started.input(), code.types.input(), "the input");
+        } catch (IllegalArgumentException e) {
+            return refuse(e.getMessage());
+        }
+        String result;
+        try {
+            Object value = role.run(input, flow);
+            replay.check();
+            result = code.payloads.write(value, code.types.result(), "the result");
+        } catch (Exception e) {
+            replay.check();
+            return abort(flow, e);
+        }
+        for (Call<?> call : execution.calls) {
+            // A hub would drop a task of the last episode, but it keeps children.
+            execution.await(call, () -> call.isOver() || call instanceof ChildCall);
+        }
+        return flow.continuation != null ? continueWith(flow.continuation.input()) : step -> new Action.Complete(step, result);
+    }
+
+    /** A start that does not fit is the starter's fault. Once other code has accepted it, it is a mismatch. */
+    private IntFunction<Action> refuse(String reason) {
+        if (!execution.script.isFresh()) {
+            throw replay.held(reason);
+        }
+        return failWith(new Failure(INVALID_INPUT, reason, "", true));
+    }
+
+    private IntFunction<Action> continueWith(String input) {
+        String version = code.version > 1 ? Integer.toString(code.version) : "";
+        return step -> new Action.ContinueAsNew(step, input, version, execution.leftOver());
+    }
+
+    private IntFunction<Action> abort(Flow flow, Exception thrown) {
+        Failure failure = Failure.of(thrown, true);
+        execution.oddity = "; before, it has thrown " + failure.summary() + Replay.placeIn(thrown.getStackTrace());
+        execution.beginCompensation();
+        execution.calls.forEach(Call::windDown);
+        for (Call<?> call : execution.calls) {
+            execution.await(call, () -> !call.isAtWork() || call.isOver() && !call.isCompensated());
+        }
+        List<String> problems = compensate(flow);
+        if (!problems.isEmpty()) {
+            String message = failure.message() + "; compensations that have failed: " + problems.size() + "; "
+                    + String.join("; ", problems.subList(0, Math.min(problems.size(), MAX_NAMED_COMPENSATIONS)));
+            return failWith(new Failure(failure.type(), message, failure.stackTrace(), true));
+        }
+        boolean canceled = execution.wasCanceled() && Stream.<Throwable>iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES).anyMatch(CanceledException.class::isInstance);
+        return canceled ? step -> new Action.Cancel(step, failure) : failWith(failure);
+    }
+
+    /** Returns what has failed. */
+    private List<String> compensate(Flow flow) {
+        List<String> problems = new ArrayList<>();
+        for (Flow.Compensation compensation : flow.compensations.reversed()) {
+            try {
+                if (compensation.isDue().getAsBoolean()) {
+                    new StepCall<>(flow, compensation.step(), compensation.input().get()).get();
+                }
+            } catch (StepFailedException | IllegalArgumentException e) {
+                problems.add(e.getMessage());
+            }
+        }
+        return problems;
+    }
+
+    private IntFunction<Action> failWith(Failure failure) {
+        execution.log.log(Level.WARNING, "it has failed: " + failure.summary());
+        return step -> new Action.Fail(step, failure);
+    }
+}

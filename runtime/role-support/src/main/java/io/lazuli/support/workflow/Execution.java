@@ -1,0 +1,177 @@
+package io.lazuli.support.workflow;
+
+import io.lazuli.role.workflow.CanceledException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+
+/**
+ * The state of a workflow during one replay. A wait takes in one episode after the other until its condition holds. All that has
+ * come in for an episode is applied before the code goes on.
+ */
+final class Execution {
+
+    /** The end of the year 9999, as for any time of a hub. */
+    private static final long MAX_MILLIS = 253_402_300_799_000L;
+    private static final String NO_REASON = "no reason was given";
+
+    /** A cancellation is thrown once, and later ones are ignored. */
+    private enum Cancellation { NONE, ARRIVED, THROWN, TOO_LATE }
+
+    final Replay replay;
+    final WorkflowCode code;
+    final Script script;
+    final ReplayLog log;
+    final Signals signals = new Signals(this);
+    /** Steps and children, in the order of their starts. */
+    final List<Call<?>> calls = new ArrayList<>();
+    HistoryEvent.Started started;
+    String customStatus;
+    /** What may explain a later mismatch. */
+    String oddity = "";
+    private final Map<Integer, Operation<?>> open = new HashMap<>();
+    private Cancellation cancellation = Cancellation.NONE;
+    private HistoryEvent.Signaled cancelSignal;
+    private int moment;
+
+    Execution(Replay replay) {
+        this.replay = replay;
+        this.code = replay.code;
+        this.script = new Script(replay.episode, code.steps);
+        this.log = new ReplayLog(code.context.logger(), replay.episode.workflowId(),
+                () -> script.isFresh() && !replay.isDecided());
+    }
+
+    /** Counts on. It tells which of two things was first. */
+    int nextMoment() {
+        return moment++;
+    }
+
+    int take(IntFunction<Action> action) {
+        try {
+            return script.take(action);
+        } catch (Script.Mismatch e) {
+            throw held(e);
+        }
+    }
+
+    /** The operation gets the action's outcome. */
+    void begin(Operation<?> operation, IntFunction<Action> action) {
+        open.put(take(action), operation);
+    }
+
+    void beginTimer(Operation<?> operation, Duration delay) {
+        long leftMillis = MAX_MILLIS - script.nowMillis();
+        long delayMillis = delay.isNegative() ? 0 : delay.toSeconds() >= leftMillis / 1_000 ? leftMillis
+                : delay.plusNanos(999_999).toMillis();
+        begin(operation, step -> new Action.CreateTimer(step, script.nowMillis() + delayMillis));
+    }
+
+    /** Waits until one is done. A cancellation ends the wait as soon as none of them is at work. */
+    void awaitAny(List<? extends Operation<?>> operations) {
+        await(operations.getFirst(), () -> {
+            if (operations.stream().anyMatch(Operation::isOver)) {
+                return true;
+            }
+            if (cancellation == Cancellation.ARRIVED && operations.stream().noneMatch(Operation::isAtWork)) {
+                throwIfCanceled();
+            }
+            return false;
+        });
+    }
+
+    /** @param awaited for the message of a mismatch */
+    void await(Object awaited, BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            if (script.isFresh()) {
+                throw replay.decided(proceed());
+            }
+            try {
+                script.next(awaited).forEach(this::apply);
+            } catch (Script.Mismatch e) {
+                throw held(e);
+            }
+        }
+    }
+
+    Decision proceed() {
+        return new Decision.Proceed(script.actions(), customStatus);
+    }
+
+    void throwIfCanceled() {
+        if (cancellation == Cancellation.ARRIVED) {
+            cancellation = Cancellation.THROWN;
+            throw new CanceledException(cancelReason());
+        }
+    }
+
+    boolean wasCanceled() {
+        return cancellation == Cancellation.THROWN;
+    }
+
+    /** From now on a cancellation has no effect, also one that the code has not seen. */
+    void beginCompensation() {
+        cancellation = cancellation == Cancellation.THROWN ? cancellation : Cancellation.TOO_LATE;
+    }
+
+    /** The signals that the code has not taken, and a cancellation that it has not seen. */
+    List<HistoryEvent.Signaled> leftOver() {
+        List<HistoryEvent.Signaled> left = new ArrayList<>(signals.waiting());
+        if (cancellation == Cancellation.ARRIVED) {
+            left.add(cancelSignal);
+        }
+        return List.copyOf(left);
+    }
+
+    /** As JSON; null if there is none. */
+    String cancelPayload() {
+        return cancelSignal == null ? null : cancelSignal.payload();
+    }
+
+    private String cancelReason() {
+        String reason;
+        try {
+            reason = code.payloads.read(cancelSignal.payload(), String.class, "the reason");
+        } catch (IllegalArgumentException noJsonString) {
+            reason = cancelSignal.payload();
+        }
+        return reason == null || reason.isEmpty() ? NO_REASON : reason;
+    }
+
+    private void apply(HistoryEvent event) {
+        switch (event) {
+            case HistoryEvent.Started first -> started = first;
+            case HistoryEvent.Completed completed -> outcome(completed.step(), event);
+            case HistoryEvent.Failed failed -> outcome(failed.step(), event);
+            case HistoryEvent.TimerFired fired -> outcome(fired.step(), event);
+            case HistoryEvent.Signaled signal when signal.name().equals(HistoryEvent.Signaled.CANCEL) -> cancel(signal);
+            case HistoryEvent.Signaled signal -> signals.add(signal);
+            case HistoryEvent.EpisodeStarted time -> throw new IllegalArgumentException("the script keeps " + event);
+            case HistoryEvent.Taken taken -> throw new IllegalArgumentException("the script keeps " + event);
+        }
+    }
+
+    private void outcome(int step, HistoryEvent event) {
+        Operation<?> operation = open.remove(step);
+        if (operation == null) {
+            throw replay.held("the history has an outcome of action " + step + ", which the code has not taken");
+        }
+        operation.receive(event);
+    }
+
+    private void cancel(HistoryEvent.Signaled signal) {
+        if (cancellation == Cancellation.NONE) {
+            cancellation = Cancellation.ARRIVED;
+            cancelSignal = signal;
+            calls.forEach(Call::windDown);
+        }
+    }
+
+    private Replay.Exit held(Script.Mismatch mismatch) {
+        return replay.held(mismatch.getMessage() + oddity);
+    }
+}

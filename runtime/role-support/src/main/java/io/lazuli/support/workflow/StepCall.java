@@ -1,0 +1,48 @@
+package io.lazuli.support.workflow;
+
+/** A step with all its attempts. Each further one is a timer and a new task. */
+final class StepCall<T> extends Call<T> {
+
+    private final Steps.Declared declared;
+    private final String input;
+    private final int firstStep;
+    private int attempts;
+
+    StepCall(Flow flow, Steps.Declared declared, String input) {
+        super(flow, declared.types().result());
+        this.declared = declared;
+        this.input = input;
+        this.firstStep = execution.script.nextStep();
+        resume();
+    }
+
+    @Override
+    void resume() {
+        if (!isWindingDown()) {
+            attempts++;
+            work(step -> new Action.ScheduleTask(step, declared.taskName(), input, Task.tagsOf(attempts, firstStep)));
+        }
+    }
+
+    @Override
+    void failed(Failure failure) {
+        if (failure.permanent() || isWindingDown()) {
+            failFinally(declared.step().name(), attempts == 1 ? " has failed: " : " has failed " + attempts + " times: ",
+                    failure);
+        } else {
+            execution.beginTimer(this, declared.step().retry().delayAfter(attempts));
+        }
+    }
+
+    @Override
+    void stop() {
+        if (!isAtWork()) {
+            giveUp();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "the " + declared.step();
+    }
+}
