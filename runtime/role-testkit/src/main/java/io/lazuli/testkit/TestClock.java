@@ -106,10 +106,15 @@ final class TestClock implements InstantSource {
     }
 
     /** Stops at each moment that something waits for. */
-    synchronized void advance(Duration duration) {
+    void advance(Duration duration) {
+        advance(duration, () -> false);
+    }
+
+    /** Moves no further when the condition holds. */
+    synchronized void advance(Duration duration, BooleanSupplier done) {
         Instant end = after(duration);
         settle();
-        while (now.isBefore(end)) {
+        while (now.isBefore(end) && !done.getAsBoolean()) {
             now = Stream.concat(timers.stream().map(Timer::due), waits.values().stream().map(wait -> wait.until().get()))
                     .filter(end::isAfter).min(Comparator.naturalOrder()).orElse(end);
             List<Timer> due = timers.stream().filter(timer -> !timer.due().isAfter(now)).toList();

@@ -30,6 +30,7 @@ public final class TestCloud implements AutoCloseable {
     static final String DEPLOYMENT = "test";
 
     final TestClock clock;
+    final TestHub hub;
     final List<TestInstance> instances = new CopyOnWriteArrayList<>();
     private final Map<String, TestQueue> queues = new ConcurrentHashMap<>();
     private final Map<String, TestJournal> journals = new ConcurrentHashMap<>();
@@ -45,6 +46,7 @@ public final class TestCloud implements AutoCloseable {
     /** Begins at the given time. */
     public TestCloud(Instant start) {
         clock = new TestClock(start);
+        hub = new TestHub(clock);
     }
 
     /** Sets how long methods wait, in real time. */
@@ -87,8 +89,8 @@ public final class TestCloud implements AutoCloseable {
     }
 
     /**
-     * Moves the time. Pauses, retry delays, visibility timeouts and actors' timers end in their order. The roles settle before
-     * and after each.
+     * Moves the time. Pauses, retry delays, visibility timeouts and the timers of actors and workflows end in their order. The
+     * roles settle before and after each.
      *
      * @throws IllegalArgumentException if the duration is negative
      */
@@ -107,7 +109,8 @@ public final class TestCloud implements AutoCloseable {
     /**
      * Stops all instances.
      *
-     * @throws AssertionError if one has failed and the test has not asked for its {@link TestInstance#failure}
+     * @throws AssertionError if one has failed and the test has not asked for its {@link TestInstance#failure}, or if a
+     *     workflow is held and nobody has looked at its state
      */
     @Override
     public void close() {
@@ -120,6 +123,7 @@ public final class TestCloud implements AutoCloseable {
             }
         }
         instances.forEach(TestInstance::throwUnseenFailure);
+        clock.change(hub::throwUnseenHold);
     }
 
     synchronized TestActors actors() {

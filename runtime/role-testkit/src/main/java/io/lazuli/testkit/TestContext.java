@@ -4,6 +4,10 @@ import io.lazuli.role.EntityRef;
 import io.lazuli.role.EntityRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleQueue;
+import io.lazuli.role.WorkflowRole;
+import io.lazuli.role.workflow.WorkflowRef;
+import io.lazuli.support.workflow.WorkflowClient;
+import io.lazuli.support.workflow.WorkflowCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -177,6 +181,30 @@ final class TestContext implements RoleContext {
     @Override
     public <C> EntityRef<C> entity(String roleName, String key) {
         return node().client.ref(roleName, key);
+    }
+
+    @Override
+    public <I, O> WorkflowRef<I, O> workflow(Class<? extends WorkflowRole<I, O>> roleClass, String id) {
+        return workflows().ref(workflowRoleOf(roleClass), roleClass, id);
+    }
+
+    @Override
+    public <I, O> WorkflowRef<I, O> workflow(String roleName, String id, Class<I> input, Class<O> result) {
+        return workflows().ref(roleName, id, input, result);
+    }
+
+    WorkflowCode codeOf(WorkflowRole<?, ?> workflow) {
+        return new WorkflowCode(workflow, this, () -> node().json, this::workflowRoleOf);
+    }
+
+    private WorkflowClient workflows() {
+        return new WorkflowClient(new TestBackend(cloud, Optional.of(this)), () -> node().json);
+    }
+
+    private String workflowRoleOf(Class<?> roleClass) {
+        return cloud.instances.stream().filter(other -> other instanceof TestWorkflows<?, ?> of && of.roleClass() == roleClass)
+                .map(other -> other.context.role).findFirst().orElseThrow(() -> new IllegalArgumentException(
+                        "start " + roleClass.getName() + " before a role asks for its workflows"));
     }
 
     synchronized TestNode node() {

@@ -5,6 +5,7 @@ import io.lazuli.role.ActorRole;
 import io.lazuli.role.EntityRole;
 import io.lazuli.role.QueueRole;
 import io.lazuli.role.WorkerRole;
+import io.lazuli.role.WorkflowRole;
 import io.lazuli.role.delivery.QueueOptions;
 import io.lazuli.support.entity.QueueFeed;
 import java.time.Duration;
@@ -121,6 +122,16 @@ public final class TestRole {
         TestEntities<C> entities = new TestEntities<>(context, role);
         QueueFeed feed = new QueueFeed(context.node().client, context.node().json);
         return started(entities, entities.running(queueNamed ? Optional.of(handlers(feed, context)) : Optional.empty()));
+    }
+
+    /**
+     * Starts an instance of a workflow role.
+     *
+     * @throws IllegalArgumentException if the class or one of its steps is not declared as the cloud needs it
+     */
+    public <I, O> TestWorkflows<I, O> startWorkflows(WorkflowRole<I, O> role) {
+        TestWorkflows<I, O> workflows = new TestWorkflows<>(context(Optional.empty()), role);
+        return started(workflows, workflows.worker());
     }
 
     /** Starts a run of a job. {@link TestInstance#exitCode} waits for its end. */
