@@ -19,6 +19,7 @@ import io.lazuli.support.link.JournalRequest;
 import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.Request;
 import io.lazuli.support.link.RequestException;
+import io.lazuli.support.link.WorkflowRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -97,6 +98,7 @@ public final class Entities implements NodeServices {
                     spec.kind() == RoleKind.ACTOR ? journals.serve(asked) : instance.store(asked.id().copy(), asked);
             case EntityRequest asked -> serve(instance, asked);
             case CopyRequest asked -> RequestException.failed("only a node asks this");
+            case WorkflowRequest asked -> RequestException.failed("this node has no workflows");
         };
     }
 

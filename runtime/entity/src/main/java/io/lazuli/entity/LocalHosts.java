@@ -25,7 +25,8 @@ final class LocalHosts {
     }
 
     void setRoles(List<CallableRole> all) {
-        roles = all.stream().collect(Collectors.toMap(role -> role.deployment() + "/" + role.role(), role -> role));
+        roles = all.stream().filter(CallableRole::hasKeys)
+                .collect(Collectors.toMap(role -> role.deployment() + "/" + role.role(), role -> role));
         changed.run();
     }
 

@@ -26,7 +26,8 @@ record ManagedEntities(ActorSystem<?> system, UpdateService updates, EntityCalls
 
     @Override
     public CompletionStage<CallableRole> role(String deployment, String name) {
-        return updates.callableRoles(deployment).thenApply(roles -> roles.stream().filter(role -> role.role().equals(name))
+        return updates.callableRoles(deployment).thenApply(roles -> roles.stream()
+                .filter(role -> role.hasKeys() && role.role().equals(name))
                 .findFirst().orElseThrow(() -> new FabricException(FabricErrorCode.ROLE_NOT_FOUND, "deployment '" + deployment
                         + "' has no entity or actor role '" + name + "'; it has "
                         + roles.stream().map(CallableRole::role).toList())));

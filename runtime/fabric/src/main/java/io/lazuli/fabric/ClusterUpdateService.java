@@ -201,7 +201,7 @@ final class ClusterUpdateService implements UpdateService {
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change) {
         String name = state.name();
         return currentOverrides(state).thenCompose(current -> prepare(name, digest, basis.apply(current), change)
-                .thenCompose(checked -> actors.reached(checked.formatLevel(), "what this package uses")
+                .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> claimRoutes(state, checked, cause == Cause.STAGE))
                         // Keeping is a write, which a full disk refuses. The way back must stay open then.
                         .thenCompose(claimed ->

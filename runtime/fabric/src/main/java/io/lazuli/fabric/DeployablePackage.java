@@ -79,6 +79,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (roles.stream().anyMatch(role -> role.kind() == RoleKind.WORKFLOW)) {
+            return FormatLevel.WORKFLOWS;
+        }
         if (roles.stream().anyMatch(role -> role.options().entity().pipelined())) {
             return FormatLevel.BATCHES;
         }
@@ -89,6 +92,12 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
             return FormatLevel.UPDATES;
         }
         return roles.stream().allMatch(role -> role.options().equals(RoleOptions.NONE)) ? FormatLevel.FIRST : FormatLevel.WEB_ROLES;
+    }
+
+    /** What needs that level, for people. */
+    String feature() {
+        return formatLevel() == FormatLevel.WORKFLOWS
+                ? "roles of kind workflow, which need format level " + FormatLevel.WORKFLOWS : "what this package uses";
     }
 
     static void checkRoutes(List<WebRoleInfo> webRoles, Set<String> routedRoles) {

@@ -64,7 +64,7 @@ final class FabricActors {
     /** @param storePackage is called once the name is registered, which protects the package */
     CompletionStage<DeploymentState> create(
             String name, DeployablePackage checked, String requestId, Supplier<CompletionStage<?>> storePackage) {
-        return reached(checked.formatLevel(), "what this package uses")
+        return reached(checked.formatLevel(), checked.feature())
                 .thenCompose(level -> askController(deadlineNanos(), ControllerReply.Registered.class,
                         replyTo -> new Controller.Register(name, checked.digest(), replyTo, checked.webRoles(name))))
                 .thenCompose(registered -> storePackage.get().whenComplete((stored, failure) -> {

@@ -132,6 +132,7 @@ final class RoleValues {
         values.put("heartbeat", unlessZero(options.heartbeatTimeoutMillis(), " ms"));
         values.put("max-unavailable", unlessZero(options.maxUnavailable(), ""));
         values.put("before-update", unlessZero(options.beforeUpdate(), ""));
+        values.put("concurrency", unlessZero(options.maxSteps(), ""));
         if (role.kind() == RoleKind.JOB) {
             JobOptions job = options.job();
             values.putAll(Map.of("schedule", job.schedule(), "time-zone", job.timeZone(),

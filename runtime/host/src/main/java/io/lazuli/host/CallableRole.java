@@ -3,7 +3,7 @@ package io.lazuli.host;
 import java.util.OptionalLong;
 
 /**
- * An entity or actor role as all nodes know it.
+ * An entity, actor or workflow role as all nodes know it.
  *
  * @param generation the role generation to which its keys shall move
  * @param revision of the deployment; no generation is higher
@@ -13,6 +13,11 @@ import java.util.OptionalLong;
 public record CallableRole(
         String deployment, String role, RoleKind kind, int instances, long generation, long revision, String packageDigest,
         String stateCommand) {
+
+    /** Whether it takes commands. */
+    public boolean hasKeys() {
+        return kind != RoleKind.WORKFLOW;
+    }
 
     /**
      * Whether an instance may take over a shard. Keys never move back to old code, unless the update is being undone.

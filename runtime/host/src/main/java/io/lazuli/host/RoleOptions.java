@@ -14,10 +14,12 @@ import java.util.List;
  * @param ownHeap whether the role's host has the role's {@code memory} as its heap, and not the sum of all roles
  * @param maxUnavailable how many instances an update stops at once; 0 if the package does not say
  * @param beforeUpdate the job's position in {@code before-update}, from 1; 0 if it is not listed there
+ * @param maxSteps how many steps one instance of a workflow role runs at once; 0 for other kinds
  */
 public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
-        boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue, EntityOptions entity) {
+        boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue, EntityOptions entity,
+        int maxSteps) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -35,7 +37,7 @@ public record RoleOptions(
             List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
             boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
         this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate, job,
-                QueueOptions.NONE, EntityOptions.DEFAULT);
+                QueueOptions.NONE, EntityOptions.DEFAULT, 0);
     }
 
     public RoleOptions(
@@ -52,31 +54,37 @@ public record RoleOptions(
     public RoleOptions withRoutes(List<Route> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity);
+                job, queue, entity, maxSteps);
     }
 
     public RoleOptions withOwnHeap() {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job,
-                queue, entity);
+                queue, entity, maxSteps);
     }
 
     public RoleOptions withBeforeUpdate(int position) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job,
-                queue, entity);
+                queue, entity, maxSteps);
     }
 
     public RoleOptions withQueue(QueueOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, other, entity);
+                job, other, entity, maxSteps);
     }
 
     public RoleOptions withEntity(EntityOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, other);
+                job, queue, other, maxSteps);
+    }
+
+    public RoleOptions withMaxSteps(int steps) {
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
+                job, queue, entity, steps);
     }
 
     /** Whether the instances of a role of this kind listen behind the gateway. */

@@ -141,6 +141,24 @@ public interface RoleContext {
         throw new UnsupportedOperationException("this context has no workflows");
     }
 
+    /**
+     * Where a Durable Task SDK reaches the hub of this deployment. The SDK also needs {@link #workflowToken()}.
+     *
+     * @throws UnsupportedOperationException in a context that is not the cloud's
+     */
+    default String workflowConnectionString() {
+        throw new UnsupportedOperationException("this context has no workflow port");
+    }
+
+    /**
+     * The bearer token for {@link #workflowConnectionString()}. It is a secret, and valid for this deployment's hub alone.
+     *
+     * @throws UnsupportedOperationException in a context that is not the cloud's
+     */
+    default String workflowToken() {
+        throw new UnsupportedOperationException("this context has no workflow port");
+    }
+
     /** Whether this is a run of a job, which is done when it returns. Also true for a worker under {@code lazuli run}. */
     default boolean isJob() {
         return false;

@@ -1,6 +1,7 @@
 package io.lazuli.workflow;
 
 import io.lazuli.host.WorkflowAccess;
+import io.lazuli.host.link.NodeServices;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -21,6 +22,7 @@ public final class NodeWorkflowLinks implements Service {
         Hubs hubs = node.require(Hubs.class);
         DeploymentHubs ofDeployments = new DeploymentHubs(hubs.directory(), node.require(ConfiguredAccounts.class));
         node.provide(WorkflowAccess.Source.class, ofDeployments);
+        node.provide(NodeServices.OfWorkflows.class, new WorkflowLinks(hubs, ofDeployments));
         node.provide(Hooks.DeploymentData.class, ofDeployments);
     }
 }

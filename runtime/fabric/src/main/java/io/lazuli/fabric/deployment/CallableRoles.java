@@ -6,13 +6,15 @@ import io.lazuli.host.RoleKind;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** The entity and actor roles of a deployment, with the version to which their keys shall move. */
+/** The entity, actor and workflow roles of a deployment, with the version to which the keys of entities shall move. */
 public final class CallableRoles {
 
     /** All of them have to fit into each assignment. Further ones run, but cannot be reached. */
     public static final int MAX_IN_CLOUD = 5_000;
+    private static final Set<RoleKind> KINDS = Set.of(RoleKind.ENTITY, RoleKind.ACTOR, RoleKind.WORKFLOW);
 
     private CallableRoles() {}
 
@@ -28,7 +30,7 @@ public final class CallableRoles {
         }).orElseGet(() -> List.of(state.current()));
         Map<String, CallableRole> byName = new TreeMap<>();
         for (Version version : wantedLast) {
-            version.roles().stream().filter(role -> role.kind() == RoleKind.ENTITY || role.kind() == RoleKind.ACTOR)
+            version.roles().stream().filter(role -> KINDS.contains(role.kind()))
                     .forEach(role -> byName.put(role.name(), new CallableRole(
                             state.name(), role.name(), role.kind(), state.stopped() ? 0 : role.instances(),
                             version.roleGeneration(role.name()),

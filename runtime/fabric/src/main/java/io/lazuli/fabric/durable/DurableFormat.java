@@ -284,6 +284,9 @@ final class DurableFormat {
         JobFormat.writeOptions(json, options.job());
         QueueFormat.writeOptions(json, options.queue());
         EntityFormat.writeOptions(json, options.entity());
+        if (options.maxSteps() != 0) {
+            json.put("maxSteps", options.maxSteps());
+        }
     }
 
     private static RoleOptions options(JsonNode json) {
@@ -294,7 +297,7 @@ final class DurableFormat {
         return new RoleOptions(
                 command, text(json, "healthPath"), number(json, "startTimeoutMillis"), number(json, "heartbeatTimeoutMillis"), routes,
                 field(json, "ownHeap").asBoolean(), json.path("maxUnavailable").asInt(), json.path("beforeUpdate").asInt(),
-                JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json));
+                JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json), json.path("maxSteps").asInt());
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

@@ -84,7 +84,8 @@ public final class NodeRoles implements Service {
                 HostSettings.of(node.config(), node.all(TrustFiles.class).stream().findAny()), place.id(),
                 place.facts().faultDomain(), place.directory(), node.require(PackageSource.class),
                 endpoints.storageAccess(node.require(ConfiguredAccounts.class).home(), urls), network,
-                node.require(NodeServices.class), node.require(RunListener.class), disk(node, fabric)), "agent");
+                node.require(NodeServices.class).and(node.require(NodeServices.OfWorkflows.class)),
+                node.require(RunListener.class), disk(node, fabric)), "agent");
         if (relay.isPresent()) {
             node.provide(Hooks.DiagnosisTopic.class,
                     new Hooks.DiagnosisTopic(CertificateApi.EXPOSED_TOPIC, () -> exposed(node.system(), agent)));

@@ -259,7 +259,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         timers.startSingleTimer(Timeout.CONTROLLER, CONTROLLER_TIMEOUT);
         return answerWhenStopped(
                 jobs.close(Optional.empty(), handOver.replyTo()),
-                spec -> spec.kind() == RoleKind.QUEUE || (spec.kind().overlaps() && !workload.isSuspended()));
+                spec -> spec.kind() == RoleKind.QUEUE || spec.kind() == RoleKind.WORKFLOW
+                        || (spec.kind().overlaps() && !workload.isSuspended()));
     }
 
     private Behavior<Command> onSuspend(NodeAgentProtocol.Suspend suspend) {

@@ -6,6 +6,7 @@ import io.lazuli.host.log.InstanceLogger;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.role.WorkerRole;
+import io.lazuli.role.WorkflowRole;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -33,6 +34,8 @@ public final class CodeRunner {
             case WEB -> WorkerCode.start(spec, context, log, watched, role -> new WebWorker(spec, (HttpHandler) role, log));
             case QUEUE -> QueueWorker.start(spec, context, log, watched, queues);
             case ENTITY -> EntityWorker.start(spec, context, log, watched, queues, spawner);
+            case WORKFLOW -> WorkerCode.start(
+                    spec, context, log, watched, role -> new WorkflowWorker(spec, (WorkflowRole<?, ?>) role, context, log));
             case ACTOR -> ActorCode.start(spec, context, log, watched, spawner);
         };
     }

@@ -10,6 +10,8 @@ import io.lazuli.role.EntityRef;
 import io.lazuli.role.EntityRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleQueue;
+import io.lazuli.role.WorkflowRole;
+import io.lazuli.role.workflow.WorkflowRef;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -187,6 +189,26 @@ final class InstanceContext implements RoleContext {
     @Override
     public <C> EntityRef<C> entity(String role, String entityKey) {
         return node.entities().ref(InstanceKey.checkedName(role), entityKey);
+    }
+
+    @Override
+    public <I, O> WorkflowRef<I, O> workflow(Class<? extends WorkflowRole<I, O>> role, String id) {
+        return node.workflows().ref(node.roleOf(role), role, id);
+    }
+
+    @Override
+    public <I, O> WorkflowRef<I, O> workflow(String role, String id, Class<I> input, Class<O> result) {
+        return node.workflows().ref(InstanceKey.checkedName(role), id, input, result);
+    }
+
+    @Override
+    public String workflowConnectionString() {
+        return place.workflows().connectionString();
+    }
+
+    @Override
+    public String workflowToken() {
+        return place.workflows().token();
     }
 
     void loaded(RoleClassLoader loader, InstanceLog log) {

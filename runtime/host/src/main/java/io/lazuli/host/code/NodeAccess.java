@@ -8,12 +8,13 @@ import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.support.entity.EntityClient;
 import io.lazuli.support.json.Json;
+import io.lazuli.support.workflow.WorkflowClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** How one run of role code reaches its journal and the entities of its deployment. */
+/** How one run of role code reaches its journal, and the entities and workflows of its deployment. */
 final class NodeAccess {
 
     /** The node ends calls in time. This is for a node that stands still. */
@@ -53,6 +54,10 @@ final class NodeAccess {
         return entities;
     }
 
+    WorkflowClient workflows() {
+        return new WorkflowClient(new LinkedHub(link), json);
+    }
+
     /** @throws IllegalArgumentException unless exactly one role of the package has this class */
     String roleOf(Class<?> roleClass) {
         if (roles == null) {
@@ -66,7 +71,7 @@ final class NodeAccess {
                 roles.stream().filter(role -> role.roleClass().equals(roleClass.getName())).map(RoleManifest::name).toList();
         if (names.size() != 1) {
             throw new IllegalArgumentException(roleClass.getName() + (names.isEmpty() ? " is the class of no role in service.conf"
-                    : " is the class of the roles " + names + "; name one with entity(role, key)"));
+                    : " is the class of the roles " + names + "; give the name of one in its place"));
         }
         return names.getFirst();
     }

@@ -4,6 +4,7 @@ import io.lazuli.support.link.CopyRequest;
 import io.lazuli.support.link.EntityRequest;
 import io.lazuli.support.link.JournalRequest;
 import io.lazuli.support.link.Request;
+import io.lazuli.support.link.WorkflowRequest;
 
 /**
  * The bytes of requests that may be unanswered on a link, in one direction. The asking side keeps to it, and the other side
@@ -25,7 +26,9 @@ final class Credit {
         STORE,
         /** Without credit a command is answered busy. */
         COMMANDS,
-        COPIES
+        COPIES,
+        /** Calls of workflows, which may wait for long. Without credit one is answered busy. */
+        WORKFLOWS
     }
 
     record Cost(Lane lane, long bytes) {}
@@ -41,6 +44,10 @@ final class Credit {
             case CopyRequest other -> new Cost(Lane.COPIES, COPY_BYTES);
             case JournalRequest other -> new Cost(Lane.STORE, frameBytes + REQUEST_BYTES);
             case EntityRequest other -> new Cost(Lane.STORE, frameBytes + REQUEST_BYTES);
+            case WorkflowRequest.Call call -> new Cost(Lane.WORKFLOWS, frameBytes + REQUEST_BYTES);
+            // The hub has a window of its own for each worker.
+            case WorkflowRequest.Work work -> new Cost(Lane.COPIES, COPY_BYTES);
+            case WorkflowRequest other -> new Cost(Lane.STORE, frameBytes + REQUEST_BYTES);
         };
     }
 

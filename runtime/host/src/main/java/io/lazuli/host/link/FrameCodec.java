@@ -10,7 +10,9 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,45 +73,81 @@ final class FrameCodec {
                 byte[] bytes = new byte[slice.remaining()];
                 slice.get(bytes);
                 return bytes;
-            }),
-            // UTF-16, since a persistence id may be any Java string.
-            String.class, new Codec((out, value) -> {
-                String text = (String) value;
-                byte[] bytes = new byte[Character.BYTES * text.length()];
-                ByteBuffer.wrap(bytes).asCharBuffer().put(text);
-                out.writeInt(text.length());
-                out.write(bytes);
-            }, in -> in.slice(Character.BYTES).asCharBuffer().toString()));
-    private static final Codec FRAME = of(Frame.class);
+            }));
+    /** UTF-16, since a persistence id may be any Java string. */
+    private static final Codec ANY_STRING = new Codec((out, value) -> {
+        String text = (String) value;
+        byte[] bytes = new byte[Character.BYTES * text.length()];
+        ByteBuffer.wrap(bytes).asCharBuffer().put(text);
+        out.writeInt(text.length());
+        out.write(bytes);
+    }, in -> in.slice(Character.BYTES).asCharBuffer().toString());
+    /** UTF-8, in which the limits of hubs are counted. An absent payload is null. */
+    private static final Codec TEXT_OR_NULL = new Codec((out, value) -> {
+        out.writeBoolean(value != null);
+        if (value != null) {
+            PLAIN.get(byte[].class).writer().write(out, ((String) value).getBytes(StandardCharsets.UTF_8));
+        }
+    }, in -> {
+        ByteBuffer slice = in.bytes.get() == 0 ? null : in.slice(1);
+        return slice == null ? null : new String(slice.array(), slice.arrayOffset(), slice.remaining(), StandardCharsets.UTF_8);
+    });
+    private static final Codec FRAME = of(Frame.class, ANY_STRING);
+
+    /** Is loaded when a run first uses workflows. */
+    private static final class Workflows {
+        static final Codec MESSAGE = of(WorkflowMessage.class, TEXT_OR_NULL);
+    }
 
     private FrameCodec() {}
 
     static byte[] write(Frame frame) {
+        return write(FRAME, frame);
+    }
+
+    static Frame read(byte[] bytes) throws IOException {
+        return (Frame) read(FRAME, bytes);
+    }
+
+    static byte[] writeBody(WorkflowMessage message) {
+        return write(Workflows.MESSAGE, message);
+    }
+
+    static WorkflowMessage readBody(byte[] bytes) throws IOException {
+        return (WorkflowMessage) read(Workflows.MESSAGE, bytes);
+    }
+
+    private static byte[] write(Codec codec, Object value) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(USUAL_FRAME_BYTES);
         try {
-            FRAME.writer().write(new DataOutputStream(bytes), frame);
+            codec.writer().write(new DataOutputStream(bytes), value);
         } catch (IOException | ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
         return bytes.toByteArray();
     }
 
-    static Frame read(byte[] bytes) throws IOException {
+    private static Object read(Codec codec, byte[] bytes) throws IOException {
         Input in = new Input(bytes);
         try {
-            Frame frame = (Frame) in.read(FRAME);
+            Object value = in.read(codec);
             if (in.bytes.hasRemaining()) {
                 throw new IOException("a frame is longer than its content");
             }
-            return frame;
+            return value;
         } catch (BufferUnderflowException | IndexOutOfBoundsException | ReflectiveOperationException e) {
             throw new IOException("a frame is malformed", e);
         }
     }
 
-    private static Codec of(Type type) {
+    /** @param string for all strings within the type */
+    private static Codec of(Type type, Codec string) {
         if (type instanceof ParameterizedType generic) {
-            Codec list = ofList(of(generic.getActualTypeArguments()[0]));
+            Codec first = of(generic.getActualTypeArguments()[0], string);
+            if (generic.getRawType() == Map.class) {
+                return ofMap(first, of(generic.getActualTypeArguments()[1], string));
+            }
+            Codec list = ofList(first);
             return generic.getRawType() == List.class ? list : new Codec(
                     (out, value) -> list.writer().write(out, ((Optional<?>) value).stream().toList()),
                     in -> ((List<?>) in.read(list)).stream().findFirst());
@@ -120,9 +158,28 @@ final class FrameCodec {
             return new Codec((out, value) -> out.writeByte(((Enum<?>) value).ordinal()), in -> constants[in.bytes.get()]);
         }
         if (plain.isSealed()) {
-            return ofSealed(List.of(plain.getPermittedSubclasses()));
+            return ofSealed(List.of(plain.getPermittedSubclasses()), string);
         }
-        return plain.isRecord() ? ofRecord(plain) : Objects.requireNonNull(PLAIN.get(plain), plain.getName());
+        if (plain.isRecord()) {
+            return ofRecord(plain, string);
+        }
+        return plain == String.class ? string : Objects.requireNonNull(PLAIN.get(plain), plain.getName());
+    }
+
+    private static Codec ofMap(Codec key, Codec content) {
+        return new Codec((out, value) -> {
+            out.writeInt(((Map<?, ?>) value).size());
+            for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
+                key.writer().write(out, entry.getKey());
+                content.writer().write(out, entry.getValue());
+            }
+        }, in -> {
+            Map<Object, Object> map = new HashMap<>();
+            for (int left = Objects.checkIndex(in.bytes.getInt(), MAX_ELEMENTS + 1); left > 0; left--) {
+                map.put(in.read(key), in.read(content));
+            }
+            return map;
+        });
     }
 
     private static Codec ofList(Codec element) {
@@ -140,8 +197,8 @@ final class FrameCodec {
         });
     }
 
-    private static Codec ofSealed(List<Class<?>> subtypes) {
-        List<Codec> codecs = subtypes.stream().map(FrameCodec::of).toList();
+    private static Codec ofSealed(List<Class<?>> subtypes, Codec string) {
+        List<Codec> codecs = subtypes.stream().map(subtype -> of(subtype, string)).toList();
         return new Codec((out, value) -> {
             int position = 0;
             while (!subtypes.get(position).isInstance(value)) {
@@ -152,9 +209,9 @@ final class FrameCodec {
         }, in -> in.read(codecs.get(in.bytes.get())));
     }
 
-    private static Codec ofRecord(Class<?> type) {
+    private static Codec ofRecord(Class<?> type, Codec string) {
         List<Method> accessors = Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
-        List<Codec> codecs = accessors.stream().map(accessor -> of(accessor.getGenericReturnType())).toList();
+        List<Codec> codecs = accessors.stream().map(accessor -> of(accessor.getGenericReturnType(), string)).toList();
         Constructor<?> constructor = Stream.of(type.getDeclaredConstructors())
                 .filter(candidate -> candidate.getParameterCount() == accessors.size()).findFirst().orElseThrow();
         // Saves the check of the caller at each use.

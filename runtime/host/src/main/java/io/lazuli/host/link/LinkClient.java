@@ -31,9 +31,14 @@ public final class LinkClient implements Endpoint {
 
     /** Has the node send commands, for as long as the link that is returned stays open. */
     public CompletionStage<Link> serve(Endpoint commands) {
-        server = commands;
-        Link serving = link();
+        Link serving = open(commands);
         return serving.ask(new EntityRequest.Serve()).thenApply(done -> serving);
+    }
+
+    /** The link that is open now, or a new one. From now on the node's requests go to this server. */
+    public Link open(Endpoint requests) {
+        server = requests;
+        return link();
     }
 
     private synchronized Link link() {

@@ -4,6 +4,7 @@ import io.lazuli.host.CallableRole;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.support.link.Endpoint;
 import io.lazuli.support.link.RequestException;
+import io.lazuli.support.link.WorkflowRequest;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -23,4 +24,26 @@ public interface NodeServices {
 
     /** Told before the instances that come with these roles start. */
     default void learn(List<CallableRole> roles, PackageClasses packages) {}
+
+    /** The part of a node that answers each {@link WorkflowRequest}. */
+    interface OfWorkflows extends NodeServices {}
+
+    /** These services for all requests but those about workflows. */
+    default NodeServices and(OfWorkflows workflows) {
+        NodeServices others = this;
+        return new NodeServices() {
+            @Override
+            public Endpoint connect(InstanceSpec instance, Link link) {
+                Endpoint ofWorkflows = workflows.connect(instance, link);
+                Endpoint ofOthers = others.connect(instance, link);
+                return request -> (request instanceof WorkflowRequest ? ofWorkflows : ofOthers).ask(request);
+            }
+
+            @Override
+            public void learn(List<CallableRole> roles, PackageClasses packages) {
+                workflows.learn(roles, packages);
+                others.learn(roles, packages);
+            }
+        };
+    }
 }

@@ -20,7 +20,7 @@ final class QueueConf {
             return read(role, roleName);
         }
         for (String key : KEYS) {
-            if (role.has(key)) {
+            if (role.has(key) && !(kind == RoleKind.WORKFLOW && key.equals("concurrency"))) {
                 throw role.wrong(key, "is only for kind = queue, or an entity with a 'queue'");
             }
         }

@@ -25,7 +25,8 @@ final class RoleConf {
         }
         if (role.has("max-unavailable") && (kind.overlaps() || kind == RoleKind.JOB)) {
             throw role.wrong(
-                    "max-unavailable", "is only for workers, actors and queue roles, because an update stops no others first");
+                    "max-unavailable",
+                    "is only for workers, actors, queue roles and workflows, because an update stops no others first");
         }
         return new RoleOptions(
                 command, role.has("health") ? healthPath(role) : "",

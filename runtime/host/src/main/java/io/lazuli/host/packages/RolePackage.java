@@ -11,6 +11,7 @@ import io.lazuli.role.EntityRole;
 import io.lazuli.role.QueueRole;
 import io.lazuli.role.Role;
 import io.lazuli.role.WorkerRole;
+import io.lazuli.role.WorkflowRole;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
@@ -138,6 +139,7 @@ public final class RolePackage {
             case WORKER, JOB -> WorkerRole.class;
             case QUEUE -> QueueRole.class;
             case ENTITY -> EntityRole.class;
+            case WORKFLOW -> WorkflowRole.class;
             case ACTOR -> ActorRole.class;
             case WEB -> HttpHandler.class;
         };
@@ -147,6 +149,9 @@ public final class RolePackage {
         }
         if (role.kind() == RoleKind.ENTITY) {
             EntityConf.checkCommands(role, type);
+        }
+        if (role.kind() == RoleKind.WORKFLOW) {
+            WorkflowConf.checkTypes(role, type);
         }
         if (role.options().heartbeatTimeoutMillis() > 0 && !Role.class.isAssignableFrom(type)) {
             throw new InvalidPackageException(Code.WRONG_KIND, who + " has no context to give a 'heartbeat' to; implement WebRole");

@@ -137,7 +137,8 @@ final class ServiceConf {
         refuseUnknownKeys(object, ROLE_KEYS, "in role '" + name + "'");
         SettingsReader reader = new SettingsReader(object.toConfig().withFallback(DEFAULTS).atPath("roles." + name))
                 .under("roles." + name);
-        RoleKind kind = RoleKind.valueOf(reader.oneOf("kind", "worker", "actor", "web", "job", "queue", "entity").toUpperCase(Locale.ROOT));
+        RoleKind kind = RoleKind.valueOf(
+                reader.oneOf("kind", "worker", "actor", "web", "job", "queue", "entity", "workflow").toUpperCase(Locale.ROOT));
         List<String> command = command(reader, kind, defaultCode);
         String roleClass = command.isEmpty() ? roleClass(name, reader, defaultCode) : "";
         if (kind == RoleKind.JOB && object.containsKey("instances")) {
@@ -154,12 +155,13 @@ final class ServiceConf {
         return new RoleManifest(
                 name, kind, roleClass, (int) instances, isolation(reader, !command.isEmpty()), memoryMib(reader, command),
                 stopTimeoutMillis, settings, required,
-                EntityConf.added(RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)), reader, kind, name));
+                EntityConf.added(RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)), reader, kind, name)
+                        .withMaxSteps(WorkflowConf.maxSteps(reader, kind)));
     }
 
     /** Empty if the role is a class. */
     private static List<String> command(SettingsReader reader, RoleKind kind, DefaultCode defaultCode) {
-        boolean needsClass = kind == RoleKind.ACTOR || kind == RoleKind.QUEUE || kind == RoleKind.ENTITY;
+        boolean needsClass = Set.of(RoleKind.ACTOR, RoleKind.QUEUE, RoleKind.ENTITY, RoleKind.WORKFLOW).contains(kind);
         if (!reader.has("command")) {
             return defaultCode.ownJar() && !reader.has("class") && !needsClass ? ProgramCommand.OWN_JAR : List.of();
         }
@@ -167,7 +169,7 @@ final class ServiceConf {
             throw reader.wrong("command", "a role is either a 'class' or a 'command'; remove one of them");
         }
         if (needsClass) {
-            throw reader.wrong("command", "a program has kind = web, worker or job; an actor needs a 'class', as does a queue role or an entity");
+            throw reader.wrong("command", "a program has kind = web, worker or job; an actor needs a 'class', as does a queue role, an entity or a workflow");
         }
         return ProgramCommand.read(reader);
     }

@@ -135,7 +135,7 @@ final class RoleHostLine {
         json.put("requestTimeoutMillis", configure.queue().requestTimeoutMillis());
     }
 
-    /** Of the options only the heartbeat, the queue, the commands for HTTP and pipelined writes concern a role host. */
+    /** Of the options only the heartbeat, the queue, HTTP commands, pipelined writes and steps concern a role host. */
     private static void code(Map<String, Object> json, CodeSpec code) {
         instance(json, code.key(), code.run());
         json.put("generation", code.generation());
@@ -149,6 +149,7 @@ final class RoleHostLine {
         json.put("heartbeatTimeoutMillis", code.options().heartbeatTimeoutMillis());
         json.put("http", code.options().entity().httpCommands());
         json.put("pipelined", code.options().entity().pipelined());
+        json.put("maxSteps", code.options().maxSteps());
         QueueOptions queue = code.options().queue();
         json.put("queue", Map.of(
                 "name", queue.name(), "concurrency", queue.concurrency(), "maxAttempts", queue.maxAttempts(),
@@ -176,7 +177,7 @@ final class RoleHostLine {
                 json.getString("roleClass"), settings, json.getLong("stopTimeoutMillis"), json.getLong("interruptAfterMillis"),
                 new RoleJars(Path.of(json.getString("jar")), libraries),
                 new RoleOptions(List.of(), "", 0, json.getLong("heartbeatTimeoutMillis"), List.of(), false)
-                        .withQueue(queue(json.getConfig("queue"))).withEntity(new EntityOptions(
+                        .withMaxSteps(json.getInt("maxSteps")).withQueue(queue(json.getConfig("queue"))).withEntity(new EntityOptions(
                                 json.getStringList("http"), "", EntityOptions.DEFAULT.idleTimeoutMillis(),
                                 EntityOptions.DEFAULT.maxLive(), json.getBoolean("pipelined"))),
                 json.getInt("memoryMib"),
