@@ -1,6 +1,7 @@
 package io.lazuli.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.net.certificate.KeyStores;
@@ -116,7 +117,11 @@ final class LaunchedCloud {
     }
 
     JsonNode status() {
-        return CloudDirectory.admin(new CloudDirectory(data).nodes(), data.toString()).get("/status");
+        return adminClient().get("/status");
+    }
+
+    AdminClient adminClient() {
+        return CloudDirectory.admin(new CloudDirectory(data).nodes(), data.toString());
     }
 
     int nodes() {

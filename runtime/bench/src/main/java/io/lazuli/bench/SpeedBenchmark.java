@@ -36,7 +36,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private static final Duration BLOB_WARM_UP = Duration.ofSeconds(9);
     private static final double SECOND_MILLIS = 1e3;
 
-    enum Part { START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS }
+    enum Part { START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
     private Path distribution;
@@ -44,14 +44,18 @@ public final class SpeedBenchmark implements Callable<Integer> {
     @Option(names = "--beside", description = "Another distribution, with which up and down are compared.")
     private Optional<Path> beside;
 
-    @Option(names = "--postgres", description = "The directory of PostgreSQL's programs, for the peer of the entities.")
+    @Option(names = "--postgres", description = "The directory of PostgreSQL's programs, for the peers.")
     private Optional<Path> postgres;
+
+    @Option(names = "--temporal", description = "The program temporal, with whose development server workflows are compared.")
+    private Optional<Path> temporal;
 
     @Option(names = "--azurite", description = "The program azurite-blob, with which blobs are compared.")
     private Optional<Path> azurite;
 
-    @Option(names = "--parts", split = ",", description = "What to measure. GATEWAY needs nginx and wrk. TLS runs only if named.")
-    private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.TLS));
+    @Option(names = "--parts", split = ",",
+            description = "What to measure. GATEWAY needs nginx and wrk. TLS, WORKFLOWS and SLEEPERS run only if named.")
+    private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.TLS, Part.WORKFLOWS, Part.SLEEPERS));
 
     @Option(names = "--nodes", split = ",", defaultValue = "1,3", description = "The sizes of the clouds.")
     private List<Integer> sizes;
@@ -112,9 +116,19 @@ public final class SpeedBenchmark implements Callable<Integer> {
             if (parts.contains(Part.TLS)) {
                 measureTls(nodes);
             }
+            if (parts.contains(Part.WORKFLOWS)) {
+                measureWorkflows(nodes);
+            }
+            if (parts.contains(Part.SLEEPERS)) {
+                new WorkflowLoad(cloud(distribution, nodes), directory, table).measureSleepers(connections);
+            }
         }
         System.out.println(table + "\n");
         return parts.contains(Part.GATEWAY) ? new CommandLine(new GatewayBenchmark()).execute("--warm-up", "25") : 0;
+    }
+
+    private Optional<Postgres> database() {
+        return postgres.map(programs -> new Postgres(programs.toAbsolutePath(), directory, servers));
     }
 
     private LaunchedCloud cloud(Path of, int nodes) {
@@ -133,6 +147,23 @@ public final class SpeedBenchmark implements Callable<Integer> {
             offset = clouds.getLast().nextPortOffset();
         }
         new TlsLoad(sides, connections, table).measure(rounds, kills, directory);
+    }
+
+    /** The peers keep one copy, so they run only beside one node. */
+    private void measureWorkflows(int nodes) throws IOException, InterruptedException {
+        Map<String, WorkflowPeer> peers = new LinkedHashMap<>();
+        try {
+            if (nodes == 1 && postgres.isPresent()) {
+                peers.put("DBOS", new DbosPeer(database().orElseThrow().start("postgres-dbos")));
+            }
+            if (nodes == 1 && temporal.isPresent()) {
+                peers.put("Temporal", new TemporalPeer(temporal.get().toAbsolutePath(), servers));
+            }
+            new WorkflowLoad(cloud(distribution, nodes), directory, table).measure(rounds, connections, peers);
+        } finally {
+            peers.values().forEach(WorkflowPeer::close);
+            servers.close();
+        }
     }
 
     /** The first start of an installation does not count: it records the archives for fast starts. */
@@ -164,7 +195,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
     }
 
     private Map<String, ClosedLoop.Result> peer(int nodes) throws IOException, InterruptedException {
-        List<URI> carts = new PekkoPeer(postgres.orElseThrow().toAbsolutePath(), directory, servers).start(nodes);
+        List<URI> carts = new PekkoPeer(database().orElseThrow(), servers).start(nodes);
         Map<String, Rounds.Load> loads = new LinkedHashMap<>();
         for (CartLoad load : CartLoad.values()) {
             loads.put(load.title, closedLoop(load, carts));

@@ -19,6 +19,10 @@ final class SpeedTable {
         add(what, nodes, String.format(Locale.ROOT, "%.2f s", seconds), "", ratios);
     }
 
+    void text(String what, int nodes, String figure) {
+        add(what, nodes, figure, "");
+    }
+
     static String ratio(ClosedLoop.Result result, ClosedLoop.Result base, String nameOfBase) {
         return ratio(result.perSecond(), base.perSecond(), nameOfBase);
     }

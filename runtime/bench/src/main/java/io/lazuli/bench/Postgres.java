@@ -1,0 +1,58 @@
+package io.lazuli.bench;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A PostgreSQL for the peers. It syncs each commit, as it does by default.
+ *
+ * @param programs the directory of PostgreSQL's programs
+ */
+record Postgres(Path programs, Path directory, Servers servers) {
+
+    static final String USER = "postgres";
+
+    private static final int READY_TRIES = 100;
+    private static final long READY_POLL_MILLIS = 100;
+
+    /** Starts a server with an empty database in a new directory of this name, and returns its port. */
+    int start(String name) throws IOException, InterruptedException {
+        Path data = Files.createDirectory(directory.resolve(name));
+        if (isRoot()) {
+            directory.toFile().setExecutable(true, false);
+            Files.setOwner(data, data.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(USER));
+        }
+        servers.run("initdb", command("initdb", "--auth=trust", "--username=" + USER, "--pgdata=" + data));
+        int port = Servers.freePort();
+        servers.start("postgres", port, command("postgres", "-D", data.toString(), "-h", GatewayProcess.LOOPBACK, "-p", "" + port,
+                "-k", data.toString(), "-c", "max_connections=200"));
+        List<String> ready = command("pg_isready", "-h", GatewayProcess.LOOPBACK, "-p", "" + port);
+        for (int tries = 0; tries < READY_TRIES && servers.start("pg_isready", ready).waitFor() != 0; tries++) {
+            Thread.sleep(READY_POLL_MILLIS);
+        }
+        return port;
+    }
+
+    void runScript(int port, byte[] sql) throws IOException, InterruptedException {
+        Path script = Files.write(directory.resolve("schema.sql"), sql);
+        script.toFile().setReadable(true, false);
+        servers.run("psql", command("psql", "-h", GatewayProcess.LOOPBACK, "-p", "" + port, "-U", USER,
+                "--set=ON_ERROR_STOP=1", "--file=" + script));
+    }
+
+    /** PostgreSQL refuses to run as root. */
+    private List<String> command(String program, String... arguments) {
+        List<String> line = new ArrayList<>(
+                isRoot() ? List.of("setpriv", "--reuid=" + USER, "--regid=" + USER, "--init-groups") : List.of());
+        line.add(programs.resolve(program).toString());
+        line.addAll(List.of(arguments));
+        return line;
+    }
+
+    private static boolean isRoot() {
+        return System.getProperty("user.name").equals("root");
+    }
+}
