@@ -21,7 +21,7 @@ public final class WorkflowLimits {
     /** Activities, timers and children of one workflow that have no outcome yet. */
     public static final int MAX_OPEN_STEPS = 10_000;
     /** Of the rows that the actions of one episode make. The input of a child and a sent signal are in two rows. */
-    public static final int MAX_ANSWER_BYTES = 6 << 20;
+    public static final int MAX_ANSWER_BYTES = 5 << 20;
     /** Of a work item with its history. The default of gRPC is 4 MiB. */
     public static final int MAX_ITEM_BYTES = (4 << 20) - (16 << 10);
 

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Int32Value;
+import com.google.protobuf.UnknownFieldSet;
 import io.grpc.Status.Code;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.proto.AbandonRequest;
@@ -15,6 +17,7 @@ import io.lazuli.storage.workflow.proto.Action;
 import io.lazuli.storage.workflow.proto.Child;
 import io.lazuli.storage.workflow.proto.EpisodeAnswer;
 import io.lazuli.storage.workflow.proto.Event;
+import io.lazuli.storage.workflow.proto.Failure;
 import io.lazuli.storage.workflow.proto.Nothing;
 import io.lazuli.storage.workflow.proto.PurgeReply;
 import io.lazuli.storage.workflow.proto.PurgeRequest;
@@ -23,6 +26,7 @@ import io.lazuli.storage.workflow.proto.QueryReply;
 import io.lazuli.storage.workflow.proto.QueryRequest;
 import io.lazuli.storage.workflow.proto.StartRequest;
 import io.lazuli.storage.workflow.proto.Status;
+import io.lazuli.storage.workflow.proto.TaskAnswer;
 import io.lazuli.storage.workflow.proto.TaskRequest;
 import io.lazuli.storage.workflow.proto.WorkFilter;
 import io.lazuli.storage.workflow.proto.WorkFilters;
@@ -91,15 +95,15 @@ class ProtocolTest {
         RawHub.Worker worker = hub.work();
         hub.start("wide", "flow");
         String token = worker.next().getToken();
-        for (int chunk : List.of(0, 1, 1, 2, 3, 4)) {
-            EpisodeAnswer.Builder answer = EpisodeAnswer.newBuilder().setId("wide").setToken(token).setPartial(chunk < 4)
+        for (int chunk : List.of(0, 1, 1, 2, 3)) {
+            EpisodeAnswer.Builder answer = EpisodeAnswer.newBuilder().setId("wide").setToken(token).setPartial(chunk < 3)
                     .setChunk(Int32Value.of(chunk)).addActions(task(chunk, "step", MEBIBYTE));
             hub.call("CompleteOrchestratorTask", chunk == 0 ? answer : answer.setEventsProcessed(Int32Value.of(0)));
         }
 
-        List<TaskRequest> tasks = Stream.generate(worker::next).limit(5).map(WorkItem::getTask).toList();
+        List<TaskRequest> tasks = Stream.generate(worker::next).limit(4).map(WorkItem::getTask).toList();
 
-        assertEquals(Set.of(0, 1, 2, 3, 4), tasks.stream().map(TaskRequest::getTaskId).collect(Collectors.toSet()));
+        assertEquals(Set.of(0, 1, 2, 3), tasks.stream().map(TaskRequest::getTaskId).collect(Collectors.toSet()));
         assertTrue(tasks.stream().allMatch(task -> task.getInput().getValue().equals(MEBIBYTE)));
     }
 
@@ -250,7 +254,7 @@ class ProtocolTest {
                 "the result of a workflow has at most", new Action[] {end(MEBIBYTE + "!")},
                 "an id of its own", new Action[] {task(1, "step", ""), task(1, "step", "")},
                 "no durable entities",
-                new Action[] {Action.newBuilder().setEntityMessage(com.google.protobuf.ByteString.EMPTY).build()});
+                new Action[] {Action.newBuilder().setEntityMessage(ByteString.EMPTY).build()});
 
         answers.forEach((words, actions) -> {
             String id = hub.start("", "flow");
@@ -258,6 +262,31 @@ class ProtocolTest {
             String message = hub.finished(id).getFailure().getMessage();
             assertTrue(message.contains(words), message);
         });
+    }
+
+    @Test
+    void aFailureWithBrokenTextAndEndlessCausesIsRecorded() {
+        RawHub.Worker worker = hub.work();
+        hub.start("one", "flow");
+        hub.answer(worker.next(), task(0, "step", ""));
+        ByteString halfAnEmoji = ByteString.copyFrom(new byte[] {'o', 'h', (byte) 0xed, (byte) 0xa0, (byte) 0xbd});
+        Failure failure = Failure.newBuilder().setUnknownFields(field(Failure.MESSAGE_FIELD_NUMBER, halfAnEmoji)).build();
+        for (int depth = 0; depth < 120; depth++) {
+            failure = failure.toBuilder().setCause(failure).build();
+        }
+
+        hub.call("CompleteActivityTask", TaskAnswer.newBuilder().setToken(worker.next().getToken()).setFailure(failure));
+
+        String message = worker.next().getEpisode().getFreshList().getLast().getTaskFailed().getFailure().getMessage();
+        assertTrue(message.startsWith("oh\ufffd"), message);
+    }
+
+    @Test
+    void unknownFieldsAreNotStored() {
+        hub.call("StartInstance", StartRequest.newBuilder().setId("one").setName("flow").setInput(
+                Events.text("in").toBuilder().setUnknownFields(field(99, ByteString.copyFromUtf8(MEBIBYTE.repeat(3))))));
+
+        assertEquals(Events.text("in"), hub.get("one").getState().getInput());
     }
 
     @Test
@@ -275,6 +304,11 @@ class ProtocolTest {
         } while (!query.getCursor().getValue().isEmpty());
 
         assertEquals(6, ids.size());
+    }
+
+    private static UnknownFieldSet field(int number, ByteString value) {
+        return UnknownFieldSet.newBuilder().addField(number, UnknownFieldSet.Field.newBuilder().addLengthDelimited(value).build())
+                .build();
     }
 
     private void startUnlessOpen() {

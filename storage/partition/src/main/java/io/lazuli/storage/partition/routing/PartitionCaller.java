@@ -50,6 +50,8 @@ public final class PartitionCaller {
     private final AtomicLong nextCall;
     private final Set<Asked<?, ?>> underWay = ConcurrentHashMap.newKeySet();
     private final Semaphore repeatable = new Semaphore(MAX_REPEATED);
+    /** Thousands of requests that wait for long must not take the places of the others. */
+    private final Semaphore repeatableWaits = new Semaphore(MAX_REPEATED);
     private final SilentGroups silent = new SilentGroups();
     /** Of the timer. */
     private volatile boolean lookFailed;
@@ -190,7 +192,7 @@ public final class PartitionCaller {
         }
 
         private boolean mayRepeat() {
-            repeated = !ended && (repeated || repeatable.tryAcquire());
+            repeated = !ended && (repeated || (counts ? repeatable : repeatableWaits).tryAcquire());
             return repeated;
         }
 
@@ -198,7 +200,7 @@ public final class PartitionCaller {
             underWay.remove(this);
             ended = true;
             if (repeated) {
-                repeatable.release();
+                (counts ? repeatable : repeatableWaits).release();
             }
         }
 

@@ -55,7 +55,9 @@ public final class Answers {
                 bytes += bytesOf(action, idBytes);
                 fitted.addActions(action);
             }
-            Checks.atMost("all that one episode schedules", bytes, WorkflowLimits.MAX_ANSWER_BYTES);
+            boolean sends = answer.getActionsList().stream().anyMatch(Action::hasSignal);
+            Checks.atMost("all that one episode schedules" + (sends ? ", with all signals that the workflow has sent," : ""),
+                    bytes, WorkflowLimits.MAX_ANSWER_BYTES);
             return fitted.build();
         } catch (WorkflowException e) {
             return failing(answer, e.reason() == Reason.LIMIT ? Events.LIMIT_EXCEEDED : "InvalidAction", e.getMessage());

@@ -220,11 +220,12 @@ public final class HubClient {
 
     /** Each round is a stage of its own, so that a wait of months builds no chain. */
     private void awaitAgain(String id, boolean untilFinished, BooleanSupplier wanted, CompletableFuture<Void> over) {
+        long startNanos = hub.hubs().needs.clock().nanos();
         Retries.guarded(() -> hub.atPlace(place -> hub.ask(place, HubReply.Done.class, AWAIT_TIMEOUT,
                 (entity, replyTo) -> new HubRequest.Await(entity, Checks.id(id), untilFinished, replyTo))))
                 .whenComplete((done, failure) -> {
-                    boolean moving = Failures.cause(failure) instanceof WorkflowException known
-                            && known.reason() == Reason.TIMED_OUT;
+                    boolean moving = Failures.cause(failure) instanceof WorkflowException known && known.isTransient()
+                            && hub.hubs().needs.clock().nanos() - startNanos >= Retries.PATIENCE.toNanos();
                     if (failure != null && !moving) {
                         over.completeExceptionally(failure);
                     } else if (done != null && done.changed() || !wanted.getAsBoolean()) {

@@ -39,9 +39,6 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
     /** More than a hub hands out, but a hub that has restarted does not know all that a slow worker has. */
     private static final int MAX_HELD = 4 * WorkerProfile.MAX_ITEMS;
 
-    /** An older delivery of an activity is checked against the rows. No hub gives an activity to a second worker sooner. */
-    private static final Duration MAX_DELIVERY_AGE = Duration.ofSeconds(2);
-
     sealed interface Command {}
 
     enum Signal implements Command { SYNC, DRAIN, CLOSE, READ_ENDED }
@@ -190,7 +187,7 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
 
     /** An episode has no side effects, so it may be late. */
     private BooleanSupplier freshness(Delivery delivery, long sinceNanos) {
-        return () -> !delivery.hasTask() || nanos() - sinceNanos < MAX_DELIVERY_AGE.toNanos();
+        return () -> !delivery.hasTask() || nanos() - sinceNanos < SessionNews.MAX_DELIVERY_AGE.toNanos();
     }
 
     private long nanos() {

@@ -17,8 +17,11 @@ final class Call<A> {
 
     private final GrpcServerRequest<?, A> request;
     private final CompletableFuture<Void> over = new CompletableFuture<>();
+    private final boolean answer;
 
-    Call(GrpcServerRequest<?, A> request, HubClient hub, Peer peer, Context context) {
+    /** @param answer whether it brings the answer of a worker */
+    Call(GrpcServerRequest<?, A> request, HubClient hub, Peer peer, Context context, boolean answer) {
+        this.answer = answer;
         this.request = request;
         this.hub = hub;
         this.peer = peer;
@@ -73,8 +76,13 @@ final class Call<A> {
         finish(() -> request.response().end());
     }
 
+    /** No worker repeats an answer. So its streams end, and their items are offered again. */
     void fail(CallException reason) {
+        boolean endsStreams = answer && isOpen();
         finish(() -> refuse(request, reason));
+        if (endsStreams) {
+            peer.endStreams(reason);
+        }
     }
 
     static void refuse(GrpcServerRequest<?, ?> request, CallException reason) {

@@ -60,8 +60,10 @@ final class ClientCalls {
 
     private final Hubs hubs;
     private final Clock clock;
+    private final CallMemory memory;
 
-    ClientCalls(Hubs hubs, Clock clock) {
+    ClientCalls(Hubs hubs, Clock clock, CallMemory memory) {
+        this.memory = memory;
         this.hubs = hubs;
         this.clock = clock;
     }
@@ -171,6 +173,9 @@ final class ClientCalls {
         call.hub.history(request.getId()).whenComplete((read, failure) -> call.context.runOnContext(now -> {
             if (failure != null) {
                 call.fail(CallException.of(failure));
+                return;
+            }
+            if (!memory.take(call, read.map(history -> history.head().getHistoryBytes()).orElse(0L))) {
                 return;
             }
             read.filter(history -> execution.isEmpty() || execution.equals(history.head().getExecutionId())).ifPresentOrElse(

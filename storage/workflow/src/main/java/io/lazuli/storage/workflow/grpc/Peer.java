@@ -35,7 +35,7 @@ final class Peer {
     /** False if an answer to an earlier delivery of the same work may still come, and could be taken for one to this. */
     boolean deliver(HubName hub, String token, WorkStream stream) {
         Item item = itemOf(hub, token).orElseThrow();
-        if (!returnsTokens && delivered.containsKey(item)) {
+        if (mayLackTokens(stream) && delivered.containsKey(item)) {
             return false;
         }
         delivered.put(item, new Delivered(token, stream));
@@ -48,15 +48,14 @@ final class Peer {
             return Optional.ofNullable(delivered.remove(new Item(hub, id, taskId)));
         }
         returnsTokens = true;
-        return itemOf(hub, token).flatMap(item -> Optional.ofNullable(delivered.get(item))
-                .filter(known -> known.token.equals(token) && delivered.remove(item, known)));
+        return remove(hub, token);
     }
 
     /** A worker without tokens will answer all the same, so its delivery is kept. */
-    void obsolete(HubName hub, String token) {
+    void obsolete(HubName hub, String token, WorkStream stream) {
         chunks.forget(token);
-        if (returnsTokens) {
-            answered(hub, token, "", 0);
+        if (!mayLackTokens(stream)) {
+            remove(hub, token);
         }
     }
 
@@ -75,6 +74,16 @@ final class Peer {
 
     void closed() {
         List.copyOf(calls).forEach(Call::lost);
+    }
+
+    /** The answers of other workers may come on another connection, as behind a proxy. */
+    private boolean mayLackTokens(WorkStream stream) {
+        return stream.isJava() && !returnsTokens;
+    }
+
+    private Optional<Delivered> remove(HubName hub, String token) {
+        return itemOf(hub, token).flatMap(item -> Optional.ofNullable(delivered.get(item))
+                .filter(known -> known.token.equals(token) && delivered.remove(item, known)));
     }
 
     private static Optional<Item> itemOf(HubName hub, String token) {

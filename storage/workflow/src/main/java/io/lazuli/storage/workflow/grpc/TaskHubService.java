@@ -1,8 +1,11 @@
 package io.lazuli.storage.workflow.grpc;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import com.google.protobuf.UnsafeByteOperations;
 import io.lazuli.storage.workflow.Right;
 import io.lazuli.storage.workflow.client.HubClient;
 import io.lazuli.storage.workflow.proto.AbandonRequest;
@@ -39,6 +42,7 @@ import io.vertx.grpc.server.GrpcServerOptions;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -55,12 +59,16 @@ final class TaskHubService {
      */
     private static final int MAX_MESSAGE_BYTES = 32 << 20;
     private static final int MAX_CALLS = 50_000;
+    private static final String WORK_ITEMS = "GetWorkItems";
     private static final ServiceName SERVICE = ServiceName.create("", "TaskHubSidecarService");
 
     private final Context context;
     private final Gate gate;
     private final GrpcServer server;
     private final Map<HttpConnection, Peer> peers = new HashMap<>();
+    private final CallMemory memory = new CallMemory();
+    /** Of the request that the server is being handed. */
+    private CallMemory.Body arriving;
     private int calls;
 
     TaskHubService(Context context, Gate gate) {
@@ -71,12 +79,14 @@ final class TaskHubService {
                 .removeEnabledProtocol(GrpcProtocol.TRANSCODING));
         server.callHandler(request ->
                 Call.refuse(request, new CallException(GrpcStatus.UNIMPLEMENTED, whyNot(request.methodName()))));
-        addClientMethods(new ClientCalls(gate.hubs(), gate.clock()));
+        addClientMethods(new ClientCalls(gate.hubs(), gate.clock(), memory));
         addWorkerMethods();
     }
 
     void handle(HttpServerRequest request) {
-        server.handle(request);
+        arriving = memory.new Body(request);
+        server.handle(arriving);
+        arriving = null;
     }
 
     void closed(HttpConnection connection) {
@@ -115,7 +125,7 @@ final class TaskHubService {
     }
 
     private void addWorkerMethods() {
-        method("GetWorkItems", Right.WORK, WorkRequest.parser(),
+        method(WORK_ITEMS, Right.WORK, WorkRequest.parser(),
                 (Call<WorkItem> call, WorkRequest request) -> WorkStream.open(call, request, () -> readmit(call, Right.WORK)));
         unary("CompleteOrchestratorTask", Right.WORK, EpisodeAnswer.parser(), WorkerCalls::completeEpisode);
         unary("CompleteActivityTask", Right.WORK, TaskAnswer.parser(), WorkerCalls::completeTask);
@@ -131,29 +141,31 @@ final class TaskHubService {
                 : "this port serves the Durable Task protocol, which has no such method here";
     }
 
-    private <Q, A extends MessageLite> void unary(
+    private <Q extends Message, A extends MessageLite> void unary(
             String name, Right right, Parser<Q> parser, BiFunction<Call<A>, Q, CompletionStage<A>> handler) {
         method(name, right, parser, (Call<A> call, Q request) -> call.answerWith(handler.apply(call, request)));
     }
 
     /** @param right null if any token will do */
-    private <Q, A extends MessageLite> void method(String name, Right right, Parser<Q> parser, BiConsumer<Call<A>, Q> handler) {
+    private <Q extends Message, A extends MessageLite> void method(
+            String name, Right right, Parser<Q> parser, BiConsumer<Call<A>, Q> handler) {
+        boolean answer = right == Right.WORK && !name.equals(WORK_ITEMS);
         ServiceMethod<Buffer, A> method =
                 ServiceMethod.server(SERVICE, name, GrpcMessageEncoder.encoder(), GrpcMessageDecoder.IDENTITY);
         server.callHandler(method, request -> {
-            Call<A> call = admit(request, right);
+            Call<A> call = admit(request, right, answer);
             if (call == null) {
                 return;
             }
-            request.invalidMessageHandler(invalid -> {
-                CallException reason = new CallException(GrpcStatus.RESOURCE_EXHAUSTED,
-                        "a message has at most " + MAX_MESSAGE_BYTES + " bytes, and no other encoding than gzip");
-                call.fail(reason);
-                call.peer.endStreams(reason);
-            });
+            request.invalidMessageHandler(invalid -> call.fail(
+                    new CallException(GrpcStatus.RESOURCE_EXHAUSTED, "a message has at most " + MAX_MESSAGE_BYTES + " bytes")));
             request.last().onFailure(cut -> call.lost()).onSuccess(message -> {
+                if (!call.isOpen()) {
+                    return;
+                }
                 try {
-                    handler.accept(call, parser.parseFrom(message == null ? new byte[0] : message.getBytes()));
+                    ByteString bytes = message == null ? ByteString.EMPTY : UnsafeByteOperations.unsafeWrap(message.getBytes());
+                    handler.accept(call, answer ? Messages.readAnswer(parser, bytes) : Messages.read(parser, bytes));
                 } catch (InvalidProtocolBufferException e) {
                     call.fail(new CallException(GrpcStatus.INVALID_ARGUMENT, "the request cannot be read: " + e.getMessage()));
                 } catch (RuntimeException e) {
@@ -164,15 +176,20 @@ final class TaskHubService {
     }
 
     /** Null if the call was refused. */
-    private <A> Call<A> admit(GrpcServerRequest<Buffer, A> request, Right right) {
+    private <A> Call<A> admit(GrpcServerRequest<Buffer, A> request, Right right, boolean answer) {
         try {
-            if (calls >= MAX_CALLS) {
+            // The library would inflate a message without a limit.
+            if (!Objects.requireNonNullElse(request.headers().get("grpc-encoding"), "identity").equals("identity")) {
+                throw new CallException(GrpcStatus.UNIMPLEMENTED, "this port takes no compressed messages");
+            }
+            if (calls >= (answer ? 2 * MAX_CALLS : MAX_CALLS)) {
                 throw new CallException(GrpcStatus.UNAVAILABLE, "this node has " + MAX_CALLS + " calls under way");
             }
             HubClient hub = gate.admit(request.headers().get("taskhub"), request.headers().get("authorization"), right);
             Peer peer = peers.computeIfAbsent(request.connection(),
                     connection -> new Peer(String.valueOf(connection.remoteAddress())));
-            Call<A> call = new Call<>(request, hub, peer, context);
+            Call<A> call = new Call<>(request, hub, peer, context, answer);
+            arriving.belongsTo(call, answer);
             calls++;
             peer.calls.add(call);
             call.onEnd(() -> {
@@ -183,7 +200,12 @@ final class TaskHubService {
             request.response().exceptionHandler(failure -> call.lost());
             return call;
         } catch (RuntimeException e) {
-            Call.refuse(request, CallException.of(e));
+            CallException reason = CallException.of(e);
+            Call.refuse(request, reason);
+            // A stream whose token has ended is closed by its next ping.
+            if (answer && reason.status() == GrpcStatus.UNAVAILABLE) {
+                Optional.ofNullable(peers.get(request.connection())).ifPresent(peer -> peer.endStreams(reason));
+            }
             return null;
         }
     }

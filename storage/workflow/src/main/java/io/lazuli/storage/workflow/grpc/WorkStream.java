@@ -80,6 +80,10 @@ final class WorkStream implements WorkerSession.Sink {
         return wanted <= 0 ? usual : Math.min(wanted, WorkerProfile.MAX_ITEMS);
     }
 
+    boolean isJava() {
+        return profile.loneSignals();
+    }
+
     /** Any thread. */
     void forget(String token) {
         session.forget(token);
@@ -107,7 +111,7 @@ final class WorkStream implements WorkerSession.Sink {
 
     @Override
     public void obsolete(String token) {
-        call.context.runOnContext(now -> call.peer.obsolete(call.hub.name(), token));
+        call.context.runOnContext(now -> call.peer.obsolete(call.hub.name(), token, this));
     }
 
     @Override
@@ -124,7 +128,7 @@ final class WorkStream implements WorkerSession.Sink {
             fail(CallException.of(unknown));
         }
         // The Java SDK needs none, and 1.5.0 logs a warning for each.
-        if (!profile.loneSignals()) {
+        if (!isJava()) {
             call.write(PING);
         }
     }

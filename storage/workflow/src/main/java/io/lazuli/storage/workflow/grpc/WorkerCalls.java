@@ -47,11 +47,7 @@ final class WorkerCalls {
             Call<Nothing> call, String given, String id, int taskId, Function<String, CompletionStage<Void>> send) {
         Optional<Peer.Delivered> delivered = call.peer.answered(call.hub.name(), given, id, taskId);
         String token = delivered.map(Peer.Delivered::token).orElse(given);
-        return send.apply(token).whenComplete((done, failure) -> {
-            delivered.ifPresent(known -> known.stream().forget(token));
-            if (failure != null && given.isEmpty()) {
-                call.context.runOnContext(now -> call.peer.endStreams(CallException.of(failure)));
-            }
-        }).thenApply(done -> Events.NOTHING);
+        return send.apply(token).whenComplete((done, failure) -> delivered.ifPresent(known -> known.stream().forget(token)))
+                .thenApply(done -> Events.NOTHING);
     }
 }

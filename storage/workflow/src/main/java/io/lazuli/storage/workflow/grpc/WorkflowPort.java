@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
@@ -43,8 +44,9 @@ public final class WorkflowPort {
     private static final int WINDOW_BYTES = 1 << 20;
     /** In 30 s. A client resets the stream of each wait whose deadline passes. */
     private static final int MAX_RESETS = 100_000;
-    /** A peer that answers no ping until the next one is gone, and its items are offered again. */
     private static final long PING_MILLIS = 15_000;
+    /** After so many a peer is gone, and its items are offered again. Node.js answers none while an activity blocks it. */
+    private static final int MAX_UNANSWERED_PINGS = 8;
     private static final long STOP_SECONDS = 2;
 
     private final Vertx vertx;
@@ -110,16 +112,15 @@ public final class WorkflowPort {
 
         @Override
         public void connected(HttpConnection connection) {
-            boolean[] answered = {true};
+            AtomicInteger unanswered = new AtomicInteger();
             long timer = vertx.setPeriodic(PING_MILLIS, fired -> {
-                if (!answered[0]) {
+                if (unanswered.incrementAndGet() > MAX_UNANSWERED_PINGS) {
                     Listeners.abort(connection);
                     return;
                 }
-                answered[0] = false;
                 // HTTP/1 has no pings, and nothing to stay for.
                 try {
-                    connection.ping(Buffer.buffer(new byte[Long.BYTES])).onSuccess(pong -> answered[0] = true);
+                    connection.ping(Buffer.buffer(new byte[Long.BYTES])).onSuccess(pong -> unanswered.set(0));
                 } catch (UnsupportedOperationException http1) {
                     connection.close();
                 }

@@ -41,8 +41,8 @@ final class Backlog {
     private static final int LOST_TICKS = 60;
     /** An item that its session does not list by then has not arrived. */
     private static final int ARRIVAL_TICKS = 30;
-    /** The activities that a new writer finds wait for so long, because a worker may still run them. */
-    private static final int ADOPTION_TICKS = 15;
+    /** The activities that a new writer finds wait for so long, because a worker may still run them, or be about to. */
+    private static final long ADOPTION_TICKS = SessionNews.MAX_DELIVERY_AGE.toMillis() / TICK_MILLIS + 5;
     /** An episode only computes. One that takes two minutes is offered again. */
     private static final int EPISODE_TICKS = 1_200;
     private static final Backoff REDELIVERY = Backoff.linear(1_000, 60_000);
@@ -230,7 +230,9 @@ final class Backlog {
 
     private boolean isLost(Lease lease, Set<String> held) {
         long age = tick - lease.sentTick;
-        return age > ARRIVAL_TICKS && !held.contains(lease.token) || age > EPISODE_TICKS && lease.work.isEpisode();
+        // The Java SDK runs one item after the other, so its episodes wait behind its activities.
+        boolean queued = lease.worker.profile.loneSignals() && lease.worker.leases.size() > lease.worker.episodes;
+        return age > ARRIVAL_TICKS && !held.contains(lease.token) || age > EPISODE_TICKS && lease.work.isEpisode() && !queued;
     }
 
     /** An activity that a former writer has handed out, or that was taken from a silent worker, goes on where it runs. */

@@ -64,6 +64,9 @@ public final class Hub implements PartitionOpening.Kind<HubCommand, HubRequest, 
 
     record Refilled(long epoch, Mailbox mailbox, RowPage page, Throwable error) implements Result {}
 
+    /** @param named also if the directory could not be read */
+    record Checked(long epoch, boolean named) implements Result {}
+
     enum Tick implements Internal { TICK }
 
     /**

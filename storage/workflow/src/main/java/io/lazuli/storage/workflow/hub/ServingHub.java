@@ -88,6 +88,7 @@ final class ServingHub {
                 .onMessage(Hub.TurnSettled.class, this::turnSettled)
                 .onMessage(Hub.Loaded.class, loaded -> afterRead(loaded.error(), () -> workflows.loaded(loaded.workflow())))
                 .onMessage(Hub.Refilled.class, read -> afterRead(read.error(), () -> read.mailbox().refilled(read.page())))
+                .onMessage(Hub.Checked.class, checked -> checked.named() ? Behaviors.same() : leave())
                 .onMessageEquals(Hub.Tick.TICK, this::tick)
                 .onMessageEquals(HubCommand.Stop.STOP, this::stop)
                 .onSignal(PreRestart.class, signal -> ended())
@@ -221,14 +222,26 @@ final class ServingHub {
         workflows.tick();
         workflows.trim(durableBatch);
         waiters.tick().forEach(waiter -> waiter.replyTo().tell(HubReply.UNCHANGED));
-        // A deletion only fences the partition. So those who wait here learn of it by a confirmation that fails.
-        if (++ticks % CONFIRM_TICKS == 0 && turns.isEmpty() && (state.backlog.hasWorkers() || !waiters.isEmpty())) {
-            afterTurn(() -> { });
+        if (++ticks % CONFIRM_TICKS == 0 && (idleTicks < CONFIRM_TICKS || !waiters.isEmpty())) {
+            confirm();
         }
         if (++idleTicks == MAX_IDLE_TICKS) {
             passivate.run();
         }
         return work();
+    }
+
+    /** Nobody tells a hub that it was deleted or has a successor. A deletion that was cut off has not even fenced it. */
+    private void confirm() {
+        if (turns.isEmpty()) {
+            afterTurn(() -> { });
+        }
+        context.pipeToSelf(needs.directory().names(place), (named, error) -> new Hub.Checked(epoch, error != null || named));
+    }
+
+    private Behavior<HubCommand> leave() {
+        passivate.run();
+        return stop();
     }
 
     private Behavior<HubCommand> stop() {

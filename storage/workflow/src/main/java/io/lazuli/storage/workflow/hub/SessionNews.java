@@ -2,10 +2,14 @@ package io.lazuli.storage.workflow.hub;
 
 import io.lazuli.kernel.wire.WireMessage;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
+import java.time.Duration;
 import java.util.List;
 
 /** What a hub tells the session of a worker. Any of it may be lost. */
 public sealed interface SessionNews extends WireMessage {
+
+    /** A session checks an older delivery of an activity against the rows. No hub gives it to a second worker sooner. */
+    Duration MAX_DELIVERY_AGE = Duration.ofSeconds(2);
 
     /**
      * @param readIndex from which on the rows have all that the item names
