@@ -29,7 +29,7 @@ final class RoleHostCommandLine {
     private static final int CODE_CACHE_MIB = 48;
     private static final int INITIAL_HEAP_MIB = 8;
     /** The young generation grows only in a full collection, and a small one is collected every few hundred commands. */
-    private static final int INITIAL_ENTITY_HEAP_MIB = 64;
+    private static final int INITIAL_BUSY_HEAP_MIB = 64;
     /** As for nodes, in {@code runtime/bin/lazuli}. The time of an entity goes to Pekko's deep calls. */
     private static final List<String> LESS_INLINING =
             List.of("-XX:MaxInlineLevel=6", "-XX:FreqInlineSize=120", "-XX:InlineSmallCode=1000");
@@ -62,7 +62,7 @@ final class RoleHostCommandLine {
     private RoleHostCommandLine() {}
 
     static List<String> of(RoleHostSettings settings, int heapMib, RoleKind kind) {
-        int initialMib = kind == RoleKind.ENTITY ? INITIAL_ENTITY_HEAP_MIB : INITIAL_HEAP_MIB;
+        int initialMib = kind == RoleKind.ENTITY || kind == RoleKind.WORKFLOW ? INITIAL_BUSY_HEAP_MIB : INITIAL_HEAP_MIB;
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heapMib + "m",

@@ -15,7 +15,6 @@ import io.lazuli.security.SigningKey;
 import io.lazuli.storage.workflow.AccessToken;
 import io.lazuli.storage.workflow.Right;
 import io.lazuli.storage.workflow.proto.Nothing;
-import io.lazuli.testing.CommandLine;
 import io.lazuli.testing.TestCloud;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,10 +22,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -50,15 +46,7 @@ class WorkflowPortTest {
     static void start() throws IOException {
         stranger = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(WorkflowPortTest::hangUpOnAll);
-        for (String command : List.of("init", "add node-1 --host 127.0.0.1")) {
-            assertEquals(0, CommandLine.run(Map.of("HOME", ca.toString()), Stream.concat(
-                    Stream.of(("certs " + command + " --dir").split(" ")), Stream.of(ca.toString())).toArray(String[]::new))
-                    .status());
-        }
-        cloud = TestCloud.start(1, "lazuli.mode = production", "lazuli.admin.token = " + "t".repeat(40),
-                "lazuli.accounts = [{ name = home, key1 = \"" + "k".repeat(64) + "\" }]",
-                "lazuli.tls { directory = \"" + ca.resolve("nodes/node-1") + "\", nodes = required, clients = required }",
-                "lazuli.ports.shared-workflow = " + stranger.getLocalPort());
+        cloud = SecureClouds.start(ca, "lazuli.ports.shared-workflow = " + stranger.getLocalPort());
         cloud.command("account", "create", ACCOUNT);
         try (RawHub hub = connect("orders", token("", ALL, 0))) {
             hub.call("CreateTaskHub", Nothing.newBuilder());
