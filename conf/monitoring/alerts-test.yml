@@ -263,6 +263,42 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_workflow_oldest_work_age_seconds{job="lazuli", account="shop", hub="orders"}'
+        values: 0+0x9 60+60x60
+    alert_rule_test:
+      - {alertname: LazuliWorkflowsWait, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliWorkflowsWait
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, account: "shop", hub: "orders"}
+            exp_annotations: {summary: "Work in the hub shop/orders has waited for a worker for over 15 minutes."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_workflows{job="lazuli", account="shop", hub="orders", status="Held"}'
+        values: 0+0x9 2+0x60
+    alert_rule_test:
+      - {alertname: LazuliWorkflowsHeld, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliWorkflowsHeld
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, account: "shop", hub: "orders"}
+            exp_annotations: {summary: "The hub shop/orders holds workflows. See 'lazuli doctor'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_workflow_hub_paused{job="lazuli", account="shop", hub="orders"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliHubPaused, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliHubPaused
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, account: "shop", hub: "orders"}
+            exp_annotations: {summary: "The hub shop/orders is paused. See 'lazuli workflow hub resume'."}
+
+  - interval: 1m
+    input_series:
       - series: 'jvm_gc_pause_seconds_sum{job="lazuli", instance="a"}'
         values: 0+1x9 29+20x60
     alert_rule_test:

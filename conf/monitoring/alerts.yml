@@ -170,6 +170,27 @@ groups:
         annotations:
           summary: "A message in {{ $labels.account }}/{{ $labels.queue }} has waited for over 15 minutes."
 
+      - alert: LazuliWorkflowsWait
+        expr: max by (job, account, hub) (lazuli_workflow_oldest_work_age_seconds) > 900
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Work in the hub {{ $labels.account }}/{{ $labels.hub }} has waited for a worker for over 15 minutes."
+
+      - alert: LazuliWorkflowsHeld
+        expr: max by (job, account, hub) (lazuli_workflows{status="Held"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The hub {{ $labels.account }}/{{ $labels.hub }} holds workflows. See 'lazuli doctor'."
+
+      - alert: LazuliHubPaused
+        expr: max by (job, account, hub) (lazuli_workflow_hub_paused) == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The hub {{ $labels.account }}/{{ $labels.hub }} is paused. See 'lazuli workflow hub resume'."
+
       - alert: LazuliGarbageCollection
         expr: sum by (job, instance) (rate(jvm_gc_pause_seconds_sum{job=~"lazuli.*"}[5m])) > 0.2
         for: 5m

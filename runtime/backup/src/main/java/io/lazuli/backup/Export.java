@@ -78,6 +78,11 @@ final class Export implements AutoCloseable {
         }
         items.finish();
         lists.put(kind, list.finish());
+        // Versions that do not know a kind cannot read a manifest that names it.
+        if (lists.get(kind).isEmpty() && !ItemKind.BUILT_IN.contains(kind)) {
+            lists.remove(kind);
+            totals.remove(kind);
+        }
     }
 
     private StoredItem exportItem(Item item) {

@@ -1,5 +1,6 @@
 package io.lazuli.backup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lazuli.api.backup.ItemKind;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,8 @@ import java.util.Map;
  * @param keptAccounts existed and were left as they are, with their keys and settings
  * @param withoutSecrets accounts and deployments that were restored without their keys or secrets, such as {@code account shop}
  * @param deployments the names of those that were restored, by this run or the interrupted one
+ * @param pausedHubs likewise the hubs, each as {@code ACCOUNT/NAME}. Its JSON is left out if there are none
  */
 public record RestoreResult(Generation generation, Map<ItemKind, Totals> restored, long skippedItems, List<String> keptAccounts,
-        List<String> withoutSecrets, List<String> deployments) {}
+        List<String> withoutSecrets, List<String> deployments,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pausedHubs) {}

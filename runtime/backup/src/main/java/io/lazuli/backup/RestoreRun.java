@@ -69,6 +69,7 @@ final class RestoreRun {
     private final List<String> keptAccounts = new ArrayList<>();
     private final List<String> withoutSecrets = new ArrayList<>();
     private final List<String> deployments = new ArrayList<>();
+    private final List<String> hubs = new ArrayList<>();
     private int surveyedItems;
     private int passedItems;
     private long skippedItems;
@@ -135,7 +136,8 @@ final class RestoreRun {
             throw new BackupException(failure.reason(), failure.getMessage() + "; " + changes.describe(), e);
         }
         return new RestoreResult(generation.generation(), restored, skippedItems, keptAccounts.stream().sorted().toList(),
-                withoutSecrets.stream().sorted().toList(), deployments.stream().sorted().toList());
+                withoutSecrets.stream().sorted().toList(), deployments.stream().sorted().toList(),
+                hubs.stream().sorted().toList());
     }
 
     private void forEachWanted(ItemKind kind, Consumer<StoredItem> consumer) {
@@ -320,6 +322,9 @@ final class RestoreRun {
         }
         if (item.kind().equals(ItemKind.DEPLOYMENT)) {
             deployments.add(item.name());
+        }
+        if (item.kind().equals(ItemKind.HUB)) {
+            hubs.add(item.account() + "/" + item.name());
         }
     }
 }

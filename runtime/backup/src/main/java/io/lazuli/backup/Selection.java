@@ -9,6 +9,7 @@ import io.lazuli.backup.pack.Catalog;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -33,7 +34,8 @@ final class Selection {
         this.askedAccounts = new TreeSet<>(request.accounts());
         request.items().forEach(name -> named.put(normalize(name.kind(), name.name()), new TreeSet<>()));
         for (ItemKind kind : named.keySet().stream().map(ItemName::kind).collect(Collectors.toSet())) {
-            forEach(kind, stored -> named.get(normalize(kind, stored.item().name())).add(stored.item().account()));
+            forEach(kind, stored -> Optional.ofNullable(named.get(normalize(kind, stored.item().name())))
+                    .ifPresent(accounts -> accounts.add(stored.item().account())));
         }
         request.items().forEach(this::requireOne);
     }
@@ -66,10 +68,14 @@ final class Selection {
         if (named.isEmpty()) {
             return kind.hasAccount() || askedAccounts.isEmpty();
         }
-        return kind.equals(ItemKind.ACCOUNT) || named.keySet().stream().anyMatch(name -> name.kind().equals(kind));
+        return kind.equals(ItemKind.ACCOUNT) || kind.equals(ItemKind.HUB)
+                || named.keySet().stream().anyMatch(name -> name.kind().equals(kind));
     }
 
     private boolean includes(Item item) {
+        if (named.containsKey(new ItemName(ItemKind.DEPLOYMENT, StoredItem.deploymentOf(item)))) {
+            return true;
+        }
         if (item.kind().hasAccount() && !askedAccounts.isEmpty() && !askedAccounts.contains(item.account())) {
             return false;
         }
@@ -93,6 +99,7 @@ final class Selection {
     }
 
     private static ItemName normalize(ItemKind kind, String name) {
-        return new ItemName(kind, kind.equals(ItemKind.TABLE) ? name.toLowerCase(Locale.ROOT) : name);
+        return new ItemName(kind,
+                kind.equals(ItemKind.TABLE) || kind.equals(ItemKind.HUB) ? name.toLowerCase(Locale.ROOT) : name);
     }
 }

@@ -6,7 +6,6 @@ import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.TransferJson;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A line of a generation's list of items.
@@ -40,6 +39,11 @@ record StoredItem(Item item, boolean hasSecrets, String encryptedSecrets, List<S
         return item.kind() + "/" + item.account() + "/" + item.name();
     }
 
+    /** The deployment whose state this item of an account is; empty if there is none. */
+    static String deploymentOf(Item item) {
+        return item.kind().equals(ItemKind.HUB) ? item.properties().path(Item.DEPLOYMENT).asText() : "";
+    }
+
     /** For a person, such as {@code table shop/orders}. */
     static String describe(Item item) {
         boolean isInAccount = item.kind().hasAccount() && !item.kind().equals(ItemKind.ACCOUNT);
@@ -47,6 +51,6 @@ record StoredItem(Item item, boolean hasSecrets, String encryptedSecrets, List<S
     }
 
     static String describe(ItemKind kind, String name) {
-        return kind.name().toLowerCase(Locale.ROOT) + " " + name;
+        return kind.word() + " " + name;
     }
 }

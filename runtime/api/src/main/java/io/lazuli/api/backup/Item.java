@@ -13,4 +13,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  * @param location tells the {@link Checkpoint} that listed the item where its entries are. Not part of a backup, so it is
  *     empty in a restore
  */
-public record Item(ItemKind kind, String account, String name, ObjectNode properties, ObjectNode secrets, String location) {}
+public record Item(ItemKind kind, String account, String name, ObjectNode properties, ObjectNode secrets, String location) {
+
+    /** The property by which an item of an account says that it is restored and left out with that deployment. */
+    public static final String DEPLOYMENT = "deployment";
+}

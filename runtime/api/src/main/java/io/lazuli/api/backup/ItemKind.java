@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
 public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
 
     private static final Pattern NAME = Pattern.compile("[A-Z][A-Z0-9_]{0,39}");
+    private static final String IN_ACCOUNT = "ACCOUNT_";
 
     public static final ItemKind ACCOUNT = new ItemKind("ACCOUNT");
     public static final ItemKind QUEUE = new ItemKind("QUEUE");
@@ -23,6 +25,8 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     public static final ItemKind CONTAINER = new ItemKind("CONTAINER");
     public static final ItemKind DEPLOYMENT = new ItemKind("DEPLOYMENT");
     public static final ItemKind BILLING = new ItemKind("BILLING");
+    /** A hub of workflows. */
+    public static final ItemKind HUB = new ItemKind("ACCOUNT_HUB");
 
     /** The kinds of a cloud that names none. */
     public static final List<ItemKind> BUILT_IN = List.of(ACCOUNT, QUEUE, TABLE, CONTAINER, DEPLOYMENT, BILLING);
@@ -42,7 +46,12 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
 
     /** Whether items of this kind are an account or lie in one. */
     public boolean hasAccount() {
-        return rank() <= CONTAINER.rank() || name.startsWith("ACCOUNT_");
+        return rank() <= CONTAINER.rank() || name.startsWith(IN_ACCOUNT);
+    }
+
+    /** For people, such as {@code queue} or {@code hub}. */
+    public String word() {
+        return name.substring(name.startsWith(IN_ACCOUNT) ? IN_ACCOUNT.length() : 0).toLowerCase(Locale.ROOT);
     }
 
     @Override

@@ -17,7 +17,6 @@ import io.lazuli.service.backup.ItemTransfer;
 import io.lazuli.storage.store.RowCheckpoint;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -53,9 +52,10 @@ final class CloudBackupSource implements BackupSource {
                 Instant to = Instant.ofEpochMilli(Math.max(fromMillis, clock.epochMillis()));
                 FrozenRows rows = new FrozenRows(taken.rows(), taken.groups(), fromMillis);
                 List<String> names = accounts.apply(rows);
-                requireWhole(rows, names);
-                return new Frozen(taken, rows, new Checkpoint.Info(name, Instant.ofEpochMilli(fromMillis), to, names,
-                        transfers.keySet().stream().sorted().toList()));
+                List<ItemKind> kinds = transfers.keySet().stream().filter(kind -> transfers.get(kind).isInUse(rows)).sorted()
+                        .toList();
+                kinds.forEach(kind -> requireWhole(kind, rows, names));
+                return new Frozen(taken, rows, new Checkpoint.Info(name, Instant.ofEpochMilli(fromMillis), to, names, kinds));
             } catch (RuntimeException e) {
                 taken.close();
                 throw e;
@@ -63,13 +63,10 @@ final class CloudBackupSource implements BackupSource {
         });
     }
 
-    private void requireWhole(FrozenRows rows, List<String> names) {
-        transfers.forEach((kind, transfer) -> {
-            if (!(kind.hasAccount() ? names : List.of("")).stream().allMatch(account -> transfer.isWhole(rows, account))) {
-                throw new BackupException(Reason.BUSY,
-                        "a " + kind.name().toLowerCase(Locale.ROOT) + " was moved or deleted while the checkpoints were taken");
-            }
-        });
+    private void requireWhole(ItemKind kind, FrozenRows rows, List<String> names) {
+        if (!(kind.hasAccount() ? names : List.of("")).stream().allMatch(account -> transfers.get(kind).isWhole(rows, account))) {
+            throw new BackupException(Reason.BUSY, "a " + kind.word() + " was moved or deleted while the checkpoints were taken");
+        }
     }
 
     private final class Frozen implements Checkpoint {

@@ -8,7 +8,6 @@ import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Table;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -24,7 +23,7 @@ final class BackupTexts {
     static String totals(Map<ItemKind, Totals> totals) {
         Table table = new Table("KIND", "ITEMS", "ENTRIES", "SIZE");
         new TreeMap<>(totals).forEach((kind, sum) ->
-                table.row(kind.name().toLowerCase(Locale.ROOT), sum.items(), sum.entries(), ByteCount.of(sum.bytes())));
+                table.row(kind.word(), sum.items(), sum.entries(), ByteCount.of(sum.bytes())));
         return table.toString();
     }
 

@@ -48,12 +48,15 @@ public final class RestoreCommand extends RepositoryCommand {
     @Option(names = "--container", paramLabel = "NAME", description = "Only this container; may be repeated.")
     private List<String> containers = List.of();
 
+    @Option(names = "--hub", paramLabel = "NAME", description = "Only this hub of workflows; may be repeated.")
+    private List<String> hubs = List.of();
+
     @Option(names = "--deployment", paramLabel = "NAME", description = "Only this deployment; may be repeated.")
     private List<String> deployments = List.of();
 
     @Option(names = "--except", paramLabel = "KIND:NAME", split = ",",
             description = "Leaves this out: account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, "
-                    + "deployment:NAME or billing; may be repeated.")
+                    + "hub:ACCOUNT/NAME, deployment:NAME or billing; may be repeated.")
     private List<String> except = List.of();
 
     @Option(names = "--replace", description = "Replaces what exists under the same names. Its present data are lost.")
@@ -75,6 +78,7 @@ public final class RestoreCommand extends RepositoryCommand {
         queues.forEach(name -> items.add(new ItemName(ItemKind.QUEUE, name)));
         tables.forEach(name -> items.add(new ItemName(ItemKind.TABLE, name)));
         containers.forEach(name -> items.add(new ItemName(ItemKind.CONTAINER, name)));
+        hubs.forEach(name -> items.add(new ItemName(ItemKind.HUB, name)));
         deployments.forEach(name -> items.add(new ItemName(ItemKind.DEPLOYMENT, name)));
         RestoreRequest request = new RestoreRequest(Optional.ofNullable(generation), Optional.ofNullable(cloud),
                 Optional.ofNullable(at).map(text -> TimeText.latestOf(text, ZoneId.systemDefault())), accounts,
@@ -103,6 +107,11 @@ public final class RestoreCommand extends RepositoryCommand {
         if (!result.deployments().isEmpty()) {
             text.add("Deployments and their schedules are stopped. This starts them: lazuli start "
                     + String.join(" ", result.deployments()));
+        }
+        if (!result.pausedHubs().isEmpty()) {
+            text.add("Hubs are paused, because their workflows would repeat the steps since the backup. This lets them go on:");
+            result.pausedHubs().stream().map(hub -> hub.split("/", 2))
+                    .forEach(hub -> text.add("  lazuli workflow hub resume " + hub[1] + " --account " + hub[0]));
         }
         return text.toString();
     }

@@ -5,11 +5,13 @@ import static java.util.Objects.requireNonNullElse;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.certs.CertificateApi.NodeTlsReport;
+import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.files.DiskProbe;
@@ -83,7 +85,21 @@ final class Examination {
         List<Facts.Certificate> read = Contacts.inParallel(certificates, source -> CertificateProbe.read(source, trust));
         return new Facts(System.currentTimeMillis(), cloud, contacts.silence(), nodes, read,
                 Contacts.inParallel(nodes.stream().filter(Facts.Node::answered).toList(), this::tls).stream()
-                        .flatMap(Optional::stream).toList());
+                        .flatMap(Optional::stream).toList(),
+                cloud.filter(found -> found.notServing().isEmpty()).map(serving -> hubs(nodes)).orElse(Facts.Hubs.NONE));
+    }
+
+    /** Any node tells of all hubs. There are none before every node knows workflows. */
+    private Facts.Hubs hubs(List<Facts.Node> nodes) {
+        List<Facts.Node> answered = nodes.stream().filter(Facts.Node::answered).toList();
+        if (answered.isEmpty() || answered.stream().anyMatch(node -> node.formatLevel() < FormatLevel.WORKFLOWS)) {
+            return Facts.Hubs.NONE;
+        }
+        try {
+            return new Facts.Hubs(Optional.of(contacts.ask(answered.getFirst().id(), HubFacts.TOPIC, "", 0, HubFacts.class)), "");
+        } catch (AdminException | CliException untold) {
+            return new Facts.Hubs(Optional.empty(), Contacts.reason(untold));
+        }
     }
 
     /** Empty for a node of a version without TLS. */

@@ -1,6 +1,7 @@
 package io.lazuli.cli.doctor;
 
 import io.lazuli.api.certs.CertificateApi;
+import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.api.monitor.StatusApi.Group;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.files.DiskProbe;
@@ -16,11 +17,17 @@ import java.util.Set;
  * @param silence why none answers; empty also if none was asked
  */
 record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates,
-        List<Tls> tls) {
+        List<Tls> tls, Hubs hubs) {
 
-    /** Of nodes that tell nothing of TLS. */
+    /** Of nodes that tell nothing of TLS and hubs. */
     Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates) {
-        this(nowMillis, cloud, silence, nodes, certificates, List.of());
+        this(nowMillis, cloud, silence, nodes, certificates, List.of(), Hubs.NONE);
+    }
+
+    /** @param facts empty if the cloud did not tell, or is of a version without workflows */
+    record Hubs(Optional<HubFacts> facts, String silence) {
+
+        static final Hubs NONE = new Hubs(Optional.empty(), "");
     }
 
     /** @param exposed instances that listen beyond loopback although they were told not to */

@@ -22,6 +22,7 @@ final class Judge {
         PortRules.judge(facts, diagnosis);
         AgreementRules.judge(facts, diagnosis);
         CertificateRules.judge(facts, diagnosis);
+        HubRules.judge(facts.hubs(), diagnosis);
         for (Facts.Node node : facts.nodes()) {
             DiskRules.judge(node, diagnosis);
             JvmRules.judge(node, facts.nowMillis(), diagnosis);

@@ -16,6 +16,11 @@ public record PriceSheet(Currency currency, Map<String, Price> prices) {
         return new PriceSheetParser().parse(text);
     }
 
+    /** Whether it has an item that versions without workflows cannot read. */
+    public boolean namesWorkflows() {
+        return prices.keySet().stream().anyMatch(item -> item.matches("(storage|transactions)/workflow(/.*)?"));
+    }
+
     /** The price of the most specific item. What no item covers costs nothing. */
     public Price priceOf(UsageKey key) {
         String meter = key.meter().id();

@@ -92,8 +92,9 @@ final class PriceSheetParser {
                 + "' must begin with one of " + Arrays.stream(Meter.values()).map(Meter::id).collect(Collectors.joining(", "))));
         List<String> forms = switch (meter) {
             case INSTANCES -> List.of("/ROLE", "/(ROLE|*)/MIB");
-            case STORAGE -> List.of("/(" + SERVICES + ")", "/blob/(hot|cool|cold|archive)");
-            case TRANSACTIONS -> List.of("/(" + SERVICES + "|gateway)", "/(" + SERVICES + "|*)/(read|list|write|delete|other)");
+            case STORAGE -> List.of("/(" + SERVICES + "|workflow)", "/blob/(hot|cool|cold|archive)");
+            case TRANSACTIONS -> List.of("/(" + SERVICES + "|workflow|gateway)",
+                    "/(" + SERVICES + "|*)/(read|list|write|delete|other)", "/workflow/(write|delete)");
             case INGRESS, EGRESS -> List.of("/(" + SERVICES + "|gateway)");
         };
         String pattern = String.join("|", forms).replace("*", "\\*").replace("ROLE", "[a-z0-9-]+").replace("MIB", "[1-9]\\d*");

@@ -4,11 +4,13 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.Routes;
 import io.lazuli.api.meter.BillingApi;
 import io.lazuli.meter.Inputs;
+import io.lazuli.meter.MeterException;
 import io.lazuli.meter.bill.Bill;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.bill.Scope;
 import io.lazuli.meter.bill.UsageQuery;
 import io.lazuli.meter.bill.UsageReport;
+import io.lazuli.meter.price.PriceSheet;
 import io.lazuli.meter.price.PriceVersions;
 import io.lazuli.service.usage.Owner;
 import java.time.LocalDate;
@@ -19,11 +21,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Usage, bills, prices and tags. Requests are read on the event loop, and answered from another thread. */
-public record BillingRoutes(BillingOperations operations, KnownOwners owners) {
+/**
+ * Usage, bills, prices and tags. Requests are read on the event loop, and answered from another thread.
+ *
+ * @param knowsWorkflows whether all nodes do
+ */
+public record BillingRoutes(BillingOperations operations, KnownOwners owners, BooleanSupplier knowsWorkflows) {
 
     public void addTo(Routes routes) {
         MeterErrors.addTo(routes);
@@ -31,7 +38,7 @@ public record BillingRoutes(BillingOperations operations, KnownOwners owners) {
         routes.serve(BillingApi.BILL, this::bill);
         routes.serve(BillingApi.PRICES, request -> pricesAfter(day(request.on()), day -> {}));
         routes.serve(BillingApi.SET_PRICES,
-                request -> pricesAfter(day(request.from()), day -> billing().setPrices(day, request.sheet().sheet())));
+                request -> pricesAfter(day(request.from()), day -> setPrices(day, request.sheet().sheet())));
         routes.serve(BillingApi.REMOVE_PRICES, request -> pricesAfter(day(request.from()), billing()::removePrices));
         routes.serve(BillingApi.TAGS, request -> tagsAfter(request.owner(), List.of()));
         routes.serve(BillingApi.SET_TAGS, request -> tagsAfter(request.owner(), request.changes().tags()));
@@ -71,6 +78,14 @@ public record BillingRoutes(BillingOperations operations, KnownOwners owners) {
         return new BillingApi.BillGroup(group.name(), group.total(), group.forecast(), group.lines().stream()
                 .map(line -> new BillingApi.BillLine(line.owner(), line.item(), line.from(), line.quantity(), line.unit(),
                         line.price(), line.per(), line.amount())).toList());
+    }
+
+    private void setPrices(LocalDate from, String sheet) {
+        if (!knowsWorkflows.getAsBoolean() && PriceSheet.parse(sheet).namesWorkflows()) {
+            throw new MeterException(MeterException.Reason.CONFLICT,
+                    "not all nodes can read prices of workflows; upgrade them first");
+        }
+        billing().setPrices(from, sheet);
     }
 
     private CompletionStage<BillingApi.Prices> pricesAfter(LocalDate day, Consumer<LocalDate> change) {

@@ -51,7 +51,7 @@ public final class NodeBilling implements Service {
         BillingCalls calls = new BillingCalls(billing, budgets);
         node.routes(routes -> {
             KnownOwners owners = node.require(KnownOwners.class);
-            new BillingRoutes(calls, owners).addTo(routes);
+            new BillingRoutes(calls, owners, () -> node.formatLevel().hasReached(FormatLevel.WORKFLOWS)).addTo(routes);
             new BudgetRoutes(calls, owners, webhooks::requireAllowed).addTo(routes);
         });
     }

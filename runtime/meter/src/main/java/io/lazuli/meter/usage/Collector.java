@@ -1,6 +1,7 @@
 package io.lazuli.meter.usage;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.service.usage.StoredSizes;
 import io.lazuli.storage.partition.StoredBytes;
 import io.lazuli.storage.store.RowStore;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +44,7 @@ final class Collector {
     private final Clock clock;
     private final BooleanSupplier inCharge;
     private final StoredBytes sizes;
+    private final List<StoredSizes> others;
     /** From {@link #measure} to {@link #accrue}. */
     private final Map<String, List<StoredLevel.Part>> measured = new ConcurrentHashMap<>();
     private final Map<String, Measurement> last = new HashMap<>();
@@ -50,7 +53,9 @@ final class Collector {
     /** Null unless this node holds the claim. */
     private StorageLedger ledger;
 
-    Collector(RowStore store, Clock clock, BooleanSupplier inCharge) {
+    /** @param others of services beside blobs, queues and tables */
+    Collector(RowStore store, List<StoredSizes> others, Clock clock, BooleanSupplier inCharge) {
+        this.others = others;
         this.store = store;
         this.clock = clock;
         this.inCharge = inCharge;
@@ -61,7 +66,7 @@ final class Collector {
     /** Measures the accounts that are due. One that cannot be read keeps its size. */
     void measure() {
         Map<String, Limits> limits = Limits.readAll(store);
-        for (String account : sizes.accounts()) {
+        for (String account : accounts()) {
             long minNanos = limits.getOrDefault(account, Limits.NONE).bytes() > 0 ? SHORT_INTERVAL_NANOS : INTERVAL_NANOS;
             if (!last.containsKey(account) || last.get(account).isOld(clock.nanos(), minNanos)) {
                 reads = 0;
@@ -103,12 +108,21 @@ final class Collector {
         measured.clear();
     }
 
+    /** With those that had a size, because a service need not list an account that it stores nothing for any more. */
+    private Set<String> accounts() {
+        Set<String> accounts = sizes.accounts();
+        others.forEach(service -> accounts.addAll(service.accounts()));
+        accounts.addAll(StoreCalls.byAccount(store, StoredLevel.PARTITION, "", StoredLevel::decode).keySet());
+        return accounts;
+    }
+
     private List<StoredLevel.Part> partsOf(String account) {
         List<StoredLevel.Part> parts = new ArrayList<>();
         sizes.ofBlobs(account).forEach(
                 (tier, bytes) -> parts.add(new StoredLevel.Part("blob", tier.name().toLowerCase(Locale.ROOT), bytes)));
         parts.add(new StoredLevel.Part("queue", "", sizes.ofQueues(account)));
         parts.add(new StoredLevel.Part("table", "", sizes.ofTables(account)));
+        others.forEach(service -> parts.add(new StoredLevel.Part(service.resource(), "", service.bytesOf(account, this::pause))));
         parts.removeIf(part -> part.bytes() == 0);
         return parts;
     }

@@ -6,6 +6,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.usage.StoredSizes;
 import io.lazuli.service.usage.UsageKey;
 import io.lazuli.service.usage.UsageSink;
 import io.lazuli.storage.partition.writer.UsageCounter;
@@ -51,7 +52,8 @@ final class Metering {
     private long flushedNanos;
     private long quotasDueNanos;
 
-    Metering(RowStore store, LeaderBoard leaders, NodeId node, boolean edge, BooleanSupplier leadsStore, Clock clock) {
+    Metering(RowStore store, LeaderBoard leaders, NodeId node, boolean edge, BooleanSupplier leadsStore,
+            List<StoredSizes> sizes, Clock clock) {
         this.leaders = leaders;
         this.clock = clock;
         this.edge = edge;
@@ -62,7 +64,7 @@ final class Metering {
         this.writer = new CounterWriter(store, node.value());
         this.flushedNanos = clock.nanos();
         this.quotasDueNanos = flushedNanos;
-        this.collector = new Collector(store, clock, () -> !stopped && leadsStore.getAsBoolean());
+        this.collector = new Collector(store, sizes, clock, () -> !stopped && leadsStore.getAsBoolean());
     }
 
     List<Periodic> tasks() {

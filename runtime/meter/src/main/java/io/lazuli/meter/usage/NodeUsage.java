@@ -12,6 +12,7 @@ import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.StopStage;
+import io.lazuli.service.usage.StoredSizes;
 import io.lazuli.service.usage.UsageSink;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.protocol.http.RequestListener;
@@ -32,7 +33,7 @@ public final class NodeUsage implements Service {
     @Override
     public void start(ServiceContext node) {
         Metering metering = new Metering(node.rows(), node.stores().leaderBoard(), node.place().id(),
-                node.place().hasRole(MemberFacts.EDGE), node::leadsStore, node.clock());
+                node.place().hasRole(MemberFacts.EDGE), node::leadsStore, node.all(StoredSizes.class), node.clock());
         metering.tasks().forEach(node::repeat);
         node.onStop(StopStage.FLUSH, metering::stop);
         node.provide(RequestListener.class, metering.quotaGate());

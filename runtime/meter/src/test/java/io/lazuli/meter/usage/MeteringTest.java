@@ -221,7 +221,7 @@ class MeteringTest {
     }
 
     private static Collector collect() {
-        Collector collector = new Collector(store, CLOCK, () -> true);
+        Collector collector = new Collector(store, List.of(), CLOCK, () -> true);
         collector.measure();
         collector.accrue(true);
         gate.refresh();

@@ -97,7 +97,8 @@ final class Report implements Salvage.Findings, AutoCloseable {
 
     /** What has left no row has no name to be told by. */
     void unnamed(RecoveredStore store) {
-        Map.of(PartitionKind.JOURNAL, "journals", PartitionKind.PACKAGE, "role packages", PartitionKind.MAP, "usage and quotas")
+        Map.of(PartitionKind.JOURNAL, "journals", PartitionKind.PACKAGE, "role packages", PartitionKind.MAP,
+                "usage, quotas and hubs")
                 .entrySet().stream().sorted(Map.Entry.comparingByKey()).filter(kind -> store.isHit(0, kind.getKey()))
                 .forEach(kind -> item(kind.getValue() + " in group 0: damaged; some may be missing that cannot be named"));
     }
@@ -107,7 +108,7 @@ final class Report implements Salvage.Findings, AutoCloseable {
     }
 
     void beginItems() {
-        say("\nQueues, tables, containers and blobs that are known to be affected");
+        say("\nQueues, tables, containers, blobs and hubs that are known to be affected");
     }
 
     @Override

@@ -17,6 +17,11 @@ import java.util.List;
  */
 public interface ItemTransfer {
 
+    /** False if the cloud has no such item. Backups then do not name the kind, so versions that lack it can read them. */
+    default boolean isInUse(FrozenRows rows) {
+        return true;
+    }
+
     /** False if something moved between two groups' checkpoints, so that its rows are in neither. New ones are then taken. */
     default boolean isWhole(FrozenRows rows, String account) {
         return true;

@@ -7,9 +7,9 @@ import java.util.Optional;
 public enum Meter {
     /** Resource: the role. Variant: its memory in MiB, as digits. */
     INSTANCES("instances", "instance-seconds"),
-    /** Resource: blob, queue or table. Variant: hot, cool, cold or archive for blobs, otherwise empty. */
+    /** Resource: blob, queue, table or workflow. Variant: hot, cool, cold or archive for blobs, otherwise empty. */
     STORAGE("storage", "byte-seconds"),
-    /** Resource: blob, queue, table or gateway. Variant: read, list, write, delete or other; empty for the gateway. */
+    /** Resource: blob, queue, table, workflow or gateway. Variant: read, list, write, delete or other; empty for the gateway. */
     TRANSACTIONS("transactions", "requests"),
     /** Bytes from clients. Resource: blob, queue, table or gateway. Variant: empty. */
     INGRESS("ingress", "bytes"),

@@ -106,7 +106,7 @@ final class ScriptedCloud implements AutoCloseable {
         new LinkRoutes(accounts, clock).addTo(routes);
         new PartitionRoutes(storage.partitions(), storage.chunks()).addTo(routes);
         new QuotaRoutes(ScriptedMeter.quotas(script), owners).addTo(routes);
-        new BillingRoutes(meter, owners).addTo(routes);
+        new BillingRoutes(meter, owners, () -> true).addTo(routes);
         new BudgetRoutes(meter, owners, webhook -> { }).addTo(routes);
         new Revocations(meter, Optional.empty(), uploads).addTo(routes);
         transfers.addTo(routes);

@@ -17,6 +17,9 @@ import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.StoreLimits;
+import io.lazuli.storage.workflow.HubName;
+import io.lazuli.storage.workflow.client.Hubs;
+import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import java.io.IOException;
@@ -116,6 +119,8 @@ class RunningServicesTest {
         cloud.command("queue", "put", DOOMED, DOOMED, "--account", DOOMED_ACCOUNT);
         cloud.command("blob", "put", blob.toString(), DOOMED + "/" + DOOMED, "--account", DOOMED_ACCOUNT);
         setMotto(DOOMED_ACCOUNT, DOOMED);
+        Blocking.await(TOY.node().require(Hubs.class).creatingClient(new HubName(DOOMED_ACCOUNT, DOOMED))
+                .start(DOOMED, Started.newBuilder().setName(DOOMED).build(), List.of()));
         Partitions.Services storage = TOY.node().require(Partitions.Services.class);
         Blocking.await(storage.tables().createTable(DOOMED_ACCOUNT, DOOMED));
         Blocking.await(storage.tables().write(DOOMED_ACCOUNT, DOOMED, List.of(new EntityWrite(

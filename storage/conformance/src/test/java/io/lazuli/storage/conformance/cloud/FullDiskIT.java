@@ -1,6 +1,8 @@
 package io.lazuli.storage.conformance.cloud;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.azure.storage.common.policy.RequestRetryOptions;
@@ -9,9 +11,15 @@ import com.azure.storage.queue.QueueClient;
 import com.azure.storage.queue.QueueClientBuilder;
 import com.azure.storage.queue.models.QueueStorageException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.grpc.StatusRuntimeException;
+import io.lazuli.storage.conformance.workflow.RawHub;
+import io.lazuli.storage.workflow.proto.Nothing;
+import io.lazuli.storage.workflow.proto.PurgeRequest;
+import io.lazuli.storage.workflow.proto.WorkItem;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Base64;
 import java.util.List;
@@ -58,6 +66,42 @@ class FullDiskIT {
             queue.clearMessages();
             disk.empty();
             Await.until("messages are taken again", () -> takes(queue));
+
+            workflowsEndOnAFullDiskAndGoOnAfterwards(cloud, disk);
+        }
+    }
+
+    private static void workflowsEndOnAFullDiskAndGoOnAfterwards(Cloud cloud, SmallDisk disk) throws IOException {
+        String endpoint = cloud.workflowEndpoint("node-1");
+        try (RawHub hub = new RawHub(endpoint, "full"); RawHub doomed = new RawHub(endpoint, "doomed")) {
+            RawHub.Worker worker = hub.work();
+            hub.start("running", "flow");
+            hub.answer(worker.next(), RawHub.task(0, "step", ""));
+            WorkItem step = worker.next();
+            doomed.start("one", "flow");
+
+            disk.fillUp();
+            Await.until("starts are refused", () -> {
+                try {
+                    doomed.start("", "flow");
+                    return false;
+                } catch (StatusRuntimeException e) {
+                    return e.getMessage().contains("the disks of the cloud are full");
+                }
+            });
+            assertTrue(assertThrows(StatusRuntimeException.class, () -> hub.signal("running", "go", "")).getMessage()
+                    .contains("the disks of the cloud are full"));
+            hub.complete(step, "kept");
+            doomed.terminate("one");
+            doomed.call("PurgeInstances", PurgeRequest.newBuilder().setId("one"));
+            assertFalse(doomed.get("one").getExists());
+            doomed.call("DeleteTaskHub", Nothing.newBuilder());
+
+            disk.empty();
+            WorkItem episode = worker.next();
+            assertEquals("kept", episode.getEpisode().getFreshList().getLast().getTaskCompleted().getResult().getValue());
+            hub.answer(episode, RawHub.end("done"));
+            assertEquals("done", hub.finished("running").getOutput().getValue());
         }
     }
 

@@ -17,6 +17,7 @@ import com.azure.storage.queue.QueueClient;
 import com.azure.storage.queue.QueueClientBuilder;
 import com.azure.storage.queue.models.QueueMessageItem;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.storage.conformance.workflow.RawHub;
 import io.lazuli.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,6 +91,10 @@ class RecoverIT {
                     acknowledged.size(), acknowledged.stream().filter(found::contains).count(), found.size(), recoverMillis,
                     servesMillis);
             assertEquals(Set.of(), missing(found));
+            try (RawHub hub = new RawHub(cloud.workflowEndpoint("node-1"), "recovered")) {
+                hub.answer(hub.work().next(), RawHub.end("after the recovery"));
+                assertEquals("after the recovery", hub.finished("one").getOutput().getValue());
+            }
             assertTrue(launch(lost, 1, "recover", "--from", target.resolve("node-1").toString()).contains("a node runs in"));
             assertRefused(old.resolve("node-2"), cloud);
 
@@ -114,6 +119,9 @@ class RecoverIT {
         cloud.awaitBlobsWhole(PATIENCE_MILLIS);
         // From here on each acknowledged write needs node-3, and with it all that came before in its group.
         cloud.kill("node-1");
+        try (RawHub hub = new RawHub(cloud.workflowEndpoint("node-3"), "recovered")) {
+            hub.start("one", "flow");
+        }
         AtomicBoolean killed = new AtomicBoolean();
         Thread load = Thread.ofPlatform().daemon().start(() -> {
             for (int number = ROUNDS; !killed.get(); number++) {

@@ -29,6 +29,11 @@ class HubMovesTest {
                 hub.start("one", "flow");
                 hub.answer(worker.next(), task(0, "slow", ""));
                 WorkItem running = worker.next();
+                // A drain moves only roles. The hub and the port of a drained node go on.
+                cloud.command("node", "drain", leader);
+                cloud.command("node", "drain", other);
+                hub.signal("one", "nobody waits", "");
+                hub.answer(worker.next());
 
                 cloud.kill(leader);
                 hub.start("two", "flow");

@@ -79,19 +79,27 @@ class WorkflowPortTest {
     }
 
     @Test
-    void aTokenAndItsWorkerEndWhenTheKeyIsRolled() throws IOException {
+    void aTokenAndItsWorkerEndWhenTheKeyIsRolledOrTheAccountIsDeleted() throws IOException {
         String token = token("", ALL, 0);
-        try (RawHub hub = connect("rolled", token)) {
+        String orphan = new AccessToken("leaving", "", ALL, 0).signedWith(SigningKey.ofBase64(keyOfNewAccount("leaving")));
+        try (RawHub hub = connect("rolled", token); RawHub other = connect("left", orphan)) {
+            other.call("CreateTaskHub", Nothing.newBuilder());
+            RawHub.Worker left = other.work();
+            other.start("one", "flow");
+            left.next();
             hub.call("CreateTaskHub", Nothing.newBuilder());
             RawHub.Worker worker = hub.work();
             hub.start("one", "flow");
             hub.answer(worker.next(), end(""));
 
             cloud.command("account", "roll-key", ACCOUNT, "1");
+            cloud.command("account", "delete", "leaving");
 
             assertEquals(Code.UNAUTHENTICATED, worker.ended.join().getCode());
+            assertEquals(Code.UNAUTHENTICATED, left.ended.join().getCode());
         }
         assertStartRefused(Code.UNAUTHENTICATED, "its account key was rolled", connect("rolled", token));
+        assertStartRefused(Code.UNAUTHENTICATED, "none of this cloud", connect("left", orphan));
     }
 
     @Test
@@ -108,6 +116,11 @@ class WorkflowPortTest {
         } catch (IOException e) {
             System.out.println("the other program has ended: " + e);
         }
+    }
+
+    private static String keyOfNewAccount(String account) {
+        cloud.command("account", "create", account);
+        return cloud.command("account", "keys", account, "--json").json().findValue("key1").asText();
     }
 
     private static String token(String hub, Set<Right> rights, long endMillis) {

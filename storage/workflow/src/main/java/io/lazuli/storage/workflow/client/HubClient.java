@@ -180,7 +180,7 @@ public final class HubClient {
         return purging.selected(finished, "", goesOn).thenApply(complete -> new Purged(purging.purged(), complete));
     }
 
-    /** Deletes all that have ended by then. */
+    /** Deletes all that have ended by then, unless the hub is paused. It is for retention, so it is not billed. */
     public CompletionStage<Integer> purgeEndedBy(long millis) {
         Purging purging = new Purging(hub, false);
         return purging.endedBy(millis, "").thenApply(done -> purging.purged());

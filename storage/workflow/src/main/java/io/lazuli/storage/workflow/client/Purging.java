@@ -4,6 +4,7 @@ import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Head;
+import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.util.List;
@@ -25,6 +26,7 @@ final class Purging {
     private final HubAccess hub;
     private final boolean recursive;
     private final AtomicInteger purged = new AtomicInteger();
+    private volatile boolean expiring;
 
     /** @param recursive whether the finished children of the last execution go too, and theirs */
     Purging(HubAccess hub, boolean recursive) {
@@ -63,9 +65,13 @@ final class Purging {
                         : selected(selection, page.cursor(), goesOn)));
     }
 
+    /** Each page looks at the pause, because a restored hub may take the name meanwhile. */
     CompletionStage<Void> endedBy(long millis, String cursor) {
+        expiring = true;
         Selection selection = new Selection(Selection.ALL.phases(), 0, millis, "");
-        return hub.read(rows -> Listing.finished(rows, selection, PAGE, cursor), page -> false)
+        return hub.read(rows -> rows.header().thenCompose(header -> header.filter(Header::getPaused).isPresent()
+                        ? CompletableFuture.completedStage(new Listing.Page<String>(List.of(), ""))
+                        : Listing.finished(rows, selection, PAGE, cursor)), page -> page.values().isEmpty())
                 .thenCompose(page -> finishedOf(page.values(), head -> head.getCompletedMillis() <= millis).thenCompose(
                         done -> page.cursor().isEmpty() ? CompletableFuture.completedStage(null)
                         : endedBy(millis, page.cursor())));
@@ -85,8 +91,8 @@ final class Purging {
     private CompletionStage<Void> purge(Head head) {
         boolean withChildren = recursive && head.getHasChildren() && Phase.of(head).isFinished();
         return (withChildren ? children(head) : CompletableFuture.<Void>completedStage(null))
-                .thenCompose(done -> hub.change(
-                        Command.newBuilder().setId(head.getId()).setExecution(head.getExecution()).setPurge(Events.NOTHING)))
+                .thenCompose(done -> hub.change(Command.newBuilder().setId(head.getId()).setExecution(head.getExecution())
+                        .setPurge(Events.NOTHING).setUnmetered(expiring)))
                 .thenAccept(changed -> purged.addAndGet(changed ? 1 : 0));
     }
 

@@ -1,7 +1,5 @@
 package io.lazuli.storage.workflow.directory;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.Turns;
 import io.lazuli.kernel.pacing.Backoff;
@@ -22,31 +20,26 @@ import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.rows.HubRows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The hubs of all accounts. Each account has the partition {@code hubs of ACCOUNT} in group 0. A change claims it, which fences
- * other writers. Linearizable. Any thread. A durable format:
- *
- * <pre>
- * d number    the HubEntry of a deleted hub whose rows may be left; the number is in digits
- * h name      HubEntry
- * </pre>
+ * The hubs of all accounts. Each account has the partition {@code hubs of ACCOUNT} in group 0, with the rows of {@link Standing}.
+ * A change claims it, which fences other writers. Linearizable. Any thread.
  */
 public final class HubDirectory {
 
     public static final String PREFIX = "hubs of ";
 
-    private static final byte DELETED = 'd';
-    private static final byte HUB = 'h';
     private static final int MAX_ATTEMPTS = 10;
     private static final Backoff BACKOFF = Backoff.linear(50, 500);
 
@@ -65,38 +58,39 @@ public final class HubDirectory {
         return new PartitionId(0, PartitionKind.MAP, PREFIX + account);
     }
 
-    /** The row of a hub in the partition of its account. */
-    public static RowOp.Put row(HubEntry entry) {
-        return new RowOp.Put(key(HUB, entry.getName()), entry.toByteArray());
-    }
-
-    /** The accounts that have hubs, in order. */
+    /** The accounts that have entries, in order. */
     public CompletionStage<List<String>> accounts() {
-        return accounts(PREFIX, new ArrayList<>());
+        return partitions(0, PREFIX, new ArrayList<>())
+                .thenApply(found -> found.stream().map(partition -> partition.name().substring(PREFIX.length())).toList());
     }
 
-    private CompletionStage<List<String>> accounts(String after, List<String> found) {
-        return store.partitions(0, PartitionKind.MAP, after, StoreLimits.MAX_PAGE_PARTITIONS).thenComposeAsync(page -> {
-            List<String> names = page.stream().map(PartitionId::name).takeWhile(name -> name.startsWith(PREFIX)).toList();
-            names.forEach(name -> found.add(name.substring(PREFIX.length())));
-            return names.size() < StoreLimits.MAX_PAGE_PARTITIONS ? CompletableFuture.completedStage(found)
-                    : accounts(names.getLast(), found);
-        }, executor);
+    /** The partitions of hubs that have rows in a group, whether or not an entry names them. */
+    public CompletionStage<List<HubPlace>> placesIn(int group) {
+        return partitions(group, HubPlace.PREFIX, new ArrayList<>())
+                .thenApply(found -> found.stream().map(HubPlace::of).toList());
     }
 
     public CompletionStage<Optional<HubEntry>> find(HubName hub) {
-        return store.get(partition(hub.account()), key(HUB, hub.name()), ReadPoint.latest())
-                .thenApplyAsync(row -> row.map(value -> HubRows.parse(HubEntry.parser(), value)), executor);
+        return find(hub, Standing.LIVE);
     }
 
     /** Whether the hub of that name has its rows there. */
     public CompletionStage<Boolean> names(HubPlace place) {
-        return find(place.name()).thenApply(entry -> entry.filter(found -> found.getNumber() == place.number()).isPresent());
+        return find(place.name()).thenApply(entry -> isAt(entry, place.number()));
+    }
+
+    /** Whether a restore may fill that partition. */
+    public CompletionStage<Boolean> stages(HubPlace place) {
+        return find(place.name(), Standing.STAGED).thenApply(entry -> isAt(entry, place.number()));
     }
 
     /** By name. */
     public CompletionStage<List<HubEntry>> list(String account) {
-        return entries(account, HUB, ReadPoint.latest());
+        return list(account, Standing.LIVE);
+    }
+
+    public CompletionStage<List<HubEntry>> list(String account, Standing standing) {
+        return entries(account, standing, ReadPoint.latest());
     }
 
     /**
@@ -105,16 +99,47 @@ public final class HubDirectory {
      * @return the entry that has the name afterwards
      */
     public CompletionStage<HubEntry> add(String account, HubEntry entry) {
-        return change(account, entries -> named(entries, entry.getName()).map(taken -> new Change<>(taken, List.<RowOp>of()))
-                .orElseGet(() -> new Change<>(entry, List.of(added(entries, entry)))));
+        return change(account, edit -> edit.named(Standing.LIVE, entry.getName()).orElseGet(() -> {
+            edit.put(Standing.LIVE, entry);
+            return entry;
+        }));
     }
 
     /** Gives the name to this entry, and deletes the hub that had it. The call may be repeated. */
     public CompletionStage<Void> replace(String account, HubEntry entry) {
-        return change(account, entries -> new Change<>(true, named(entries, entry.getName())
-                .map(former -> former.getNumber() == entry.getNumber() ? List.<RowOp>of()
-                : List.<RowOp>of(deleted(former), row(entry)))
-                .orElseGet(() -> List.of(added(entries, entry))))).thenCompose(done -> finishDeletions(account));
+        return editAndClear(account, edit -> edit.put(Standing.LIVE, entry));
+    }
+
+    /** Begins a restore, and discards an earlier one of that name. */
+    public CompletionStage<Void> stage(String account, HubEntry entry) {
+        return editAndClear(account, edit -> edit.put(Standing.STAGED, entry));
+    }
+
+    /**
+     * Gives the name to a staged entry. The call may be repeated. It fails with {@code EXISTS} if the name is taken and may not
+     * be replaced.
+     *
+     * @return false if the entry is neither staged nor live
+     */
+    public CompletionStage<Boolean> publish(String account, HubEntry entry, boolean replace) {
+        return change(account, edit -> {
+            Optional<HubEntry> live = edit.named(Standing.LIVE, entry.getName());
+            if (!isAt(edit.named(Standing.STAGED, entry.getName()), entry.getNumber())) {
+                return isAt(live, entry.getNumber());
+            }
+            if (live.isPresent() && !replace) {
+                throw new WorkflowException(Reason.EXISTS, "the account " + account + " has a hub '" + entry.getName() + "'");
+            }
+            edit.ops.add(Standing.STAGED.delete(entry));
+            edit.put(Standing.LIVE, entry);
+            return true;
+        }).thenCompose(published -> finishDeletions(account).thenApply(done -> published));
+    }
+
+    /** Gives up a restore. It does nothing to one that is published. */
+    public CompletionStage<Void> discard(HubPlace place) {
+        return editAndClear(place.name().account(), edit -> edit.named(Standing.STAGED, place.name().name())
+                .filter(entry -> entry.getNumber() == place.number()).ifPresent(entry -> edit.delete(Standing.STAGED, entry)));
     }
 
     /** Deletes the hub with its rows. False if there was none. */
@@ -125,19 +150,29 @@ public final class HubDirectory {
     /** The same, but a hub whose entry is not meant counts as none. */
     public CompletionStage<Boolean> delete(HubName hub, Predicate<HubEntry> meant) {
         return find(hub).thenCompose(found -> found.isEmpty() ? CompletableFuture.completedStage(false)
-                : change(hub.account(), entries -> named(entries, hub.name()).filter(meant)
-                        .map(entry -> new Change<>(true, List.of(new RowOp.Delete(key(HUB, hub.name())), deleted(entry))))
-                        .orElseGet(() -> new Change<>(false, List.of()))))
-                .thenCompose(existed -> finishDeletions(hub.account()).thenApply(done -> existed));
+                : change(hub.account(), edit -> {
+                    Optional<HubEntry> live = edit.named(Standing.LIVE, hub.name()).filter(meant);
+                    live.ifPresent(entry -> edit.delete(Standing.LIVE, entry));
+                    return live.isPresent();
+                })).thenCompose(existed -> finishDeletions(hub.account()).thenApply(done -> existed));
+    }
+
+    /** Deletes all hubs of the account, and what restores have staged. It writes nothing for an account without entries. */
+    public CompletionStage<Void> deleteAll(String account) {
+        return store.scan(partition(account), RowRange.ascending(new byte[0], null, 1), ReadPoint.latest())
+                .thenComposeAsync(page -> page.rows().isEmpty() ? CompletableFuture.completedStage(null)
+                        : editAndClear(account, edit -> edit.found.forEach(
+                                (standing, entries) -> entries.forEach(entry -> edit.delete(standing, entry)))), executor);
     }
 
     /** Removes the rows of the account's deleted hubs. Something is left to do only after a crash. */
     public CompletionStage<Void> finishDeletions(String account) {
-        return entries(account, DELETED, ReadPoint.latest()).thenCompose(entries -> {
+        return list(account, Standing.DELETED).thenCompose(entries -> {
             CompletionStage<Void> done = CompletableFuture.completedStage(null);
             for (HubEntry entry : entries) {
-                done = done.thenCompose(before -> clear(HubPlace.of(account, entry))).thenCompose(cleared ->
-                        change(account, all -> new Change<Void>(null, List.of(new RowOp.Delete(deleted(entry).key())))));
+                done = done.thenCompose(before -> clear(HubPlace.of(account, entry)))
+                        .thenCompose(cleared -> change(account, edit -> edit.ops.add(Standing.DELETED.delete(entry))))
+                        .thenAccept(forgotten -> { });
             }
             return done;
         });
@@ -151,15 +186,49 @@ public final class HubDirectory {
                 .thenAccept(at -> { });
     }
 
-    private record Change<T>(T result, List<RowOp> ops) {}
+    /** One change of an account's entries. */
+    private record Edit(Map<Standing, List<HubEntry>> found, List<RowOp> ops) {
 
-    private <T> CompletionStage<T> change(String account, Function<List<HubEntry>, Change<T>> decide) {
+        Optional<HubEntry> named(Standing standing, String name) {
+            return found.get(standing).stream().filter(entry -> entry.getName().equals(name)).findAny();
+        }
+
+        /** Another entry of that name and standing is deleted. */
+        void put(Standing standing, HubEntry entry) {
+            Optional<HubEntry> former = named(standing, entry.getName());
+            if (former.isEmpty() && found.get(standing).size() >= WorkflowLimits.MAX_HUBS_PER_ACCOUNT) {
+                throw new WorkflowException(
+                        Reason.LIMIT, "an account has at most " + WorkflowLimits.MAX_HUBS_PER_ACCOUNT + " hubs");
+            }
+            former.filter(other -> other.getNumber() != entry.getNumber())
+                    .ifPresent(other -> ops.add(Standing.DELETED.put(other)));
+            ops.add(standing.put(entry));
+        }
+
+        void delete(Standing standing, HubEntry entry) {
+            ops.add(standing.delete(entry));
+            ops.add(Standing.DELETED.put(entry));
+        }
+    }
+
+    private CompletionStage<Void> editAndClear(String account, Consumer<Edit> decide) {
+        return change(account, edit -> {
+            decide.accept(edit);
+            return account;
+        }).thenCompose(this::finishDeletions);
+    }
+
+    private <T> CompletionStage<T> change(String account, Function<Edit, T> decide) {
         PartitionId partition = partition(account);
         return turns.run(account, () -> untilNotFenced(() -> store.claim(partition).thenCompose(claim ->
-                entries(account, HUB, claim.at()).thenApply(decide).thenCompose(change -> change.ops().isEmpty()
-                        ? CompletableFuture.completedStage(change.result())
-                        : store.commit(new RowBatch(partition, claim.epoch(), change.ops()))
-                                .thenApplyAsync(at -> change.result(), executor))), 1));
+                entries(account, Standing.LIVE, claim.at()).thenCombine(entries(account, Standing.STAGED, claim.at()),
+                        (live, staged) -> new Edit(Map.of(Standing.LIVE, live, Standing.STAGED, staged), new ArrayList<>()))
+                .thenCompose(edit -> {
+                    T result = decide.apply(edit);
+                    return edit.ops.isEmpty() ? CompletableFuture.completedStage(result)
+                            : store.commit(new RowBatch(partition, claim.epoch(), edit.ops))
+                            .thenApplyAsync(at -> result, executor);
+                })), 1));
     }
 
     private <T> CompletionStage<T> untilNotFenced(Supplier<CompletionStage<T>> attempt, int number) {
@@ -176,29 +245,27 @@ public final class HubDirectory {
         });
     }
 
-    /** All hubs of an account fit into one page. */
-    private CompletionStage<List<HubEntry>> entries(String account, byte tag, ReadPoint at) {
-        RowRange range = RowRange.ascending(HubRows.first(tag), HubRows.end(tag), StoreLimits.MAX_PAGE_ROWS);
-        return store.scan(partition(account), range, at).thenApplyAsync(
+    private CompletionStage<List<PartitionId>> partitions(int group, String prefix, List<PartitionId> found) {
+        String after = found.isEmpty() ? prefix : found.getLast().name();
+        return store.partitions(group, PartitionKind.MAP, after, StoreLimits.MAX_PAGE_PARTITIONS).thenComposeAsync(page -> {
+            List<PartitionId> wanted = page.stream().takeWhile(partition -> partition.name().startsWith(prefix)).toList();
+            found.addAll(wanted);
+            return wanted.size() < StoreLimits.MAX_PAGE_PARTITIONS ? CompletableFuture.completedStage(found)
+                    : partitions(group, prefix, found);
+        }, executor);
+    }
+
+    private CompletionStage<Optional<HubEntry>> find(HubName hub, Standing standing) {
+        return store.get(partition(hub.account()), standing.key(hub.name()), ReadPoint.latest())
+                .thenApplyAsync(row -> row.map(value -> HubRows.parse(HubEntry.parser(), value)), executor);
+    }
+
+    private CompletionStage<List<HubEntry>> entries(String account, Standing standing, ReadPoint at) {
+        return store.scan(partition(account), standing.all(), at).thenApplyAsync(
                 page -> page.rows().stream().map(row -> HubRows.parse(HubEntry.parser(), row.value())).toList(), executor);
     }
 
-    private static Optional<HubEntry> named(List<HubEntry> entries, String name) {
-        return entries.stream().filter(entry -> entry.getName().equals(name)).findAny();
-    }
-
-    private static RowOp added(List<HubEntry> entries, HubEntry entry) {
-        if (entries.size() >= WorkflowLimits.MAX_HUBS_PER_ACCOUNT) {
-            throw new WorkflowException(Reason.LIMIT, "an account has at most " + WorkflowLimits.MAX_HUBS_PER_ACCOUNT + " hubs");
-        }
-        return row(entry);
-    }
-
-    private static RowOp.Put deleted(HubEntry entry) {
-        return new RowOp.Put(key(DELETED, Long.toString(entry.getNumber())), entry.toByteArray());
-    }
-
-    private static byte[] key(byte tag, String name) {
-        return ((char) tag + name).getBytes(UTF_8);
+    private static boolean isAt(Optional<HubEntry> entry, long number) {
+        return entry.filter(found -> found.getNumber() == number).isPresent();
     }
 }

@@ -53,7 +53,7 @@ final class Commands {
             case TERMINATE -> terminate(change, command.getTerminate());
             case SUSPEND -> suspend(change, command.getSuspend());
             case RESUME -> resume(change, command.getResume());
-            case PURGE -> purge(change);
+            case PURGE -> purge(change, !command.getUnmetered());
             case ANSWER -> EpisodeRecording.apply(change, command.getAnswer());
             case HOLD -> hold(change, command.getHold());
             case BEGIN -> begin(change);
@@ -203,12 +203,14 @@ final class Commands {
         return saved(change);
     }
 
-    private static HubReply purge(Transition change) {
+    private static HubReply purge(Transition change, boolean metered) {
         if (change.isOpen()) {
             return new HubReply.Rejected(Reason.WRONG_STATUS, "the workflow '" + change.id + "' is "
                     + Phase.of(change.head.build()).word() + "; terminate it before it is purged");
         }
-        change.hub.meterPurge();
+        if (metered) {
+            change.hub.meterPurge();
+        }
         change.erase();
         return HubReply.CHANGED;
     }

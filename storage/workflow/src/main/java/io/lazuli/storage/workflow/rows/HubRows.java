@@ -16,6 +16,7 @@ import java.util.Arrays;
  * <pre>
  * H                          Header
  * R slot                     the answers of the last calls ({@link CallRows})
+ * W                          the date(8) of a restore's last write, while it fills the partition
  * a id NUL task(4)           OpenTask
  * c id                       the custom status, in UTF-8
  * e id NUL number(8)         an incoming Event; the sign bit of the number is flipped
@@ -53,6 +54,10 @@ public final class HubRows {
 
     public static byte[] header() {
         return new byte[] {'H'};
+    }
+
+    public static byte[] restoredUntil() {
+        return new byte[] {'W'};
     }
 
     /** Before all keys with this tag. */

@@ -1,40 +1,48 @@
 package io.lazuli.storage.workflow.service;
 
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.monitor.HubFacts;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.SettingsReader;
+import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.RowKind.Lifetime;
+import io.lazuli.service.Salvage;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.StopStage;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.usage.Meter;
+import io.lazuli.service.usage.StoredSizes;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.store.LeaderBoard;
-import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.client.HubRegion;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.directory.HubDirectory;
 import io.lazuli.storage.workflow.directory.HubPlace;
 import io.lazuli.storage.workflow.hub.Hub;
-import io.lazuli.storage.workflow.proto.HubEntry;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /** Hubs of workflows. Every node can call them, and their actors live on the storage nodes. */
 public final class NodeWorkflows implements Service {
 
     private static final Duration REGION_INTERVAL = Duration.ofMillis(200);
+    private static final Duration MIN_RETENTION = Duration.ofSeconds(1);
+    private static final Duration MAX_RETENTION = Duration.ofDays(36_500);
 
     @Override
     public Descriptor describe() {
         return Descriptor.named("workflows")
-                .storing(RowKind.notBackedUp(PartitionKind.MAP, HubDirectory.PREFIX, Lifetime.ACCOUNT, "not yet"),
-                        RowKind.notBackedUp(PartitionKind.MAP, HubPlace.PREFIX, Lifetime.ACCOUNT, "not yet"))
-                .metering(Hub.METERED_RESOURCE, Meter.TRANSACTIONS);
+                .storing(RowKind.backedUp(PartitionKind.MAP, HubDirectory.PREFIX, Lifetime.ACCOUNT, ItemKind.HUB),
+                        RowKind.backedUp(PartitionKind.MAP, HubPlace.PREFIX, Lifetime.ACCOUNT, ItemKind.HUB))
+                .backingUp(ItemKind.HUB)
+                .metering(Hub.METERED_RESOURCE, Meter.TRANSACTIONS, Meter.STORAGE);
     }
 
     @Override
@@ -53,16 +61,24 @@ public final class NodeWorkflows implements Service {
             region.close();
             return CompletableFuture.completedStage(null);
         });
-        node.onAccountPurge(account -> purge(hubs, account));
+        node.onAccountPurge(directory::deleteAll);
+        node.backup(ItemKind.HUB, new HubTransfer(
+                hubs, node.rows(), node.require(ConfiguredAccounts.class).home().account(), leaders::takesGrowth, node.clock()));
+        node.provide(StoredSizes.class, new HubSizes(hubs));
+
+        SettingsReader settings = new SettingsReader(node.config()).under("lazuli");
+        long retentionMillis = settings.millisIn("workflow.retention", MIN_RETENTION.toMillis(), MAX_RETENTION.toMillis());
+        long upkeepMillis = settings.millisIn("workflow.upkeep-interval", 100, 86_400_000);
+        node.repeat(new Periodic.OnLeader("workflow-upkeep", Duration.ofMillis(upkeepMillis), FormatLevel.WORKFLOWS,
+                new HubUpkeep(hubs, leaders::groups, retentionMillis, node.clock())));
+
+        HubSurvey survey = new HubSurvey(hubs, node.clock());
+        node.metrics("workflows", new HubSamples(survey, node::leadsStore, node.config().getInt("lazuli.metrics.max-names")));
+        node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(HubFacts.TOPIC, new HubDiagnosis(survey)));
     }
 
-    private static CompletionStage<Void> purge(Hubs hubs, String account) {
-        return hubs.list(account).thenCompose(entries -> {
-            CompletionStage<?> done = hubs.directory().finishDeletions(account);
-            for (HubEntry entry : entries) {
-                done = done.thenCompose(before -> hubs.delete(new HubName(account, entry.getName())));
-            }
-            return done.thenAccept(all -> { });
-        });
+    @Override
+    public void recover(Salvage salvage) {
+        HubRepair.run(salvage, new SecureRandom());
     }
 }

@@ -1,0 +1,75 @@
+package io.lazuli.cli.doctor;
+
+import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
+
+import io.lazuli.api.monitor.HubFacts;
+import java.util.stream.Collectors;
+
+/** Workflows that do not go on, or soon will not. A cloud without hubs gets no line. */
+final class HubRules {
+
+    private static final int MIB_SHIFT = 20;
+
+    private HubRules() {}
+
+    static void judge(Facts.Hubs told, Diagnosis diagnosis) {
+        if (!told.silence().isEmpty()) {
+            diagnosis.unchecked("", told.silence(), Check.WORKFLOWS);
+        }
+        told.facts().filter(facts -> facts.hubs() > 0).ifPresent(facts -> {
+            diagnosis.checked(Check.WORKFLOWS, Words.count(facts.hubs() - facts.unreadHubs(), "hub"));
+            if (facts.unreadHubs() > 0) {
+                diagnosis.unchecked("", Words.count(facts.unreadHubs(), "hub") + " could not be read in time", Check.WORKFLOWS);
+            }
+            facts.notable().forEach(hub -> judge(hub, diagnosis));
+            if (facts.notableHubs() > facts.notable().size()) {
+                warn(diagnosis, "the findings of " + Words.count(facts.notableHubs() - facts.notable().size(), "more hub")
+                        + " are left out", "their workflows may not go on", "see to the other hubs, and ask again");
+            }
+        });
+    }
+
+    private static void judge(HubFacts.Hub hub, Diagnosis diagnosis) {
+        String name = "the hub " + hub.account() + "/" + hub.name();
+        String options = " --hub " + hub.name() + " --account " + hub.account();
+        if (hub.paused()) {
+            warn(diagnosis, name + " is paused since a restore or a recovery", "it hands out no work and fires no timers",
+                    "when its workflows may go on: lazuli workflow hub resume " + hub.name() + " --account " + hub.account());
+        }
+        if (hub.heldWorkflows() > 0) {
+            warn(diagnosis, name + " holds " + Words.count(hub.heldWorkflows(), "workflow") + hub.held().stream()
+                            .map(held -> "; " + quoted(held.id()) + ": " + oneLine(held.reason())).collect(Collectors.joining()),
+                    "a held workflow waits for code that matches its history",
+                    "roll the deployment back, or deploy code that keeps the old steps for old runs. This lists them: "
+                            + "lazuli workflow list --status held" + options);
+        }
+        for (HubFacts.Unserved work : hub.unserved()) {
+            warn(diagnosis, "no worker of " + name + " serves the " + (work.workflow() ? "workflow " : "activity ")
+                            + quoted(work.name()) + (work.version().isEmpty() ? "" : " in version " + quoted(work.version()))
+                            + (work.large() ? " with a history of more than 4 MiB" : "") + "; open: " + work.open(),
+                    "this work waits until such a worker connects", work.large()
+                            ? "start a worker that streams histories, or terminate these; let the code continue-as-new earlier"
+                            : "start a worker that has this name, or terminate these workflows");
+        }
+        for (HubFacts.LongHistory history : hub.longHistories()) {
+            warn(diagnosis, "the history of " + quoted(history.id()) + " in " + name + " has " + history.events() + " of "
+                            + history.maxEvents() + " events and " + (history.bytes() >> MIB_SHIFT) + " of "
+                            + (history.maxBytes() >> MIB_SHIFT) + " MiB",
+                    "the workflow fails when it reaches either limit",
+                    "let its code continue-as-new, which begins an empty history");
+        }
+    }
+
+    private static void warn(Diagnosis diagnosis, String problem, String consequence, String remedy) {
+        diagnosis.add(WARNING, Check.WORKFLOWS, "", problem, consequence, remedy);
+    }
+
+    private static String quoted(String text) {
+        return "'" + oneLine(text) + "'";
+    }
+
+    /** Users have written these texts, and no line of theirs may look like a finding. */
+    private static String oneLine(String text) {
+        return text.replaceAll("\\R|\\p{Cntrl}", " ");
+    }
+}

@@ -1,0 +1,121 @@
+package io.lazuli.storage.workflow.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.TransferJson;
+import io.lazuli.storage.store.Row;
+import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.StoreLimits;
+import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.proto.Command;
+import io.lazuli.storage.workflow.proto.Header;
+import io.lazuli.storage.workflow.proto.HubEntry;
+import io.lazuli.storage.workflow.rows.HubRows;
+import io.lazuli.storage.workflow.rows.Phase;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Hubs and their rows in the backup format. What cannot be read fails with a {@link BackupException}. */
+final class HubJson {
+
+    /** Of keys and values. A version that changes them has to convert those of this number. */
+    private static final int ROW_FORMAT = 1;
+    /** The header is among the properties, and the answers of calls mean nothing in another cloud. */
+    private static final Map<Byte, String> TYPES = Map.ofEntries(
+            Map.entry(HubRows.HEAD, "workflow"), Map.entry(HubRows.EVENT, "event"), Map.entry(HubRows.EPISODE, "episode"),
+            Map.entry(HubRows.END, "end"), Map.entry(HubRows.CUSTOM_STATUS, "custom-status"), Map.entry(HubRows.STEP, "step"),
+            Map.entry(HubRows.TASK, "open-activity"), Map.entry(HubRows.OPEN_EPISODE, "open-episode"),
+            Map.entry(HubRows.MAIL, "mail"), Map.entry(HubRows.LONG_MAIL, "mail"), Map.entry(HubRows.INDEX, "index"),
+            Map.entry(HubRows.FINISHED, "index"), Map.entry(HubRows.LONG_HISTORY, "index"));
+
+    private HubJson() {}
+
+    static ObjectNode properties(HubEntry entry, Header header) {
+        ObjectNode json = TransferJson.object().put("rowFormat", ROW_FORMAT).put("createdAt", iso(entry.getCreatedMillis()))
+                .put("retentionMillis", entry.getRetentionMillis()).put("lastNumber", header.getLastNumber())
+                .put("payloadBytes", header.getBytes()).put("pausedMillis", header.getPauseMillis());
+        if (header.getPaused()) {
+            json.put("pausedAt", iso(header.getPausedSinceMillis()));
+        }
+        ObjectNode counts = json.putObject("counts");
+        Stream.of(Phase.values()).forEach(phase -> counts.put(phase.word(), header.getCountsOrDefault(phase.code(), 0)));
+        return json;
+    }
+
+    static HubEntry entry(HubPlace place, ObjectNode properties) {
+        return HubEntry.newBuilder().setName(place.name().name()).setGroup(place.group()).setNumber(place.number())
+                .setCreatedMillis(millis(properties, "createdAt")).setRetentionMillis(number(properties, "retentionMillis"))
+                .build();
+    }
+
+    /** Of a hub that has been paused since the backup, or for longer. */
+    static Header pausedHeader(ObjectNode properties, Instant backupTime) {
+        if (number(properties, "rowFormat") != ROW_FORMAT) {
+            throw new BackupException(BackupException.Reason.FAILED, "a later version of Lazuli has written this hub");
+        }
+        Header.Builder header = Header.newBuilder().setPaused(true).setLastNumber(number(properties, "lastNumber"))
+                .setBytes(number(properties, "payloadBytes")).setPauseMillis(number(properties, "pausedMillis"))
+                .setPausedSinceMillis(properties.has("pausedAt") ? millis(properties, "pausedAt") : backupTime.toEpochMilli());
+        Stream.of(Phase.values())
+                .forEach(phase -> header.putCounts(phase.code(), number(properties.path("counts"), phase.word())));
+        return header.build();
+    }
+
+    /** Empty for a row that is no entry. */
+    static Optional<Entry> entry(Row row) {
+        byte tag = row.key()[0];
+        return Optional.ofNullable(TYPES.get(tag)).map(type -> {
+            String id = tag == HubRows.MAIL || tag == HubRows.LONG_MAIL ? HubRows.parse(Command.parser(), row.value()).getId()
+                    : HubRows.idOf(row.key());
+            return new Entry(id, TransferJson.object().put("type", type).put("key", Base64.getEncoder().encodeToString(row.key()))
+                    .put("value", Base64.getEncoder().encodeToString(row.value())));
+        });
+    }
+
+    static RowOp row(Entry entry) {
+        byte[] key = bytes(entry.value(), "key", StoreLimits.MAX_KEY_BYTES);
+        if (key.length == 0 || !entry.value().path("type").asText().equals(TYPES.get(key[0]))) {
+            throw malformed("key", "that of a row of this type");
+        }
+        return new RowOp.Put(key, bytes(entry.value(), "value", StoreLimits.MAX_VALUE_BYTES));
+    }
+
+    private static String iso(long millis) {
+        return Instant.ofEpochMilli(millis).toString();
+    }
+
+    private static long millis(JsonNode json, String field) {
+        try {
+            return Instant.parse(json.path(field).asText()).toEpochMilli();
+        } catch (DateTimeParseException | ArithmeticException e) {
+            throw malformed(field, "a time");
+        }
+    }
+
+    private static long number(JsonNode json, String field) {
+        if (!json.path(field).isIntegralNumber() || !json.path(field).canConvertToLong()) {
+            throw malformed(field, "a whole number");
+        }
+        return json.path(field).longValue();
+    }
+
+    private static byte[] bytes(JsonNode json, String field, int maxBytes) {
+        String expected = "at most " + maxBytes + " bytes in Base64";
+        try {
+            return Optional.ofNullable(json.path(field).textValue()).map(Base64.getDecoder()::decode)
+                    .filter(bytes -> bytes.length <= maxBytes).orElseThrow(() -> malformed(field, expected));
+        } catch (IllegalArgumentException e) {
+            throw malformed(field, expected);
+        }
+    }
+
+    private static BackupException malformed(String field, String expected) {
+        return new BackupException(BackupException.Reason.FAILED, "the field '" + field + "' of a hub must be " + expected);
+    }
+}

@@ -1,0 +1,153 @@
+package io.lazuli.storage.workflow.service;
+
+import io.lazuli.service.Salvage;
+import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.partition.repair.Repair;
+import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.recovery.RecoveredStore;
+import io.lazuli.storage.store.salvage.KeyRange;
+import io.lazuli.storage.workflow.HubName;
+import io.lazuli.storage.workflow.directory.HubDirectory;
+import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.Standing;
+import io.lazuli.storage.workflow.hub.HubMending;
+import io.lazuli.storage.workflow.proto.Header;
+import io.lazuli.storage.workflow.proto.HubEntry;
+import io.lazuli.storage.workflow.rows.HubRows;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/**
+ * Makes the directory of an account's hubs agree with the groups of a recovered store. A hub is one partition, so it is of one
+ * moment whatever the age of the others. One that may have been deleted, or that is damaged, is paused until a person has looked.
+ */
+final class HubRepair {
+
+    /** More than a hub can have given in the writes that are lost. So no execution gets the number of a lost one. */
+    static final long SKIPPED_NUMBERS = 1L << 40;
+
+    private static final int MAX_NAMED_WORKFLOWS = 20;
+    private static final RowOp ALL_ROWS = new RowOp.DeleteRange(new byte[0], null);
+
+    private final Salvage salvage;
+    private final RecoveredStore store;
+    private final String account;
+    private final PartitionId directory;
+    private final RandomGenerator random;
+    private final Set<String> names = new HashSet<>();
+
+    private HubRepair(Salvage salvage, String account, RandomGenerator random) {
+        this.salvage = salvage;
+        this.store = salvage.store();
+        this.account = account;
+        this.directory = HubDirectory.partition(account);
+        this.random = random;
+    }
+
+    static void run(Salvage salvage, RandomGenerator random) {
+        SortedMap<String, Set<HubPlace>> found = new TreeMap<>();
+        IntStream.range(0, salvage.store().groups()).forEach(group -> salvage.store().names(group, PartitionKind.MAP, name -> {
+            if (name.startsWith(HubDirectory.PREFIX)) {
+                found.putIfAbsent(name.substring(HubDirectory.PREFIX.length()), new LinkedHashSet<>());
+            } else if (name.startsWith(HubPlace.PREFIX)) {
+                HubPlace place = HubPlace.of(new PartitionId(group, PartitionKind.MAP, name));
+                found.computeIfAbsent(place.name().account(), account -> new LinkedHashSet<>()).add(place);
+            }
+        }));
+        found.forEach((account, places) -> new HubRepair(salvage, account, random).repair(places));
+    }
+
+    /** @param unnamed at first all partitions of the account that have rows */
+    private void repair(Set<HubPlace> unnamed) {
+        if (store.isHit(directory, KeyRange.ALL)) {
+            salvage.findings().item("hub " + account + "/(list of hubs): damaged; hubs may be missing, or be back (group 0)");
+        }
+        entries(Standing.DELETED).forEach(entry -> unnamed.remove(HubPlace.of(account, entry)));
+        // A restore that was staged then may have been finished since. Its partition tells.
+        entries(Standing.STAGED).forEach(entry -> store.write(directory, List.of(Standing.STAGED.delete(entry))));
+        for (HubEntry entry : entries(Standing.LIVE)) {
+            HubPlace place = HubPlace.of(account, entry);
+            names.add(entry.getName());
+            if (unnamed.remove(place)) {
+                goOn(place, place, false);
+            } else {
+                // With a new number it takes no answer to what the lost one has handed out.
+                store.write(directory, List.of(Standing.LIVE.put(
+                        entry.toBuilder().setNumber(random.nextLong(1, Long.MAX_VALUE)).build())));
+                tell(place, salvage.lostGroups().contains(place.group()) ? "its content is lost; it will be empty"
+                        : "is empty; if it had workflows, they are lost");
+            }
+        }
+        unnamed.forEach(this::adopt);
+    }
+
+    /** The hub is newer than the directory, or its deletion is newer than its group. Nothing tells which. */
+    private void adopt(HubPlace found) {
+        boolean unfinishedRestore = store.get(found.partition(), HubRows.restoredUntil()).isPresent();
+        if (unfinishedRestore) {
+            store.write(found.partition(), List.of(ALL_ROWS));
+            return;
+        }
+        HubPlace place = names.add(found.name().name()) ? found : renamed(found);
+        store.write(directory, List.of(Standing.LIVE.put(HubEntry.newBuilder().setName(place.name().name())
+                .setGroup(place.group()).setNumber(place.number()).setCreatedMillis(salvage.nowMillis()).build())));
+        tell(place, (place.equals(found) ? "was found without its entry" : "was found beside another hub '" + found.name().name()
+                + "', and gets this name") + "; it is new or was deleted, and will be paused");
+        goOn(found, place, true);
+    }
+
+    private static HubPlace renamed(HubPlace place) {
+        return new HubPlace(
+                new HubName(place.name().account(), Repair.ADOPTED_PREFIX + place.number()), place.group(), place.number());
+    }
+
+    /** @param place where the hub is to serve; if that is not where it was found, its rows move */
+    private void goOn(HubPlace found, HubPlace place, boolean adopted) {
+        PartitionId partition = found.partition();
+        Header header = store.get(partition, HubRows.header()).map(value -> HubRows.parse(Header.parser(), value))
+                .orElse(Header.getDefaultInstance());
+        boolean damaged = store.isHit(partition, KeyRange.ALL);
+        if (damaged) {
+            tell(place, "damaged; workflows and timers may be missing, be older, or be back; it will be paused");
+            AtomicLong hit = new AtomicLong();
+            header = HubMending.run(store, partition, header, id -> {
+                if (hit.incrementAndGet() <= MAX_NAMED_WORKFLOWS) {
+                    salvage.findings().detail("workflow " + id);
+                }
+            });
+            if (hit.get() > MAX_NAMED_WORKFLOWS) {
+                salvage.findings().detail("and " + (hit.get() - MAX_NAMED_WORKFLOWS) + " more workflows");
+            }
+        }
+        Header.Builder next = header.toBuilder().setLastNumber(header.getLastNumber() + SKIPPED_NUMBERS);
+        if ((adopted || damaged) && !header.getPaused()) {
+            next.setPaused(true).setPausedSinceMillis(salvage.nowMillis());
+        }
+        store.write(partition, List.of(new RowOp.Put(HubRows.header(), next.build().toByteArray()), HubRows.CALLS.removal()));
+        if (!place.equals(found)) {
+            store.scan(partition, new byte[0], null,
+                    row -> store.write(place.partition(), List.of(new RowOp.Put(row.key(), row.value()))));
+            store.write(partition, List.of(ALL_ROWS));
+        }
+    }
+
+    private List<HubEntry> entries(Standing standing) {
+        List<HubEntry> entries = new ArrayList<>();
+        store.scan(directory, standing.all().fromInclusive(), standing.all().toExclusive(),
+                row -> entries.add(HubRows.parse(HubEntry.parser(), row.value())));
+        return entries;
+    }
+
+    private void tell(HubPlace place, String text) {
+        salvage.findings().item("hub " + place.name() + ": " + text + " (group " + place.group() + ")");
+    }
+}

@@ -1,0 +1,165 @@
+package io.lazuli.storage.workflow.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.Salvage;
+import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.StoreSettings;
+import io.lazuli.storage.store.recovery.RecoveredStore;
+import io.lazuli.storage.store.recovery.SurvivingReplica;
+import io.lazuli.storage.workflow.Seeds;
+import io.lazuli.storage.workflow.directory.HubDirectory;
+import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.Standing;
+import io.lazuli.storage.workflow.proto.Head;
+import io.lazuli.storage.workflow.proto.Header;
+import io.lazuli.storage.workflow.proto.HubEntry;
+import io.lazuli.storage.workflow.proto.OpenTask;
+import io.lazuli.storage.workflow.rows.HubRows;
+import io.lazuli.storage.workflow.rows.Phase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Hubs in a recovered store whose two groups are of different ages, or damaged. */
+class HubRepairTest implements Salvage.Findings {
+
+    private static final String ACCOUNT = "shop";
+    private static final StoreSettings SETTINGS = StoreSettings.of(ConfigFactory.defaultReference());
+
+    @TempDir
+    private Path root;
+    private final List<String> report = new ArrayList<>();
+
+    @Test
+    void directoryAndGroupsAgreeAfterwardsAndNoRowsOfAPossibleHubAreLost() throws IOException {
+        try (RecoveredStore store = RecoveredStore.open(root, SETTINGS, List.of(), 1, true)) {
+            Stream.of(entry("sound", 1), entry("lost", 2), entry("replaced", 3)).forEach(entry -> list(store, Standing.LIVE, entry));
+            Stream.of(entry("restored", 4), entry("unfinished", 5)).forEach(entry -> list(store, Standing.STAGED, entry));
+            list(store, Standing.DELETED, entry("deleted", 6));
+            Stream.of(entry("sound", 1), entry("restored", 4), entry("deleted", 6), entry("young", 7), entry("replaced", 8))
+                    .forEach(entry -> put(store, entry, HubRows.header(), Header.newBuilder().setLastNumber(9).build().toByteArray()));
+            put(store, entry("unfinished", 5), HubRows.restoredUntil(), new byte[Long.BYTES]);
+
+            repair(store);
+
+            Map<String, HubEntry> live = live(store);
+            assertEquals(Set.of("sound", "lost", "replaced", "restored", "young", "recovered8"), live.keySet());
+            assertNotEquals(2, live.get("lost").getNumber());
+            assertEquals(Header.newBuilder().setLastNumber(9 + HubRepair.SKIPPED_NUMBERS).build(), header(store, live.get("sound")));
+            Stream.of("restored", "young", "recovered8").forEach(name -> assertTrue(header(store, live.get(name)).getPaused(), name));
+            List<String> partitions = new ArrayList<>();
+            store.names(1, PartitionKind.MAP, partitions::add);
+            assertEquals(List.of("hub shop/deleted/6", "hub shop/recovered8/8", "hub shop/restored/4", "hub shop/sound/1",
+                    "hub shop/young/7"), partitions);
+            assertEquals(List.of("hub shop/lost: is empty", "hub shop/replaced: is empty",
+                    "hub shop/recovered8: was found beside another hub 'replaced', and gets this name",
+                    "hub shop/restored: was found without its entry", "hub shop/young: was found without its entry"),
+                    report.stream().map(line -> line.split(";")[0]).toList());
+        }
+    }
+
+    @Test
+    void aDamagedHubIsPausedAndCountsAndListsWhatIsLeft() throws IOException {
+        HubEntry entry = entry("orders", 1);
+        RandomGenerator random = Seeds.random();
+        try (RecoveredStore store = RecoveredStore.open(root.resolve("old"), SETTINGS, List.of(), 1, false)) {
+            list(store, Standing.LIVE, entry);
+            for (int number = 1_000; number < 3_000; number++) {
+                String id = "w" + number;
+                put(store, entry, HubRows.task(id, 0), OpenTask.newBuilder().setExecution(number).build().toByteArray());
+                put(store, entry, HubRows.head(id), Head.newBuilder().setId(id).setExecution(number).addInbox(10).setName(
+                        random.longs(20).mapToObj(Long::toHexString).collect(Collectors.joining())).build().toByteArray());
+            }
+            store.finish(FormatLevel.WORKFLOWS);
+        }
+        try (Stream<Path> files = Files.list(root.resolve("old/group-1/rows/rows-1"))) {
+            Path table = files.filter(file -> file.toString().endsWith(".sst")).findFirst().orElseThrow();
+            byte[] bytes = Files.readAllBytes(table);
+            Files.write(table, Arrays.copyOf(bytes, bytes.length / 2));
+        }
+
+        try (RecoveredStore store = RecoveredStore.open(root.resolve("new"), SETTINGS, SurvivingReplica.in(root.resolve("old")), 1, true)) {
+            repair(store);
+
+            List<String> left = ids(store, entry, HubRows.HEAD);
+            assertTrue(!left.isEmpty() && left.size() < 2_000, "left: " + left.size());
+            for (byte tag : new byte[] {HubRows.TASK, HubRows.OPEN_EPISODE, HubRows.INDEX}) {
+                assertEquals(left, ids(store, entry, tag));
+            }
+            Header header = header(store, entry);
+            assertEquals(Map.of(Phase.RUNNING.code(), (long) left.size()), header.getCountsMap());
+            assertEquals(10L * left.size(), header.getBytes());
+            assertTrue(header.getPaused() && header.getLastNumber() > 3_000);
+            assertTrue(report.getFirst().startsWith("hub shop/orders: damaged") && report.contains("workflow w1000"), "" + report);
+        }
+    }
+
+    @Override
+    public void item(String text) {
+        report.add(text);
+    }
+
+    @Override
+    public void detail(String text) {
+        report.add(text);
+    }
+
+    @Override
+    public void blob(String name, int missingChunks) {
+        throw new AssertionError("hubs have no blobs");
+    }
+
+    private void repair(RecoveredStore store) {
+        new NodeWorkflows().recover(new Salvage(store, Set.of(), chunk -> true, 1_000, this));
+    }
+
+    private static HubEntry entry(String name, long number) {
+        return HubEntry.newBuilder().setName(name).setGroup(1).setNumber(number).build();
+    }
+
+    private static PartitionId partition(HubEntry entry) {
+        return HubPlace.of(ACCOUNT, entry).partition();
+    }
+
+    private static void list(RecoveredStore store, Standing standing, HubEntry entry) {
+        store.write(HubDirectory.partition(ACCOUNT), List.of(standing.put(entry)));
+    }
+
+    private static void put(RecoveredStore store, HubEntry entry, byte[] key, byte[] value) {
+        store.write(partition(entry), List.of(new RowOp.Put(key, value)));
+    }
+
+    private static Header header(RecoveredStore store, HubEntry entry) {
+        return HubRows.parse(Header.parser(), store.get(partition(entry), HubRows.header()).orElseThrow());
+    }
+
+    private static List<String> ids(RecoveredStore store, HubEntry entry, byte tag) {
+        List<String> ids = new ArrayList<>();
+        store.scan(partition(entry), HubRows.first(tag), HubRows.end(tag), row -> ids.add(HubRows.idOf(row.key())));
+        return ids;
+    }
+
+    private static Map<String, HubEntry> live(RecoveredStore store) {
+        List<HubEntry> entries = new ArrayList<>();
+        store.scan(HubDirectory.partition(ACCOUNT), Standing.LIVE.all().fromInclusive(), null,
+                row -> entries.add(HubRows.parse(HubEntry.parser(), row.value())));
+        return entries.stream().collect(Collectors.toMap(HubEntry::getName, entry -> entry));
+    }
+}

@@ -1,0 +1,213 @@
+package io.lazuli.storage.workflow.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.backup.TransferLimits;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.ManualClock;
+import io.lazuli.service.backup.FrozenRows;
+import io.lazuli.storage.model.StorageException;
+import io.lazuli.storage.store.MemoryRowStore;
+import io.lazuli.storage.store.Row;
+import io.lazuli.storage.store.RowBatch;
+import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.RowStore;
+import io.lazuli.storage.workflow.HubName;
+import io.lazuli.storage.workflow.Seeds;
+import io.lazuli.storage.workflow.client.Hubs;
+import io.lazuli.storage.workflow.directory.HubDirectory;
+import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.proto.Header;
+import io.lazuli.storage.workflow.proto.HubEntry;
+import io.lazuli.storage.workflow.rows.HubRows;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** Backups and restores of hubs on rows in memory, with calls that come late, twice or never. */
+class HubTransferTest {
+
+    private static final HubName NAME = new HubName("shop", "orders");
+    private static final RestoreOptions ADD = new RestoreOptions("id", Instant.ofEpochMilli(5_000), false);
+    private static final RestoreOptions REPLACE = new RestoreOptions("id", ADD.backupTime(), true);
+
+    private final ManualClock clock = new ManualClock(1_700_000_000_000L);
+    private final RandomGenerator random = Seeds.random();
+    private final MemoryRowStore source = new MemoryRowStore();
+    private final MemoryRowStore target = new MemoryRowStore();
+    private final FrozenRows frozen = new FrozenRows(source, List.of(0), 0);
+    private final Hubs hubs = hubsOn(target);
+    private boolean room = true;
+    private final HubTransfer transfer = new HubTransfer(hubs, target, "home", group -> room, clock);
+
+    @BeforeEach
+    void reachLevel() {
+        Stream.of(source, target).forEach(store -> store.formatLevel().learn(FormatLevel.WORKFLOWS));
+    }
+
+    @Test
+    void allRowsComeBackInBoundedPagesAndAppearAtOnce() {
+        assertFalse(transfer.isInUse(frozen));
+        HubPlace from = fill(NAME, 2_500);
+        Item item = onlyItem(NAME);
+        String handle = transfer.begin(item, ADD);
+
+        String cursor = "";
+        do {
+            Page<Entry> page = transfer.entries(frozen, item, cursor);
+            assertTrue(page.values().size() <= TransferLimits.MAX_BATCH_ENTRIES);
+            transfer.write(handle, page.values());
+            transfer.write(handle, page.values());
+            assertFalse(transfer.exists(item));
+            cursor = page.next();
+        } while (!cursor.isEmpty());
+        transfer.finish(handle, item, ADD);
+        transfer.finish(handle, item, ADD);
+        transfer.abort(handle);
+
+        HubEntry entry = Blocking.await(hubs.directory().find(NAME)).orElseThrow();
+        HubPlace to = HubPlace.of(NAME.account(), entry);
+        assertEquals(7_000, entry.getRetentionMillis());
+        assertEquals(textOf(source.rowsOf(from.partition())), textOf(target.rowsOf(to.partition())));
+        Header header = Blocking.await(hubs.rows(to).header()).orElseThrow();
+        assertEquals(List.of(true, 5_000L, 42L), List.of(header.getPaused(), header.getPausedSinceMillis(), header.getLastNumber()));
+        assertRefused(BackupException.Reason.GONE, () -> transfer.write(handle, List.of()));
+    }
+
+    @Test
+    void aRestoreThatIsBegunAgainGivenUpOrAbandonedLeavesNoRow() {
+        fill(NAME, 3);
+        Item item = onlyItem(NAME);
+        String first = written(item);
+        String second = written(item);
+        assertRefused(BackupException.Reason.GONE, () -> transfer.finish(first, item, ADD));
+        transfer.abort(second);
+        assertEquals(List.of(), places());
+
+        written(item);
+        HubUpkeep upkeep = new HubUpkeep(hubs, () -> List.of(0), 1, clock);
+        upkeep.run();
+        assertEquals(1, places().size());
+        clock.advanceMillis(HubUpkeep.ABANDONED_AFTER.toMillis() + 1);
+        upkeep.run();
+        assertEquals(List.of(), places());
+
+        String last = written(item);
+        Blocking.await(hubs.directory().deleteAll(NAME.account()));
+        assertRefused(BackupException.Reason.GONE, () -> transfer.finish(last, item, ADD));
+        assertEquals(List.of(), places());
+        assertEquals(List.of(), Blocking.await(hubs.directory().accounts()));
+    }
+
+    @Test
+    void aHubThatHasAppearedMeanwhileIsOnlyReplacedOnRequest() {
+        fill(NAME, 3);
+        Item item = onlyItem(NAME);
+        String handle = written(item);
+        Blocking.await(hubs.create(NAME, 0));
+
+        assertRefused(BackupException.Reason.EXISTS, () -> transfer.finish(handle, item, ADD));
+        assertFalse(transfer.isMadeBy(handle, item));
+        transfer.finish(handle, item, REPLACE);
+        assertTrue(transfer.isMadeBy(handle, item));
+    }
+
+    @Test
+    void aCheckpointIsNotWholeIfAHubHasLostItsRowsToADeletion() {
+        HubEntry entry = Blocking.await(hubsOn(source).newEntry(NAME, 0));
+        Stream.of(hubsOn(source), hubs).forEach(cloud -> Blocking.await(cloud.directory().add(NAME.account(), entry)));
+        assertTrue(transfer.isWhole(frozen, NAME.account()), "it was never used");
+
+        Blocking.await(hubs.delete(NAME));
+        assertFalse(transfer.isWhole(frozen, NAME.account()));
+    }
+
+    @Test
+    void theHubOfADeploymentGoesToTheAccountOfThisCloud() {
+        HubName name = HubName.ofDeployment("former", "web");
+        fill(name, 1);
+        Item item = new HubTransfer(hubs, source, "former", group -> true, clock).items(frozen, "former", "").values().getFirst();
+
+        transfer.finish(written(item), item, ADD);
+
+        assertEquals(List.of("home"), Blocking.await(hubs.directory().accounts()));
+    }
+
+    @Test
+    void whatCannotBeReadOrStoredIsRefused() {
+        fill(NAME, 1);
+        Item item = onlyItem(NAME);
+        String handle = transfer.begin(item, ADD);
+        Entry sound = transfer.entries(frozen, item, "").values().getFirst();
+        for (String field : List.of("type", "key", "value")) {
+            for (ObjectNode value : List.of(sound.value().deepCopy().put(field, "?"), sound.value().deepCopy().put(field, 1))) {
+                assertRefused(BackupException.Reason.FAILED, () -> transfer.write(handle, List.of(new Entry("", value))));
+            }
+        }
+        assertRefused(BackupException.Reason.FAILED, () -> transfer.write("0.M.other", List.of()));
+        item.properties().put("rowFormat", 2);
+        assertRefused(BackupException.Reason.FAILED, () -> transfer.check(item, ADD));
+        room = false;
+        assertThrows(StorageException.class, () -> transfer.write(handle, List.of(sound)));
+    }
+
+    private Hubs hubsOn(RowStore store) {
+        return new Hubs(new Hubs.Needs(
+                null, store, new HubDirectory(store, Runnable::run), null, null, () -> List.of(0), clock, Runnable::run, random));
+    }
+
+    private HubPlace fill(HubName name, int events) {
+        Hubs cloud = hubsOn(source);
+        Blocking.await(cloud.create(name, 7_000));
+        HubPlace place = HubPlace.of(name.account(), Blocking.await(cloud.directory().find(name)).orElseThrow());
+        List<RowOp> rows = new ArrayList<>();
+        rows.add(new RowOp.Put(HubRows.header(), Header.newBuilder().setLastNumber(42).build().toByteArray()));
+        for (int number = 0; number < events; number++) {
+            byte[] value = new byte[random.nextInt(2_000)];
+            random.nextBytes(value);
+            rows.add(new RowOp.Put(HubRows.event("Zoë/" + random.nextInt(50), number), value));
+        }
+        Blocking.await(source.commit(new RowBatch(place.partition(), Blocking.await(source.claim(place.partition())).epoch(), rows)));
+        return place;
+    }
+
+    private Item onlyItem(HubName name) {
+        return transfer.items(frozen, name.account(), "").values().getFirst();
+    }
+
+    private String written(Item item) {
+        String handle = transfer.begin(item, ADD);
+        transfer.write(handle, transfer.entries(frozen, item, "").values());
+        return handle;
+    }
+
+    private List<HubPlace> places() {
+        return Blocking.await(hubs.directory().placesIn(0));
+    }
+
+    /** Without the header, which comes first. */
+    private static List<String> textOf(List<Row> rows) {
+        return rows.stream().skip(1).map(row -> HexFormat.of().formatHex(row.key()) + Arrays.hashCode(row.value())).toList();
+    }
+
+    private static void assertRefused(BackupException.Reason reason, Executable call) {
+        assertEquals(reason, assertThrows(BackupException.class, call).reason());
+    }
+}
