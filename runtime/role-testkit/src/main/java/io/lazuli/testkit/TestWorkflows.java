@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public final class TestWorkflows<I, O> extends TestInstance {
 
-    private final WorkflowRole<I, O> role;
+    final WorkflowRole<I, O> role;
     private final WorkflowWorker worker;
     private final WorkflowClient client;
 

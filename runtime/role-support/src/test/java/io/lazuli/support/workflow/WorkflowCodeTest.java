@@ -1,0 +1,101 @@
+package io.lazuli.support.workflow;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.role.RoleContext;
+import io.lazuli.role.WorkflowRole;
+import io.lazuli.role.workflow.Retry;
+import io.lazuli.role.workflow.Step;
+import io.lazuli.role.workflow.Workflow;
+import io.lazuli.support.jackson.JacksonJson;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+
+/** What needs real time and real threads. The tests of the testkit have the rest. */
+class WorkflowCodeTest {
+
+    private static final class Stuck implements WorkflowRole<Void, Void> {
+
+        final CountDownLatch interrupted = new CountDownLatch(1);
+        final Step<Void, Void> brief =
+                Step.named("brief").retry(Retry.attempts(2)).timeout(Duration.ofMillis(1)).runs((nothing, step) -> hang());
+        final Step<Void, Void> patient = Step.named("patient").runs((nothing, step) -> hang());
+        final Step<Void, Void> mute = Step.named("mute").runs((nothing, step) -> {
+            throw new StackOverflowError();
+        });
+
+        @Override
+        public Void run(Void input, Workflow flow) throws InterruptedException {
+            hang();
+            return null;
+        }
+
+        private void hang() throws InterruptedException {
+            try {
+                new CountDownLatch(1).await();
+            } finally {
+                interrupted.countDown();
+            }
+        }
+    }
+
+    private final Stuck role = new Stuck();
+    private final RoleContext context = (RoleContext) Proxy.newProxyInstance(getClass().getClassLoader(),
+            new Class<?>[] {RoleContext.class},
+            (proxy, method, arguments) -> method.getName().equals("role") ? "flow" : System.getLogger("flow"));
+    private final WorkflowCode code =
+            new WorkflowCode(role, context, () -> new JacksonJson(getClass().getClassLoader(), (name, key) -> null),
+            type -> "flow");
+
+    @Test
+    void anAttemptIsInterruptedAtItsTimeoutAndOnlyTheLastIsPermanent() throws InterruptedException {
+        Failure first = failureOf(task("brief", 1));
+        assertEquals(TimeoutException.class.getName(), first.type());
+        assertFalse(first.permanent());
+        assertTrue(failureOf(task("brief", 2)).permanent());
+        role.interrupted.await();
+    }
+
+    @Test
+    void anErrorWithoutAMessageFailsOnlyItsStep() throws InterruptedException {
+        assertEquals("StackOverflowError", failureOf(task("mute", 1)).summary());
+    }
+
+    @Test
+    void aStopInterruptsTheStepAndLeavesNoOutcome() {
+        Thread.currentThread().interrupt();
+        assertThrows(InterruptedException.class, () -> code.run(task("patient", 1)));
+        assertEquals(0, role.interrupted.getCount());
+    }
+
+    @Test
+    void codeThatBlocksIsHeld() throws InterruptedException {
+        Episode episode =
+                new Episode("w", "e", List.of(), List.of(new HistoryEvent.EpisodeStarted(1), new HistoryEvent.Started("", null)));
+        String reason = assertInstanceOf(Decision.Hold.class, new Replay(code, episode).decide(0)).reason();
+        assertTrue(reason.endsWith("belongs in a step"), reason);
+    }
+
+    /** Running workflows have given these to banks and to children. */
+    @Test
+    void derivedIdsNeverChange() {
+        assertEquals("3b227dbe-52b2-32b5-a89d-231b821a1265", task("brief", 2).idempotencyKey());
+        assertEquals("w:7e6cffefff82", Ids.ofChild("w", "e", 3));
+    }
+
+    private Failure failureOf(Task task) throws InterruptedException {
+        return assertInstanceOf(TaskOutcome.Failed.class, code.run(task)).failure();
+    }
+
+    private static Task task(String step, int attempt) {
+        return new Task("w", "e", 2 * (attempt - 1), "flow." + step, null, Task.tagsOf(attempt, 0));
+    }
+}
