@@ -8,7 +8,8 @@ public enum ProjectKind {
     QUEUE,
     WEB,
     ACTOR,
-    ENTITY;
+    ENTITY,
+    WORKFLOW;
 
     @Override
     public String toString() {
