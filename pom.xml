@@ -42,6 +42,7 @@
     <module>samples/word-count</module>
     <module>samples/guestbook</module>
     <module>samples/cart</module>
+    <module>samples/order</module>
     <module>runtime/node</module>
     <module>runtime/testing</module>
     <module>runtime/dist</module>
@@ -119,6 +120,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-word-count</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-guestbook</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-cart</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-order</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-entity</artifactId><version>${project.version}</version></dependency>

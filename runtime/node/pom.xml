@@ -43,6 +43,8 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-cart</artifactId><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-order</artifactId><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-testkit</artifactId><version>${project.version}</version>
       <type>pom</type><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
@@ -96,6 +98,7 @@
               <copy file="${sample}/word-count.jar" tofile="${lazuli.distribution}/samples/word-count.jar" preservelastmodified="true"/>
               <copy file="${root}/samples/guestbook/target/guestbook.jar" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
               <copy file="${root}/samples/cart/target/cart.jar" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
+              <copy file="${root}/samples/order/target/order.jar" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
               <copy todir="${lazuli.distribution}/feeder-lib" preservelastmodified="true"><fileset dir="${sample}/feeder-lib"/></copy>
               <copy todir="${lazuli.distribution}/conf" preservelastmodified="true"><fileset dir="${root}/conf"/></copy>
               <copy todir="${lazuli.distribution}" preservelastmodified="true"><fileset dir="${root}" includes="LICENSE,README.md,runtime/docs/*.md,samples/*/README.md"/></copy>

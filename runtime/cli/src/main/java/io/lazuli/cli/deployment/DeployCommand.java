@@ -32,7 +32,7 @@ public final class DeployCommand extends UpdateCommand {
     private static final int NOT_FOUND = 404;
 
     @Parameters(paramLabel = "FILE|SAMPLE",
-            description = "A package, or the name of a sample that comes with Lazuli: cart, guestbook, word-count.")
+            description = "A package, or the name of a sample that comes with Lazuli: cart, guestbook, order, word-count.")
     private String source;
 
     @Option(names = "--name", paramLabel = "NAME",
