@@ -107,6 +107,19 @@ class GuestbookIT {
     }
 
     @Test
+    void theSampleOrderShipsWhenAPersonApproves() {
+        cloud.command("deploy", "order", "--count", "order=1", "--count", "web=1");
+        try (Page shop = chromium.newPage()) {
+            shop.navigate(url.replace("guestbook", "order"));
+            shop.getByLabel("A telescope").check();
+            shop.getByText("Place the order").click();
+            shop.getByLabel("Your name").fill("<b>Zoë");
+            shop.locator("[value=approve]").click();
+            assertThat(shop.locator("#status")).containsText("Approved by <b>Zoë, and shipped");
+        }
+    }
+
+    @Test
     void aLargePhotoTakenSidewaysIsRepeatableAndGetsAnUprightThumbnail() throws IOException {
         byte[] photo = sidewaysPhoto();
         assertTrue(photo.length > REPEATABLE_BYTES);
