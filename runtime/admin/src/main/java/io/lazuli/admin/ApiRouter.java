@@ -48,6 +48,8 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     static final String PERMISSION = "permission";
     static final String MALFORMED = "the request is malformed; check how its path and query are encoded";
 
+    /** The key under which a request keeps the limit of its body. */
+    private static final String BODY_LIMIT = "body-limit";
     /** The metrics have a setting of their own. */
     private static final Set<String> OPEN_IN_PLAIN = Set.of(GatewayApi.READY.path(), ServerApi.METRICS.path());
 
@@ -58,7 +60,6 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     private final AdminAccess access;
     private final Answers answers;
     private final Router router;
-    private final BodyHandler bodies;
     private final List<Endpoint<?, ?>> endpoints = new ArrayList<>();
     private CompletionStage<Answer<JsonNode>> description;
     private int requests;
@@ -68,7 +69,6 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         this.access = new AdminAccess(settings.token(), settings.port(), console);
         this.answers = new Answers(services);
         this.router = Router.router(vertx);
-        this.bodies = BodyHandler.create(false).setBodyLimit(settings.maxBodyBytes());
         if (settings.port().security().requiresTls()) {
             router.route().putMetadata(PERMISSION, Permission.NONE).handler(step(this::requireHttps));
         }
@@ -144,7 +144,8 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         }
         route.handler(context -> {
             if (endpoint.transport() == Transport.BUFFERED && (endpoint.method().equals("POST") || endpoint.hasBody())) {
-                bodies.handle(context);
+                long maxBytes = Math.max(settings.maxBodyBytes(), endpoint.maxBodyBytes());
+                BodyHandler.create(false).setBodyLimit(maxBytes).handle(context.put(BODY_LIMIT, maxBytes));
             } else {
                 context.next();
             }
@@ -164,7 +165,8 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         router.errorHandler(400, context -> answers.fail(context, ApiException.invalid(MALFORMED)));
         router.errorHandler(404, context -> answers.fail(context, ApiException.nothingAt(context.request().path())));
         router.errorHandler(413, context -> answers.fail(context, new ApiException(413, "RequestBodyTooLarge",
-                "the request body is too large: at most " + settings.maxBodyBytes() + " bytes are allowed")));
+                "the request body is too large: at most " + context.get(BODY_LIMIT, settings.maxBodyBytes())
+                + " bytes are allowed")));
         router.errorHandler(500, context -> answers.fail(context, context.failure()));
     }
 

@@ -95,6 +95,12 @@ public record Endpoint<Q extends Record, R>(
         return Stream.of(request.getRecordComponents()).anyMatch(part -> part.isAnnotationPresent(InBody.class));
     }
 
+    /** The {@link InBody#maxBytes} of its request; 0 if there is none. */
+    public int maxBodyBytes() {
+        return Stream.of(request.getRecordComponents()).map(part -> part.getAnnotation(InBody.class)).filter(Objects::nonNull)
+                .mapToInt(InBody::maxBytes).sum();
+    }
+
     /** The path and the query that a client sends, escaped. Components that are null are left out of the query. */
     public String uri(Q values) {
         return RequestWriter.uri(path, values);

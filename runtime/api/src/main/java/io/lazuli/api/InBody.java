@@ -15,4 +15,7 @@ public @interface InBody {
 
     /** Whether an empty body counts as {@code {}}. */
     boolean optional() default false;
+
+    /** So large a body is taken even if the server's own limit is lower. */
+    int maxBytes() default 0;
 }

@@ -22,6 +22,7 @@ import io.lazuli.storage.service.NodeAccounts;
 import io.lazuli.storage.service.NodeFrontEnds;
 import io.lazuli.storage.service.NodeStorage;
 import io.lazuli.storage.workflow.service.NodeWorkflowPort;
+import io.lazuli.storage.workflow.service.NodeWorkflowRoutes;
 import io.lazuli.storage.workflow.service.NodeWorkflows;
 import io.lazuli.workflow.NodeWorkflowLinks;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class Services {
                 new NodeAcme(),
                 new NodeFrontEnds(),
                 new NodeWorkflowPort(),
+                new NodeWorkflowRoutes(),
                 new NodeAdmin(),
                 new NodeMembership());
     }

@@ -7,6 +7,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +46,11 @@ public final class Hooks {
     /** Lists the nodes of the cloud as this one knows them, without waiting for the store. */
     public interface CloudNodes {
         CompletionStage<List<StatusApi.Node>> list();
+    }
+
+    /** Tells the kind of a deployment's role, such as {@code web}. It is empty if there is no such deployment or role. */
+    public interface RoleKinds {
+        CompletionStage<Optional<String>> of(String deployment, String role);
     }
 
     /** Says which nodes are drained, as far as this node has heard. */

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.service;
 
+import io.lazuli.api.ApiJson;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.Fabric;
 import io.lazuli.fabric.api.FabricService;
@@ -57,6 +58,9 @@ public final class NodeFabric implements Service {
         node.provide(PackageSource.class, packages);
         node.provide(RoleState.class, state);
         node.provide(FabricService.class, fabric);
+        node.provide(Hooks.RoleKinds.class, (deployment, role) -> fabric.deployments().thenApply(all -> all.stream()
+                .filter(info -> info.name().equals(deployment)).flatMap(info -> info.roles().stream())
+                .filter(info -> info.name().equalsIgnoreCase(role)).findAny().map(info -> ApiJson.word(info.kind()))));
         node.provide(CloudDomain.class, new CloudDomain(settings.cloudDomain()));
         node.provide(UploadDirectory.class, new UploadDirectory(packages.scratch()));
 

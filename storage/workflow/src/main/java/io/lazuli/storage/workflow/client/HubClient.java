@@ -10,6 +10,7 @@ import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.hub.HubRequest;
 import io.lazuli.storage.workflow.hub.WorkerProfile;
 import io.lazuli.storage.workflow.proto.Command;
+import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.Remark;
 import io.lazuli.storage.workflow.proto.Signal;
@@ -28,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -163,8 +165,13 @@ public final class HubClient {
 
     /** Deletes those of them that have finished. */
     public CompletionStage<Integer> purge(List<String> ids, boolean recursive) {
+        return purge(ids, recursive, head -> true);
+    }
+
+    /** Deletes those of them that have finished, and are still wanted then. */
+    public CompletionStage<Integer> purge(List<String> ids, boolean recursive, Predicate<Head> wanted) {
         Purging purging = new Purging(hub, recursive);
-        return Retries.guarded(() -> purging.finishedOf(ids.stream().map(Checks::id).toList(), head -> true))
+        return Retries.guarded(() -> purging.finishedOf(ids.stream().map(Checks::id).toList(), wanted))
                 .thenApply(done -> purging.purged());
     }
 

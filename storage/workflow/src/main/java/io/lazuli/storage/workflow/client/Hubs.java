@@ -9,6 +9,7 @@ import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.directory.HubDirectory;
 import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.rows.HubReader;
 import java.util.ArrayList;
@@ -78,6 +79,16 @@ public final class Hubs {
                 () -> needs.directory().add(hub.account(), entry)).thenApply(named -> named.getNumber() == entry.getNumber()));
     }
 
+    /** As {@link HubDirectory#setRetention}. */
+    public CompletionStage<Boolean> setRetention(HubName hub, long millis) {
+        return retries.patiently(() -> needs.directory().setRetention(hub, millis));
+    }
+
+    /** As {@link #list}, but it waits through a change of leader, and fails while not all nodes know workflows. */
+    public CompletionStage<List<HubEntry>> listPatiently(String account) {
+        return retries.patiently(() -> needs.directory().list(account));
+    }
+
     /** Deletes a hub with all its workflows. False if there was none. */
     public CompletionStage<Boolean> delete(HubName hub) {
         return retries.patiently(() -> needs.directory().delete(hub)).whenComplete((existed, failure) -> routes.remove(hub));
@@ -86,6 +97,11 @@ public final class Hubs {
     /** By name. It also answers, with none, while not all nodes know workflows. */
     public CompletionStage<List<HubEntry>> list(String account) {
         return Retries.translated(needs.directory().list(account));
+    }
+
+    /** The counts of the hub at that place. One that is gone has none. */
+    public CompletionStage<Header> readHeader(HubPlace place) {
+        return retries.patiently(() -> rows(place).header()).thenApply(header -> header.orElse(Header.getDefaultInstance()));
     }
 
     public HubDirectory directory() {

@@ -63,6 +63,11 @@ public final class Listing {
 
     private Listing() {}
 
+    /** Where a list of workflows goes on that was cut behind this one. */
+    public static String cursorBehind(Head last) {
+        return new Position(last.getCreatedMillis(), last.getId()).cursor();
+    }
+
     /** By the time of creation, or by id if the selection has a prefix. */
     static CompletionStage<Page<Head>> heads(HubReader rows, Selection selection, boolean newestFirst, int max, String cursor) {
         Optional<Position> after = Position.ofCursor(cursor);
@@ -118,8 +123,7 @@ public final class Listing {
             }
             fitting.add(head);
         }
-        String cursor = fitting.size() == page.values().size() ? page.cursor()
-                : new Position(fitting.getLast().getCreatedMillis(), fitting.getLast().getId()).cursor();
+        String cursor = fitting.size() == page.values().size() ? page.cursor() : cursorBehind(fitting.getLast());
         return all(fitting.stream().map(head -> Snapshot.read(rows, head, withPayloads)))
                 .thenApply(found -> new Page<>(found.stream().flatMap(Optional::stream).toList(), cursor));
     }

@@ -142,6 +142,17 @@ public final class HubDirectory {
                 .filter(entry -> entry.getNumber() == place.number()).ifPresent(entry -> edit.delete(Standing.STAGED, entry)));
     }
 
+    /**
+     * Changes for how long a hub keeps finished workflows. False if there is no such hub.
+     *
+     * @param millis 0 for the cloud's setting
+     */
+    public CompletionStage<Boolean> setRetention(HubName hub, long millis) {
+        return change(hub.account(), entries -> named(entries, hub.name())
+                .map(entry -> new Change<>(true, List.<RowOp>of(row(entry.toBuilder().setRetentionMillis(millis).build()))))
+                .orElseGet(() -> new Change<>(false, List.of())));
+    }
+
     /** Deletes the hub with its rows. False if there was none. */
     public CompletionStage<Boolean> delete(HubName hub) {
         return delete(hub, any -> true);

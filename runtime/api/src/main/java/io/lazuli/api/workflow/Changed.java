@@ -1,0 +1,4 @@
+package io.lazuli.api.workflow;
+
+/** @param changed false if there was nothing to do */
+public record Changed(boolean changed) {}

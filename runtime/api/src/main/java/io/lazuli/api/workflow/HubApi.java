@@ -1,0 +1,100 @@
+package io.lazuli.api.workflow;
+
+import io.lazuli.api.Empty;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.InPath;
+import io.lazuli.api.InQuery;
+import io.lazuli.api.Name;
+import io.lazuli.api.Named;
+import io.lazuli.api.Omittable;
+import io.lazuli.api.Permission;
+import io.lazuli.api.Range;
+import io.lazuli.api.Reveals;
+import java.util.List;
+import java.util.Map;
+
+/** The hubs of workflows, and the tokens for their port. The hub of a deployment is in the cloud's own account. */
+public final class HubApi {
+
+    public static final String DEFAULT_HUB = "default";
+    /** Stands before the name of a deployment in the name of its hub. */
+    public static final String OF_DEPLOYMENT = "deployment-";
+    /** 36,500 days: the longest retention, age, or life of a token. */
+    public static final long MAX_SECONDS = 36_500L * 24 * 3_600;
+
+    static final String HUB = "/accounts/{account}/hubs/{hub}";
+
+    public static final Endpoint<ListHubs, HubPage> LIST = Endpoint.get(
+            "/accounts/{account}/hubs", Permission.READ, ListHubs.class, HubPage.class,
+            "Lists hubs in the order of their names").revealing(Reveals.DATA);
+    public static final Endpoint<OfHub, Hub> SHOW = Endpoint.get(
+            HUB, Permission.READ, OfHub.class, Hub.class,
+            "Shows a hub's counts, its workers, and the names that none of them serves").revealing(Reveals.DATA);
+    public static final Endpoint<CreateHub, Created> CREATE = Endpoint.put(
+            HUB, Permission.OPERATE, CreateHub.class, Created.class,
+            "Creates a hub, or changes the retention of one that exists").answering(201, 200);
+    public static final Endpoint<OfHub, Empty> DELETE = Endpoint.delete(
+            HUB, Permission.OPERATE, OfHub.class, Empty.class, "Deletes a hub with all its workflows");
+    public static final Endpoint<OfHub, Changed> RESUME = Endpoint.post(
+            HUB + "/resume", Permission.OPERATE, OfHub.class, Changed.class,
+            "Lets a restored hub hand out work and fire timers");
+    public static final Endpoint<MakeToken, Token> TOKEN = Endpoint.post(
+            "/accounts/{account}/workflow-tokens", Permission.OWN, MakeToken.class, Token.class,
+            "Signs a token for the workflow port with an account key").revealing(Reveals.SECRETS);
+
+    private HubApi() {}
+
+    public record ListHubs(
+            @InPath @Named(Name.ACCOUNT) String account,
+            @InQuery(fallback = "50") @Range(min = 1, max = 100) Integer maxResults,
+            @InQuery(value = "The nextMarker of the page before", fallback = "") String marker) {}
+
+    public record HubPage(List<Hub> hubs, @Omittable String nextMarker) {}
+
+    /**
+     * @param deployment that owns it
+     * @param retentionSeconds for how long finished workflows are kept
+     * @param counts of its workflows by status; a status that none has is left out
+     * @param bytes of all their events
+     * @param workers that are connected; null if the hub has not answered in time, and {@code unserved} is empty then
+     */
+    public record Hub(String name, @Omittable String deployment, long createdMillis, long retentionSeconds, boolean paused,
+            Map<String, Long> counts, long bytes, @Omittable Integer workers, List<Unserved> unserved) {}
+
+    /**
+     * A name whose work waits, because no connected worker takes it.
+     *
+     * @param kind {@code workflow} or {@code step}
+     * @param cause {@code worker} if none has the name, {@code held} if no code matches the histories, {@code large} if the
+     *     histories are too large for the workers
+     * @param sinceMillis of the next in line; 0 if that is not known
+     */
+    public record Unserved(String kind, String name, @Omittable String version, String cause, int waiting, long sinceMillis) {}
+
+    public record CreateHub(
+            @InPath @Named(Name.ACCOUNT) String account,
+            @InPath String hub,
+            @InQuery(value = "For how long finished workflows are kept; 0 for the cloud's setting", ignoresEmpty = true)
+            @Range(max = MAX_SECONDS) Long retentionSeconds) {}
+
+    /** @param created false if it existed */
+    public record Created(String name, boolean created, long retentionSeconds) {}
+
+    public record MakeToken(
+            @InPath @Named(Name.ACCOUNT) String account,
+            @InQuery(value = "The only hub that it is for; empty for all of the account", fallback = "") String hub,
+            @InQuery(value = "read, write, work or manage; the first three if none is given", name = "right") List<String> rights,
+            @InQuery(value = "For how long it is valid; without it, until its key is rolled", ignoresEmpty = true)
+            @Range(min = 1, max = MAX_SECONDS) Long seconds,
+            @InQuery(value = "The number of the key that signs", fallback = "1") @Range(min = 1, max = 2) Integer key) {}
+
+    public record Token(String token, String account, @Omittable String hub, List<String> rights, int key,
+            @Omittable Long expiresAtMillis) {
+
+        /** Without the token. */
+        @Override
+        public String toString() {
+            return "Token[" + account + "]";
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.lazuli.storage.workflow.service.manage;
+
+import io.lazuli.api.workflow.WorkflowApi;
+import io.lazuli.api.workflow.WorkflowApi.HistoryEvent;
+import io.lazuli.api.workflow.WorkflowDetail;
+import io.lazuli.api.workflow.WorkflowDetail.Wait;
+import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.WorkflowLimits;
+import io.lazuli.storage.workflow.client.Snapshot;
+import io.lazuli.storage.workflow.hub.HubReply;
+import io.lazuli.storage.workflow.proto.Ended;
+import io.lazuli.storage.workflow.proto.Head;
+import io.lazuli.storage.workflow.rows.History;
+import io.lazuli.storage.workflow.rows.Phase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Puts workflows into the API's form. Pure. */
+public final class Views {
+
+    private static final int MAX_WAITS = 20;
+    private static final int PERCENT = 100;
+    /** Of a limit of the history. */
+    private static final int WARNING_PERCENT = 20;
+
+    private Views() {}
+
+    /** Whether it has events that a worker could take now. */
+    static boolean needsWorker(Head head) {
+        return head.getInboxCount() > 0 && !head.getAwaitsStart()
+                && (Phase.of(head) == Phase.PENDING || Phase.of(head) == Phase.RUNNING);
+    }
+
+    /** @param lanes of its hub, as far as they are known */
+    public static WorkflowApi.Summary summary(Snapshot snapshot, List<HubReply.LaneView> lanes) {
+        Head head = snapshot.head();
+        boolean unserved = needsWorker(head) && lanes.stream().anyMatch(lane -> lane.episodes() && !lane.served() && !lane.held()
+                && !lane.large() && lane.name().equals(head.getName()) && lane.version().equals(head.getVersion().getValue()));
+        String problem = snapshot.ended().filter(Ended::hasFailure)
+                .map(ended -> Line.error(HistoryPages.failure(ended.getFailure())))
+                .orElse(head.hasHold() ? head.getHold().getReason() : null);
+        return new WorkflowApi.Summary(head.getId(), head.getName(), version(head), Phase.of(head).word(),
+                head.getCreatedMillis(),
+                head.getUpdatedMillis(), completedMillis(head), parentId(head), unserved, problem);
+    }
+
+    /** @param request chooses the part of the timeline */
+    public static WorkflowDetail detail(History history, Optional<String> customStatus, HubReply.OpenWork work,
+            boolean cancelable,
+            WorkflowApi.ShowWorkflow request) {
+        Head head = history.head();
+        boolean finished = Phase.of(head).isFinished();
+        List<Line> lines = Timeline.of(history);
+        List<Wait> waits = Waits.of(history, lines, work);
+        int from = Math.clamp(Objects.requireNonNullElse(request.from(), lines.size() - request.maxEntries()), 0, lines.size());
+        Optional<HistoryEvent> start = firstOf(lines, "started");
+        Optional<HistoryEvent> end = firstOf(lines, "ended");
+        int events = head.getHistoryEvents() + history.inbox().size();
+        long bytes = head.getHistoryBytes() + history.inbox().stream().mapToLong(Events::bytesOf).sum();
+        return new WorkflowDetail(head.getId(), head.getName(), version(head), head.getExecutionId(), Phase.of(head).word(),
+                head.getCreatedMillis(), head.getUpdatedMillis(), completedMillis(head), parentId(head),
+                new TreeMap<>(head.getTagsMap()), start.map(HistoryEvent::payload).orElse(null),
+                end.map(HistoryEvent::payload).orElse(null), customStatus.orElse(null),
+                end.map(HistoryEvent::failure).orElse(null),
+                cancelable, events, bytes, finished ? List.of() : warnings(events, bytes),
+                waits.stream().limit(MAX_WAITS).toList(),
+                waits.size(), lines.stream().skip(from).limit(request.maxEntries()).map(line -> line.entry(finished)).toList(),
+                from,
+                lines.size());
+    }
+
+    private static List<String> warnings(int events, long bytes) {
+        String advice = "; at the limit the workflow fails, so let it continue as new";
+        List<String> warnings = new ArrayList<>();
+        if ((long) events * PERCENT >= (long) WorkflowLimits.MAX_HISTORY_EVENTS * WARNING_PERCENT) {
+            warnings.add("its history has " + events + " of at most " + WorkflowLimits.MAX_HISTORY_EVENTS + " events" + advice);
+        }
+        if (bytes * PERCENT >= WorkflowLimits.MAX_HISTORY_BYTES * WARNING_PERCENT) {
+            warnings.add("its history has " + bytes + " of at most " + WorkflowLimits.MAX_HISTORY_BYTES + " bytes" + advice);
+        }
+        return warnings;
+    }
+
+    private static Optional<HistoryEvent> firstOf(List<Line> lines, String kind) {
+        return lines.stream().filter(line -> line.kind.equals(kind)).findFirst().map(line -> line.last().action);
+    }
+
+    private static String version(Head head) {
+        return head.getVersion().getValue().isEmpty() ? null : head.getVersion().getValue();
+    }
+
+    private static Long completedMillis(Head head) {
+        return head.getCompletedMillis() == 0 ? null : head.getCompletedMillis();
+    }
+
+    private static String parentId(Head head) {
+        return head.hasParent() ? head.getParent().getId() : null;
+    }
+}

@@ -1,0 +1,95 @@
+package io.lazuli.storage.workflow.service.manage;
+
+import io.lazuli.api.workflow.WorkflowApi.HistoryEvent;
+import io.lazuli.api.workflow.WorkflowDetail.Wait;
+import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.WorkToken;
+import io.lazuli.storage.workflow.hub.HubReply;
+import io.lazuli.storage.workflow.proto.Head;
+import io.lazuli.storage.workflow.rows.History;
+import io.lazuli.storage.workflow.rows.Phase;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Says what a workflow waits for. Pure. */
+final class Waits {
+
+    private Waits() {}
+
+    /** Those that are stuck come first. Empty for a workflow that has finished. */
+    static List<Wait> of(History history, List<Line> lines, HubReply.OpenWork work) {
+        Head head = history.head();
+        if (Phase.of(head).isFinished()) {
+            return List.of();
+        }
+        Map<Integer, HubReply.WorkView> items =
+                work.items().stream().collect(Collectors.toMap(HubReply.WorkView::taskId, item -> item));
+        List<Wait> waits = new ArrayList<>();
+        if (work.paused()) {
+            waits.add(plain("hub", "its hub, which is paused until it is resumed", head.getUpdatedMillis(), true));
+        }
+        ofItself(history, lines, items.get(WorkToken.EPISODE)).ifPresent(waits::add);
+        lines.stream().filter(Line::isOpen).forEach(line -> ofLine(line, items).ifPresent(waits::add));
+        // A history does not tell whether the code waits for a signal. It may do so beside any timer.
+        if (waits.stream().allMatch(wait -> wait.kind().equals("timer"))) {
+            waits.add(plain("signal", waits.isEmpty() ? "a signal" : "a signal, if its code expects one", head.getEpisodeMillis(),
+                    false));
+        }
+        waits.sort(Comparator.comparing(wait -> !wait.stuck()));
+        return waits;
+    }
+
+    /** @param episode null if the hub has none open */
+    private static Optional<Wait> ofItself(History history, List<Line> lines, HubReply.WorkView episode) {
+        Head head = history.head();
+        if (Phase.of(head) == Phase.SUSPENDED) {
+            long sinceMillis = lines.stream().filter(line -> line.kind.equals("suspended"))
+                    .mapToLong(line -> line.last().action.timeMillis()).max().orElse(head.getUpdatedMillis());
+            return Optional.of(plain("resume", "somebody to resume it", sinceMillis, true));
+        }
+        if (head.hasHold()) {
+            return Optional.of(plain("code", "code that matches its history: " + head.getHold().getReason(),
+                    head.getHold().getSinceMillis(), true));
+        }
+        if (head.getAwaitsStart()) {
+            return Optional.of(new Wait("start", "the time of its start", head.getCreatedMillis(), false, null, null,
+                    head.getStartMillis(), null, null, null));
+        }
+        String version = head.getVersion().getValue().isEmpty() ? "" : " in version " + head.getVersion().getValue();
+        return history.inbox().stream().findFirst().map(first -> item("worker", "the workflow '" + head.getName() + "'" + version,
+                head.getName(), Events.floorMillis(first.getTime()), episode));
+    }
+
+    private static Optional<Wait> ofLine(Line line, Map<Integer, HubReply.WorkView> items) {
+        HistoryEvent action = line.last().action;
+        long sinceMillis = action.timeMillis();
+        return Optional.ofNullable(switch (line.kind) {
+            case "step" -> item("step", "the step '" + action.name() + "'", action.name(), sinceMillis, items.get(action.step()));
+            case "child" -> new Wait("child", "the child '" + action.workflowId() + "'", sinceMillis, false, action.name(),
+                    action.workflowId(), null, null, null, null);
+            case "timer" -> new Wait("timer", "a timer", sinceMillis, false, null, null, action.fireAtMillis(), null, null, null);
+            default -> null;
+        });
+    }
+
+    /** @param item null if it was answered after the history was read */
+    private static Wait item(String kind, String what, String name, long sinceMillis, HubReply.WorkView item) {
+        if (item != null && item.outSinceMillis() != 0) {
+            return new Wait(kind, what + ", which runs at " + item.worker(), sinceMillis, false, name, null, null, item.worker(),
+                    item.outSinceMillis(), item.deliveries());
+        }
+        boolean stuck = item != null && !item.served();
+        String text = !stuck ? "a worker to take " + what : item.large()
+                ? "a worker that streams histories: that of " + what + " is too large for one item"
+                : "a worker: none serves " + what;
+        return new Wait(kind, text, sinceMillis, stuck, name, null, null, null, null, item == null ? null : item.deliveries());
+    }
+
+    private static Wait plain(String kind, String text, long sinceMillis, boolean stuck) {
+        return new Wait(kind, text, sinceMillis, stuck, null, null, null, null, null, null);
+    }
+}
