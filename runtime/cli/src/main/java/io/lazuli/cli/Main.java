@@ -34,6 +34,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.top.TopCommand;
+import io.lazuli.cli.workflow.WorkflowCommand;
 import io.lazuli.net.certificate.Pem;
 import io.lazuli.net.client.Trust;
 import java.io.IOException;
@@ -81,6 +82,7 @@ public final class Main implements Runnable, GlobalOptions {
             List.of(AccountCommand.class),
             List.of(QueueCommand.class),
             List.of(BlobCommand.class),
+            List.of(WorkflowCommand.class),
             List.of(TopCommand.class),
             ShellCommands.ALL,
             BillingCommands.ALL,

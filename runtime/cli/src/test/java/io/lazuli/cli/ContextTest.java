@@ -89,6 +89,8 @@ class ContextTest {
         assertEquals(List.of(
                 "swap --discard", "stop", "jobs stop", "dev", "rm", "account roll-key", "account delete",
                 "account lifecycle --set", "account lifecycle --clear", "queue delete", "queue get --delete", "blob rm",
+                "workflow start --replace", "workflow cancel", "workflow terminate", "workflow suspend", "workflow purge",
+                "workflow hub create --retention", "workflow hub delete",
                 "prices rm", "budget rm", "restore", "certs revoke", "node remove", "node replace"),
                 destroying(new Main(null, Map.of()).commandLine()).toList());
     }

@@ -6,6 +6,7 @@ import io.lazuli.backup.RestoreRequest.ItemName;
 import io.lazuli.backup.RestoreResult;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.cli.terminal.TimeText;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +82,7 @@ public final class RestoreCommand extends RepositoryCommand {
         hubs.forEach(name -> items.add(new ItemName(ItemKind.HUB, name)));
         deployments.forEach(name -> items.add(new ItemName(ItemKind.DEPLOYMENT, name)));
         RestoreRequest request = new RestoreRequest(Optional.ofNullable(generation), Optional.ofNullable(cloud),
-                Optional.ofNullable(at).map(text -> TimeText.latestOf(text, ZoneId.systemDefault())), accounts,
+                Optional.ofNullable(at).map(text -> TimeText.latestOf("--at", text, ZoneId.systemDefault())), accounts,
                 Optional.ofNullable(as), items, except, replace, passphrase.read(options().environment()), withoutSecrets,
                 rate.bytesPerSecond());
         RestoreResult result = inRepository(place, repository -> repository.restore(admin().transfers(), request, this::show));

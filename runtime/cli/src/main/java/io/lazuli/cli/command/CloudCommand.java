@@ -11,6 +11,7 @@ import io.lazuli.cli.terminal.Console;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -18,6 +19,8 @@ import picocli.CommandLine.Spec;
 /** What every command has at hand: the console, the cloud's directory and a client of its management API. */
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
 public abstract class CloudCommand implements Callable<Integer> {
+
+    private static final Pattern HIGH_CONTROL = Pattern.compile("[\\x7f-\\x9f]");
 
     @Spec
     private CommandSpec spec;
@@ -59,9 +62,11 @@ public abstract class CloudCommand implements Callable<Integer> {
         return CloudDirectory.admin(nodes, directory.root().toString());
     }
 
+    /** It escapes all control characters. JSON demands that only of those below U+0020. */
     public final void printJson(Object value) {
         try {
-            console().print(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsString(value));
+            String json = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsString(value);
+            console().print(HIGH_CONTROL.matcher(json).replaceAll(found -> "\\\\u%04X".formatted((int) found.group().charAt(0))));
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(e);
         }

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param join cluster addresses that the node asks besides those that it is started with
  * @param ports by name: blob, queue, table, admin, gateway, cluster, raft, chunk
  * @param workflowPort its own, which is in no plan because it may be taken
+ * @param sharedWorkflowPort that the nodes of this machine have together; 0 if they have none
  * @param sharedGatewayPort that the nodes of this machine have together; 0 if this node has none
  * @param adminToken what requests to the management API must carry
  * @param moved the entries of {@code lazuli.cloud.moved}
@@ -41,7 +42,7 @@ import java.util.stream.Stream;
 public record NodeConf(
         String id, String dataDirectory, String host, List<String> roles, List<String> join, Map<String, Integer> ports,
         int sharedGatewayPort, Optional<String> adminToken, List<String> moved, boolean development, Tls tls,
-        int workflowPort) {
+        int workflowPort, int sharedWorkflowPort) {
 
     /** Beside the files of a recovered cloud's nodes, which include it: the cloud's name, accounts and settings. */
     public static final String CLOUD_FILE = "cloud.conf";
@@ -97,6 +98,11 @@ public record NodeConf(
         return endpoints;
     }
 
+    /** The one address that an SDK is given. */
+    public String workflowUrl() {
+        return scheme("workflow") + "://" + host + ":" + (sharedWorkflowPort == 0 ? workflowPort : sharedWorkflowPort);
+    }
+
     private String url(String port) {
         return scheme(port) + "://" + host + ":" + ports.get(port);
     }
@@ -133,7 +139,7 @@ public record NodeConf(
                     config.getStringList("lazuli.node.roles"), config.getStringList("lazuli.join"), ports, shared,
                     Optional.of(config.getString("lazuli.admin.token")).filter(token -> !token.isBlank()),
                     config.getStringList(MovedAddresses.KEY), config.getString("lazuli.mode").equals("development"),
-                    Tls.of(config), WorkflowPorts.own(config));
+                    Tls.of(config), WorkflowPorts.own(config), WorkflowPorts.shared(config));
         } catch (ConfigException | SettingsException e) {
             throw new CliException("cannot use " + file + ": " + e.getMessage());
         }

@@ -100,6 +100,7 @@ public final class UpCommand extends CloudCommand {
         if (gatewayPort != 0) {
             console().print("Web roles: " + result.nodes().getFirst().conf().scheme("gateway") + "://NAME.localhost:" + gatewayPort + "/");
         }
+        console().print("Workflows: " + result.nodes().getFirst().conf().workflowUrl() + " (gRPC)");
         NodeConf.Tls secured = result.nodes().getFirst().conf().tls();
         if (cloud.certificates().exists() && secured.modes().values().stream().anyMatch(mode -> mode != TlsMode.OFF)) {
             console().print("HTTPS: on the same ports; 'lazuli certs trust' tells how to trust the cloud's CA.");

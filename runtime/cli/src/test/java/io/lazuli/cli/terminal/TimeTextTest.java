@@ -1,10 +1,9 @@
-package io.lazuli.cli.backup;
+package io.lazuli.cli.terminal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.lazuli.cli.terminal.CliException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -17,16 +16,17 @@ class TimeTextTest {
 
     @Test
     void aDayOrMinuteCountsToItsEndInTheLocalZone() {
-        assertEquals(Instant.parse("2030-01-31T22:59:59.999999999Z"), TimeText.latestOf("2030-01-31", BERLIN));
-        assertEquals(Instant.parse("2030-07-01T12:00:59.999999999Z"), TimeText.latestOf(" 2030-07-01 14:00 ", BERLIN));
-        assertEquals(Instant.parse("2030-07-01T14:00:05.999999999Z"), TimeText.latestOf("2030-07-01t14:00:05 utc", BERLIN));
-        assertEquals(Instant.parse("2030-07-01T08:30:00.25Z"), TimeText.latestOf("2030-07-01T14:00:00.25+05:30", BERLIN));
+        assertEquals(Instant.parse("2030-01-31T22:59:59.999999999Z"), TimeText.latestOf("--at", "2030-01-31", BERLIN));
+        assertEquals(Instant.parse("2030-07-01T12:00:59.999999999Z"), TimeText.latestOf("--at", " 2030-07-01 14:00 ", BERLIN));
+        assertEquals(Instant.parse("2030-07-01T14:00:05.999999999Z"),
+                TimeText.latestOf("--at", "2030-07-01t14:00:05 utc", BERLIN));
+        assertEquals(Instant.parse("2030-07-01T08:30:00.25Z"), TimeText.latestOf("--at", "2030-07-01T14:00:00.25+05:30", BERLIN));
     }
 
     @Test
     void whatIsNoTimeIsRefused() {
         for (String text : List.of("", "yesterday", "31.01.2030", "2030-02-30", "2030-01-31 25:00", "2030-01-31T12:00+99")) {
-            assertThrows(CliException.class, () -> TimeText.latestOf(text, BERLIN), text);
+            assertThrows(CliException.class, () -> TimeText.latestOf("--at", text, BERLIN), text);
         }
     }
 
@@ -35,7 +35,7 @@ class TimeTextTest {
         long seed = Long.getLong("lazuli.seed", System.nanoTime());
         System.out.println("-Dlazuli.seed=" + seed);
         new Random(seed).longs(2_000, 0, 4_000_000_000_000L).mapToObj(Instant::ofEpochMilli).forEach(time -> {
-            Instant latest = TimeText.latestOf(time.toString(), BERLIN);
+            Instant latest = TimeText.latestOf("--at", time.toString(), BERLIN);
             assertFalse(latest.isBefore(time) || latest.isAfter(time.plusSeconds(1)), time.toString());
         });
     }

@@ -1,0 +1,72 @@
+package io.lazuli.cli.workflow;
+
+import io.lazuli.api.storage.QueueApi;
+import io.lazuli.api.workflow.HubApi;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Option;
+
+/** A command on the hubs of one account. */
+abstract class AccountCall extends CloudCommand {
+
+    /** Longer than a node waits for a hub that moves. */
+    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final int MAX_NAMED_HUBS = 8;
+
+    @Option(names = "--account", paramLabel = "ACCOUNT", description = "The storage account (default: the cloud's own).")
+    String givenAccount;
+
+    @Option(names = "--json", description = "Print JSON.")
+    boolean json;
+
+    private AdminClient cloud;
+    private String ownAccount;
+
+    abstract void run();
+
+    @Override
+    public final Integer call() {
+        try {
+            run();
+            return 0;
+        } catch (AdminException e) {
+            if (e.code().equals("NotFound")) {
+                throw new CliException("the node that has answered knows no workflows; upgrade all nodes first");
+            }
+            throw e.code().equals("HubNotFound") && !json ? new CliException(e.getMessage() + "; " + otherHubs()) : e;
+        }
+    }
+
+    final AdminClient cloud() {
+        if (cloud == null) {
+            cloud = admin().impatient(PATIENCE);
+        }
+        return cloud;
+    }
+
+    final String account() {
+        if (givenAccount == null && ownAccount == null) {
+            ownAccount = cloud().call(QueueApi.OWN_ACCOUNT).name();
+        }
+        return givenAccount == null ? ownAccount : givenAccount;
+    }
+
+    /** Prints the reply, or else one line that may have users' text. */
+    final <R> void tell(Reply<R> reply, Function<R, String> line) {
+        print(reply, json, line.andThen(Console::plain));
+    }
+
+    private String otherHubs() {
+        HubApi.HubPage page = cloud().call(HubApi.LIST, new HubApi.ListHubs(account(), MAX_NAMED_HUBS, null));
+        return page.hubs().isEmpty() ? "'lazuli workflow hub create' makes one" : "choose one with " + page.hubs().stream()
+                .map(hub -> hub.deployment() == null ? "--hub " + hub.name() : "--deployment " + hub.deployment())
+                .collect(Collectors.joining(", ")) + (page.nextMarker() == null ? "" : ", ...");
+    }
+}

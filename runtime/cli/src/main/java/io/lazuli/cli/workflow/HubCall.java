@@ -1,0 +1,35 @@
+package io.lazuli.cli.workflow;
+
+import io.lazuli.api.workflow.HubApi;
+import io.lazuli.cli.terminal.CliException;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** A command on the hub that its options choose. */
+abstract class HubCall extends AccountCall {
+
+    @Option(names = "--hub", paramLabel = "HUB", description = "The hub (default: " + HubApi.DEFAULT_HUB + ").")
+    private String givenHub;
+
+    @Option(names = "--deployment", paramLabel = "NAME", description = "The hub of this deployment.")
+    private String deployment;
+
+    final String hub() {
+        return chosenHub().orElse(HubApi.DEFAULT_HUB);
+    }
+
+    final Optional<String> chosenHub() {
+        if (deployment != null && (givenHub != null || givenAccount != null)) {
+            throw new CliException("--deployment cannot be given with --hub or --account");
+        }
+        return Optional.ofNullable(deployment == null ? givenHub : HubApi.OF_DEPLOYMENT + deployment).map(HubCall::checked);
+    }
+
+    /** Some texts would change the path of the request. The node checks the rest. */
+    static String checked(String hub) {
+        if (hub.isEmpty() || hub.startsWith(".")) {
+            throw new CliException("the name of a hub has 3 to 45 letters and digits, unlike '" + hub + "'");
+        }
+        return hub;
+    }
+}

@@ -1,0 +1,25 @@
+package io.lazuli.cli.workflow;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+@Command(
+        name = "workflow", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
+        description = "Manages workflows and their hubs.",
+        subcommands = {
+            StartWorkflow.class, ListWorkflows.class, ShowWorkflow.class, Orders.Signal.class, Orders.Cancel.class,
+            Orders.Terminate.class, Orders.Suspend.class, Orders.Resume.class, PurgeWorkflows.class, MakeToken.class,
+            HubCommand.class
+        })
+public final class WorkflowCommand implements Runnable {
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "'workflow' needs a command");
+    }
+}
