@@ -24,6 +24,12 @@ class TimeTextTest {
     }
 
     @Test
+    void itsEarliestInstantIsItsStart() {
+        assertEquals(Instant.parse("2030-01-30T23:00:00Z"), TimeText.earliestOf("--since", "2030-01-31", BERLIN));
+        assertEquals(Instant.parse("2030-07-01T12:00:00Z"), TimeText.earliestOf("--since", "2030-07-01 14:00", BERLIN));
+    }
+
+    @Test
     void whatIsNoTimeIsRefused() {
         for (String text : List.of("", "yesterday", "31.01.2030", "2030-02-30", "2030-01-31 25:00", "2030-01-31T12:00+99")) {
             assertThrows(CliException.class, () -> TimeText.latestOf("--at", text, BERLIN), text);

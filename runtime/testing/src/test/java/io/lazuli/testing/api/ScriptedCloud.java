@@ -38,6 +38,7 @@ import io.lazuli.storage.service.routes.AccountRoutes;
 import io.lazuli.storage.service.routes.LinkRoutes;
 import io.lazuli.storage.service.routes.PartitionRoutes;
 import io.lazuli.storage.service.routes.QueueRoutes;
+import io.lazuli.storage.workflow.service.manage.WorkflowRoutes;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -110,6 +111,8 @@ final class ScriptedCloud implements AutoCloseable {
         new BudgetRoutes(meter, owners, webhook -> { }).addTo(routes);
         new Revocations(meter, Optional.empty(), uploads).addTo(routes);
         transfers.addTo(routes);
+        ScriptedWorkflows workflows = new ScriptedWorkflows(script);
+        new WorkflowRoutes(workflows.hubs(), workflows.workflows()).addTo(routes);
         api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console).toCompletableFuture().join();
     }
 

@@ -87,7 +87,7 @@ public final class HistoryPages {
 
     static Failure failure(io.lazuli.storage.workflow.proto.Failure failure) {
         return new Failure(failure.getType(), failure.getMessage(),
-                failure.hasStackTrace() ? failure.getStackTrace().getValue() : null,
+                failure.hasStackTrace() ? failure.getStackTrace().getValue() : null, failure.getPermanent(),
                 failure.hasCause() ? failure(failure.getCause()) : null);
     }
 

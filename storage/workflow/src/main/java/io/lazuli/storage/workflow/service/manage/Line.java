@@ -65,7 +65,7 @@ final class Line {
         List<Attempt> attempts = !calls ? List.of()
                 : tries.stream().skip(Math.max(0, tries.size() - MAX_ATTEMPTS)).map(Line::attempt).toList();
         Failure shortFailure = failure == null ? null
-                : new Failure(failure.type(), cut(failure.message()), cut(failure.stackTrace()), null);
+                : new Failure(failure.type(), cut(failure.message()), cut(failure.stackTrace()), failure.permanent(), null);
         return new Entry(kind, state, ends ? action.status() : action.name(), tries.getFirst().action.timeMillis(),
                 isOpen() ? null : outcome.timeMillis(), action.fireAtMillis(), action.workflowId(), cut(input), cut(result),
                 shortFailure, !Objects.equals(input, cut(input)) || !Objects.equals(result, cut(result))

@@ -9,14 +9,16 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 
 /**
  * Makes lines for people from a history. Pure.
  *
  * <p>The protocol has no retries: a worker sets a timer when a call has failed, and calls again when it has fired. So a call
- * counts as a further attempt if it has the name and input of one that has failed, and follows it in that way or at once. A
- * worker may also say so, by the tag {@code attempt}.
+ * counts as a further attempt if it has the name and input of one that has failed, and follows it in that way or at once. The
+ * worker of a role also names the first attempt in a tag.
  */
 final class Timeline {
 
@@ -30,16 +32,14 @@ final class Timeline {
     /** The calls that one episode has seen fail, and those of its timers that have fired in the present episode. */
     private static final class Setback {
 
-        final Map<Call, Deque<Line>> failed = new HashMap<>();
+        final Map<Call, Set<Line>> failed = new HashMap<>();
         final Deque<Line> firedTimers = new ArrayDeque<>();
     }
 
-    private record Repetition(Call call, int attempt) {}
+    private static final String FIRST_STEP_TAG = "firstStep";
 
     private final SequencedSet<Line> lines = new LinkedHashSet<>();
     private final Map<Integer, Line.Try> open = new HashMap<>();
-    /** By the attempt that each would have next. */
-    private final Map<Repetition, SequencedSet<Line>> repeatable = new HashMap<>();
     private final Map<Line, Setback> setbacksOfTimers = new HashMap<>();
     /** Those whose timers have fired in the present episode. */
     private final SequencedSet<Setback> due = new LinkedHashSet<>();
@@ -92,44 +92,31 @@ final class Timeline {
         begin(kind, event).last().outcome = event;
     }
 
+    /** The timer between two attempts leaves the timeline. */
     private void call(String kind, HistoryEvent action) {
-        Call call = Call.of(action);
-        String tag = action.tags() == null ? "" : action.tags().getOrDefault("attempt", "");
-        Line line = tag.matches("[0-9]{1,9}") ? tagged(call, Integer.parseInt(tag)) : failedBefore(call);
-        if (line == null) {
-            line = begin(kind, action);
-        } else {
-            repeatable.get(new Repetition(call, line.tries.size() + 1)).remove(line);
-            line.repeat(action);
-        }
-        open.put(action.step(), line.last());
-        repeatable.computeIfAbsent(new Repetition(call, line.tries.size() + 1), first -> new LinkedHashSet<>()).add(line);
-    }
-
-    /** The attempt before may be open still, if its time limit has passed. Null for a first attempt. */
-    private Line tagged(Call call, int attempt) {
-        SequencedSet<Line> candidates = repeatable.get(new Repetition(call, attempt));
-        if (candidates == null || candidates.isEmpty()) {
-            return null;
-        }
-        Line failed = failedBefore(call);
-        return candidates.contains(failed) ? failed : candidates.getLast();
-    }
-
-    /** The line that this call repeats, or null. The timer between them leaves the timeline. */
-    private Line failedBefore(Call call) {
         for (Setback setback : due) {
-            if (!setback.firedTimers.isEmpty() && take(setback, call) instanceof Line line) {
+            if (!setback.firedTimers.isEmpty() && repeats(action, setback)) {
                 lines.remove(setback.firedTimers.removeFirst());
-                return line;
+                return;
             }
         }
-        return take(present, call);
+        if (!repeats(action, present)) {
+            open.put(action.step(), begin(kind, action).last());
+        }
     }
 
-    private static Line take(Setback setback, Call call) {
-        Deque<Line> failed = setback.failed.get(call);
-        return failed == null ? null : failed.pollFirst();
+    /** Adds the action to the line that it repeats, if that is one of these. */
+    private boolean repeats(HistoryEvent action, Setback setback) {
+        String firstStep = action.tags() == null ? null : action.tags().get(FIRST_STEP_TAG);
+        Set<Line> failed = setback.failed.getOrDefault(Call.of(action), Set.of());
+        Optional<Line> repeated = failed.stream()
+                .filter(line -> firstStep == null || firstStep.equals(line.tries.getFirst().action.step().toString()))
+                .findFirst();
+        repeated.ifPresent(line -> {
+            failed.remove(line);
+            open.put(action.step(), line.repeat(action));
+        });
+        return repeated.isPresent();
     }
 
     private void answer(HistoryEvent outcome) {
@@ -138,8 +125,8 @@ final class Timeline {
             return;
         }
         answered.outcome = outcome;
-        if (outcome.failure() != null && answered.line.last() == answered) {
-            present.failed.computeIfAbsent(Call.of(answered.action), first -> new ArrayDeque<>()).add(answered.line);
+        if (outcome.failure() != null && !outcome.failure().permanent()) {
+            present.failed.computeIfAbsent(Call.of(answered.action), first -> new LinkedHashSet<>()).add(answered.line);
         }
         if (setbacksOfTimers.remove(answered.line) instanceof Setback setback && !setback.failed.isEmpty()) {
             setback.firedTimers.add(answered.line);

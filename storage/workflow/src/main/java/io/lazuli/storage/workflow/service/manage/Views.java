@@ -11,8 +11,8 @@ import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.proto.Ended;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.rows.History;
+import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,9 +22,6 @@ import java.util.TreeMap;
 public final class Views {
 
     private static final int MAX_WAITS = 20;
-    private static final int PERCENT = 100;
-    /** Of a limit of the history. */
-    private static final int WARNING_PERCENT = 20;
 
     private Views() {}
 
@@ -65,23 +62,17 @@ public final class Views {
                 new TreeMap<>(head.getTagsMap()), start.map(HistoryEvent::payload).orElse(null),
                 end.map(HistoryEvent::payload).orElse(null), customStatus.orElse(null),
                 end.map(HistoryEvent::failure).orElse(null),
-                cancelable, events, bytes, finished ? List.of() : warnings(events, bytes),
+                cancelable, events, bytes, warnings(head),
                 waits.stream().limit(MAX_WAITS).toList(),
                 waits.size(), lines.stream().skip(from).limit(request.maxEntries()).map(line -> line.entry(finished)).toList(),
                 from,
                 lines.size());
     }
 
-    private static List<String> warnings(int events, long bytes) {
-        String advice = "; at the limit the workflow fails, so let it continue as new";
-        List<String> warnings = new ArrayList<>();
-        if ((long) events * PERCENT >= (long) WorkflowLimits.MAX_HISTORY_EVENTS * WARNING_PERCENT) {
-            warnings.add("its history has " + events + " of at most " + WorkflowLimits.MAX_HISTORY_EVENTS + " events" + advice);
-        }
-        if (bytes * PERCENT >= WorkflowLimits.MAX_HISTORY_BYTES * WARNING_PERCENT) {
-            warnings.add("its history has " + bytes + " of at most " + WorkflowLimits.MAX_HISTORY_BYTES + " bytes" + advice);
-        }
-        return warnings;
+    private static List<String> warnings(Head head) {
+        return !HubRows.hasLongHistory(head) ? List.of() : List.of("its history has " + head.getHistoryEvents() + " of at most "
+                + WorkflowLimits.MAX_HISTORY_EVENTS + " events, and " + (head.getHistoryBytes() >> 20) + " of at most "
+                + (WorkflowLimits.MAX_HISTORY_BYTES >> 20) + " MiB; it fails at either limit, so let it continue as new");
     }
 
     private static Optional<HistoryEvent> firstOf(List<Line> lines, String kind) {
