@@ -13,6 +13,7 @@
 export const areas = [
   { name: 'overview', paths: /^\/$/, found: 'Nodes', icon: 'node' },
   { name: 'deployments', paths: /^\/deployments(\/|$)/, found: 'Deployments', icon: 'deployment' },
+  { name: 'workflows', paths: /^\/workflows(\/|$)/, found: 'Workflows', icon: 'workflow' },
   { name: 'containers', paths: /^\/storage\/[^/]+\/containers(\/|$)/, found: 'Containers', icon: 'container' },
   { name: 'tables', paths: /^\/storage\/[^/]+\/tables(\/|$)/, found: 'Tables', icon: 'table' },
   { name: 'queues', paths: /^\/storage\/[^/]+\/queues(\/|$)/, found: 'Queues', icon: 'queue' },
@@ -27,6 +28,7 @@ export const areas = [
 export const pages = [
   { title: 'Overview', path: '/', icon: 'overview', words: 'health status nodes load home' },
   { title: 'Deployments', path: '/deployments', icon: 'deployment', words: 'roles instances logs jobs' },
+  { title: 'Workflows', path: '/workflows', icon: 'workflow', words: 'hubs runs signals orchestrations' },
   { title: 'Storage', path: '/storage', icon: 'storage', words: 'accounts containers blobs tables queues' },
   { title: 'Partitions', path: '/partitions', icon: 'partitions', group: 'Watch', words: 'load balance' },
   { title: 'Events', path: '/events', icon: 'events', words: 'history' },

@@ -2,6 +2,8 @@
 
 const PROPERTIES = new Set(['value', 'checked', 'selected', 'indeterminate']);
 const FOCUSABLE = 'a[href], button, input, select, textarea, summary, [tabindex]';
+/** The browser needs the address of a file only until its download has begun. */
+const KEEP_FILE_MILLIS = 60_000;
 let ids = 0;
 
 /**
@@ -80,6 +82,13 @@ export const userText = text => h('bdi', { class: 'user-text' }, text);
 /** Completes when the style sheet is in effect. */
 export function loadStyles(url) {
   return new Promise(done => document.head.append(h('link', { rel: 'stylesheet', href: url, onload: done, onerror: done })));
+}
+
+/** Gives a Blob to the browser as a download. */
+export function download(blob, name) {
+  const address = URL.createObjectURL(blob);
+  h('a', { href: address, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(address), KEEP_FILE_MILLIS);
 }
 
 /** Calls `action` when there was no further call for `millis`. */

@@ -10,6 +10,7 @@ const PATHS = {
   book: 'M12 7c-2-2-5-2-9-2v13c4 0 7 0 9 2c2-2 5-2 9-2V5c-4 0-7 0-9 2v13',
   node: 'M4 4h16v7H4zM4 13h16v7H4zM8 7.5h.01M8 16.5h.01', container: 'M3 5h18v4H3zM5 9v10h14V9M10 13h4',
   table: 'M3 5h18v14H3zM3 10h18M3 14.5h18M9 10v9', queue: 'M4 6h16M4 12h10M4 18h10M18 12l3 3l-3 3',
+  workflow: 'M3 3h7v7H3zM14 14h7v7h-7zM6.5 10v4a3.5 3.5 0 0 0 3.5 3.5h4', signal: 'M13 3L5 13.5h6L10.5 21L19 10h-6z',
   folder: 'M3 5h6l2 3h10v11H3z', file: 'M6 3h8l5 5v13H6zM14 3v5h5', key: 'M4 16a4 4 0 1 0 8 0a4 4 0 1 0-8 0M11 13l9-9M16 8l3 3',
   search: 'M4 11a7 7 0 1 0 14 0a7 7 0 1 0-14 0M16 16l5 5', plus: 'M12 5v14M5 12h14', minus: 'M5 12h14',
   close: 'M6 6l12 12M18 6L6 18',

@@ -1,8 +1,9 @@
 /** What stands in for content that is not there. */
 import { button } from './button.js';
-import { h, setChildren } from './dom.js';
+import { h, patch, setChildren } from './dom.js';
 import { sentence } from './format.js';
 import { icon as drawIcon } from './icons.js';
+import { notice } from './layout.js';
 
 /** Says what would be here, and how to get it. */
 export const emptyState = ({ icon = 'folder', title, text, action }) => h('div', { class: 'state' },
@@ -35,5 +36,12 @@ export function loaded(load) {
     if (attempt === newest) setChildren(element, content);
   };
   element.reload();
+  return element;
+}
+
+/** Where a live view says that it could not be refreshed: `element.show(error)`. */
+export function troubleBox() {
+  const element = h('div', { class: 'trouble', role: 'status' });
+  element.show = error => patch(element, notice({ tone: 'warn', title: 'This may be out of date' }, sentence(error.message)));
   return element;
 }

@@ -44,6 +44,9 @@ class ConsoleIT {
     class Entities extends EntityTests {}
 
     @Nested
+    class Workflows extends WorkflowTests {}
+
+    @Nested
     class Billing extends BillingTests {}
 
     @Nested

@@ -1,7 +1,7 @@
 import { badge, button, card, emptyState, h, notice, patch, plural, sentence, table, timeAgo } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
 import { restart, scale } from './actions.js';
-import { address, deploymentHref, entitiesHref, instanceName, isTroubled, stateBadge } from './parts.js';
+import { address, deploymentHref, entitiesHref, instanceName, isTroubled, stateBadge, workflowsHref } from './parts.js';
 
 export async function instancesTab(view, live) {
   const logsHref = instance => deploymentHref(live.name, { tab: 'logs', instance: instanceName(instance) });
@@ -17,6 +17,9 @@ export async function instancesTab(view, live) {
         cell: ({ name, kind }) => kind === 'job'
           ? button('Runs', { small: true, href: deploymentHref(live.name, { tab: 'jobs' }) })
           : [
+            kind === 'workflow' && button('Runs', {
+              small: true, kind: 'quiet', 'aria-label': `Runs of ${name}`, href: workflowsHref(live.name, name),
+            }),
             kind === 'entity' && button('Keys', {
               small: true, kind: 'quiet', 'aria-label': `Keys of ${name}`, href: entitiesHref(live.name, name),
             }),

@@ -13,6 +13,8 @@ export const deploymentHref = (name, query) => href(['deployments', name], query
 /** The keys of an entity role, or one of them. */
 export const entitiesHref = (name, role, key) => deploymentHref(name, { tab: 'entities', role, key });
 
+export const workflowsHref = (name, role) => href(['workflows', name], { name: role });
+
 export const instanceName = ({ role, index }) => `${role}/${index}`;
 
 export const capitalized = word => word[0].toUpperCase() + word.slice(1);

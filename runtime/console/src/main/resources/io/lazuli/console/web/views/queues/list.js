@@ -3,8 +3,8 @@ import { href, navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { detached } from '../../ui/detached.js';
 import {
-  badge, button, card, confirmDestroy, emptyState, field, filterField, formDialog, formatNumber, h, notice, pager, patch, sentence,
-  table, toast, userText,
+  badge, button, card, confirmDestroy, emptyState, field, filterField, formDialog, formatNumber, h, pager, patch, table, toast,
+  troubleBox, userText,
 } from '../../ui/index.js';
 import { accountFrame } from '../storage/frame.js';
 import { POISON_SUFFIX, Queue, isQueueName, listQueues } from './service.js';
@@ -65,13 +65,6 @@ export async function showQueues(view) {
   });
   view.root.append(...accountFrame(account, 'queues'),
     h('div', { class: 'toolbar' }, filter, h('span', { class: 'spacer' }), create('primary')), trouble, card({}, list), pages);
-}
-
-/** Where a live view says that it could not be refreshed: `element.show(error)`. */
-export function troubleBox() {
-  const element = h('div', { class: 'queue-trouble', role: 'status' });
-  element.show = error => patch(element, notice({ tone: 'warn', title: 'This may be out of date' }, sentence(error.message)));
-  return element;
 }
 
 async function createQueue(account) {

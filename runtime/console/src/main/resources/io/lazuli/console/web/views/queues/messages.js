@@ -4,11 +4,11 @@ import { poll } from '../../live.js';
 import { detached } from '../../ui/detached.js';
 import {
   badge, button, card, confirmDestroy, emptyState, formatNumber, h, pageHeader, patch, plural, segmented, table, tabs,
-  timeAgo, toast,
+  timeAgo, toast, troubleBox,
 } from '../../ui/index.js';
 import { accountCrumbs } from '../storage/frame.js';
 import { decodeBase64, expires, putMessage, requeueMessages, showMessage } from './dialogs.js';
-import { deleteQueue, troubleBox } from './list.js';
+import { deleteQueue } from './list.js';
 import { MAX_MESSAGES, Queue } from './service.js';
 
 const POLL_MILLIS = 3000;

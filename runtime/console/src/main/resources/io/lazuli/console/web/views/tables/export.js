@@ -1,10 +1,8 @@
 // The dialog that saves a table, or what a filter finds, as CSV.
-import { field, formDialog, h, plural, setChildren, toast } from '../../ui/index.js';
+import { download, field, formDialog, h, plural, setChildren, toast } from '../../ui/index.js';
 import { countText } from './controls.js';
 import { exportEntities } from './transfer.js';
 
-/** The browser needs the address of a file only until its download has begun. */
-const KEEP_FILE_MILLIS = 60_000;
 
 export function exportDialog(table, filter) {
   const status = h('p', { role: 'status' });
@@ -33,10 +31,4 @@ export function exportDialog(table, filter) {
       }
     },
   });
-}
-
-function download(blob, name) {
-  const address = URL.createObjectURL(blob);
-  h('a', { href: address, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(address), KEEP_FILE_MILLIS);
 }

@@ -1,0 +1,124 @@
+// What people do with hubs and workflows. Each function asks first, and gives whether it was done.
+import { navigate } from '../../links.js';
+import { confirmDestroy, field, formDialog, h, notice, plural, toast } from '../../ui/index.js';
+import { FINISHED } from './parts.js';
+import { Hub } from './service.js';
+
+const DAY_SECONDS = 86_400;
+const MAX_DAYS = 36_500;
+const ORDERS = {
+  suspend: { submit: 'Suspend', text: 'It gets no events until it is resumed. Steps that are scheduled still run.' },
+  cancel: { submit: 'Cancel workflow', danger: true, text: 'Its code compensates the steps that have run, and then it ends.' },
+  terminate: {
+    submit: 'Terminate', danger: true, text: 'It ends at once with its children. Its code does not run again, so nothing is compensated.',
+  },
+};
+
+const payloadField = label => field({
+  label, name: 'payload', type: 'textarea', mono: true, hint: 'JSON, such as true, "yes" or {"by": "Ada"}. Empty for none.',
+});
+
+/** The text as it was typed. A worker would fail on what is no JSON, and much later. */
+function checkedJson(text) {
+  try {
+    if (text.trim()) JSON.parse(text);
+    return text.trim();
+  } catch (cause) {
+    throw new Error(`This is no JSON: ${cause.message}`, { cause });
+  }
+}
+
+const daysField = (label, options) => field({ label, name: 'days', type: 'number', max: MAX_DAYS, step: 'any', ...options });
+
+const retentionField = value => daysField('Keep finished workflows for (days)', {
+  min: 0.001, value, hint: "Empty for the cloud's setting.",
+});
+
+const seconds = days => Math.round(days * DAY_SECONDS);
+
+export async function createHub(account) {
+  const hub = await formDialog({
+    title: 'Create hub', submit: 'Create',
+    fields: [field({ label: 'Name', name: 'name', required: true, hint: '3 to 45 letters and digits.' }), retentionField()],
+    async onsubmit({ name, days }) {
+      if (!/^[a-z\d]{3,45}$/i.test(name.trim())) throw new Error('A name has 3 to 45 letters and digits.');
+      const made = new Hub(account, name.trim().toLowerCase());
+      if (!(await made.create()).created) throw new Error('A hub has this name already.');
+      if (days) await made.create(seconds(days));
+      return made;
+    },
+  });
+  if (hub) navigate(hub.href());
+}
+
+export const setRetention = (hub, retentionSeconds) => formDialog({
+  title: 'Retention',
+  fields: [retentionField(Number((retentionSeconds / DAY_SECONDS).toFixed(3)) || ''),
+    notice({ tone: 'warn' }, 'A shorter time also deletes the workflows that have finished before.')],
+  onsubmit: ({ days }) => hub.create(seconds(days)),
+});
+
+export const deleteHub = hub => confirmDestroy({
+  title: 'Delete hub?', names: [hub.name], typeName: hub.name, text: 'The hub goes with all its workflows, also those that run.',
+  async action() {
+    await hub.delete();
+    toast(`Deleted the hub ${hub.name}.`);
+  },
+});
+
+export async function startWorkflow(hub, name) {
+  const started = await formDialog({
+    title: 'Start workflow', submit: 'Start',
+    fields: [field({ label: 'Name', name: 'name', value: name, required: true }),
+      field({ label: 'Id', name: 'id', hint: 'Empty for a random one.' }), payloadField('Input')],
+    onsubmit: values => hub.start({ name: values.name.trim(), id: values.id.trim() }, checkedJson(values.payload)),
+  });
+  if (started) navigate(hub.href(started.id));
+}
+
+export const purgeFinished = (hub, chosen) => formDialog({
+  title: 'Purge finished workflows', submit: 'Purge', danger: true,
+  fields: [
+    field({
+      label: 'Status', name: 'status', value: FINISHED.includes(chosen) ? chosen : '',
+      options: [{ value: '', label: 'All that have finished' }, ...FINISHED],
+    }),
+    daysField('Finished for at least (days)', { min: 0, required: true, hint: '0 for any age.' }),
+    notice({ tone: 'warn' }, 'Their finished children go too. This cannot be undone.'),
+  ],
+  async onsubmit({ status, days }, element) {
+    let purged = 0;
+    let marker;
+    do {
+      const page = await hub.purgeFinished({ status, olderThanSeconds: seconds(days), marker });
+      purged += page.purged;
+      marker = page.nextMarker;
+    } while (marker && element.open);
+    toast(`Purged ${plural(purged, 'workflow')}.`);
+  },
+});
+
+export const sendSignal = (hub, id) => formDialog({
+  title: 'Send signal', submit: 'Send',
+  fields: [field({ label: 'Name', name: 'name', required: true, hint: 'The workflow keeps it until its code waits for this name.' }),
+    payloadField('Payload')],
+  async onsubmit({ name, payload }) {
+    await hub.signal(id, name.trim(), checkedJson(payload));
+    toast('Sent the signal.');
+  },
+});
+
+/** `verb` is 'suspend', 'cancel' or 'terminate'. */
+export function giveOrder(hub, id, verb) {
+  const { text, ...button } = ORDERS[verb];
+  return formDialog({
+    title: `${verb[0].toUpperCase()}${verb.slice(1)} ${id}?`, ...button,
+    fields: [h('p', text), field({ label: 'Reason', name: 'reason', hint: 'The history keeps it.' })],
+    onsubmit: ({ reason }) => hub.order(verb, id, reason.trim()),
+  });
+}
+
+export const purgeWorkflow = (hub, id) => confirmDestroy({
+  title: 'Purge workflow?', names: [id], submit: 'Purge', text: 'It goes with its history and its finished children.',
+  action: () => hub.purge(id),
+});

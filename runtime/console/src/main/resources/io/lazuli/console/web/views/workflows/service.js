@@ -1,0 +1,42 @@
+// The calls on hubs and workflows. Payloads stay text, so that no number is rounded.
+import { api, apiUrl, path, request } from '../../api.js';
+import { href } from '../../links.js';
+
+let own;
+
+export async function ownAccount() {
+  own ??= (await api.get('/own-account')).name;
+  return own;
+}
+
+export const listHubs = (account, { marker, signal }) => api.get(path`/accounts/${account}/hubs`, { query: { marker }, signal });
+
+export class Hub {
+  constructor(account, name) {
+    Object.assign(this, { account, name, base: path`/accounts/${account}/hubs/${name}` });
+  }
+
+  /** Of the hub's view, or of one of its workflows. */
+  href = (id, query) => href(['workflows', this.account, this.name, ...id === undefined ? [] : [id]], query);
+
+  describe = signal => api.get(this.base, { signal });
+  create = retentionSeconds => api.put(this.base, undefined, { query: { retentionSeconds } });
+  resume = () => api.post(`${this.base}/resume`);
+  delete = () => api.delete(this.base);
+
+  list = (query, signal) => api.get(`${this.base}/workflows`, { query, signal });
+  start = (query, input) => this.#postText('workflows', query, input);
+  purgeFinished = query => api.delete(`${this.base}/workflows`, { query });
+
+  show = (query, signal) => api.get(`${this.base}/workflow`, { query, signal });
+  history = query => api.get(`${this.base}/workflow/history`, { query });
+  signal = (id, name, payload) => this.#postText('workflow/signal', { id, name }, payload);
+  /** `verb` is 'cancel', 'terminate', 'suspend' or 'resume'. */
+  order = (verb, id, reason) => api.post(`${this.base}/workflow/${verb}`, { reason }, { query: { id } });
+  purge = id => api.delete(`${this.base}/workflow`, { query: { id } });
+
+  async #postText(rest, query, body) {
+    const options = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body };
+    return (await request(apiUrl(`${this.base}/${rest}`, query), options)).json();
+  }
+}

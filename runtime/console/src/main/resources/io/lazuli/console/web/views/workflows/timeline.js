@@ -1,0 +1,100 @@
+// The entries of a workflow, each with a bar for its time. An entry opens to its input, result and attempts.
+import { badge, facts, formatDuration, formatNumber, formatTime, h, icon, patch, plural, userText } from '../../ui/index.js';
+
+const KINDS = {
+  started: ['Started', 'play'], step: ['Step', 'settings'], child: ['Child', 'workflow'], timer: ['Timer', 'clock'],
+  signal: ['Signal', 'signal'], sent: ['Sent signal', 'signal'], suspended: ['Suspended', 'pause'], resumed: ['Resumed', 'play'],
+  ended: ['Ended', 'stop'],
+};
+const TONES = { open: 'info', done: 'ok', failed: 'bad' };
+const OPEN_WORDS = { timer: 'Waiting', signal: 'In the inbox' };
+const MAX_PREVIEW_CHARS = 200;
+
+export const payloadBlock = (text, label) =>
+  h('pre', { class: 'code workflow-payload', tabindex: 0, role: 'group', 'aria-label': label }, text);
+
+const errorText = ({ type, message }) => [type, message].filter(Boolean).join(': ');
+
+const traceText = failure => [errorText(failure), failure.stackTrace, failure.cause && `Caused by ${traceText(failure.cause)}`]
+  .filter(Boolean).join('\n');
+
+export const failureBlock = failure => payloadBlock(traceText(failure), 'Failure');
+
+/** An element with `update(run)`. What is open or selected stays so. */
+export function timeline(hub) {
+  const element = h('ol', { class: 'timeline' });
+  let lines = new Map();
+  element.update = run => {
+    const firstMillis = Math.min(...run.timeline.map(entry => entry.startMillis));
+    const endOf = part => part.endMillis ?? run.completedMillis ?? Math.max(Date.now(), run.updatedMillis);
+    const lengthMillis = Math.max(1, ...run.timeline.map(entry => endOf(entry) - firstMillis));
+    const percent = millis => `${(100 * Math.max(0, millis) / lengthMillis).toFixed(1)}%`;
+    const place = part => ({ left: percent(part.startMillis - firstMillis), width: percent(endOf(part) - part.startMillis) });
+    const before = lines;
+    lines = new Map();
+    for (const entry of run.timeline) {
+      let key = [run.executionId, entry.kind, entry.startMillis, entry.name].join();
+      while (lines.has(key)) key += '+';
+      const line = before.get(key) ?? newLine();
+      patch(line.head, head(entry));
+      patch(line.bars, bars(entry).map(([part, tone]) => h('i', { class: `tone-${tone}`, style: place(part) })));
+      patch(line.body, body(hub, entry));
+      lines.set(key, line);
+    }
+    before.forEach((line, key) => lines.has(key) || line.item.remove());
+    [...lines.values()].forEach(({ item }, index) => {
+      if (element.children[index] !== item) element.insertBefore(item, element.children[index] ?? null);
+    });
+  };
+  return element;
+}
+
+function newLine() {
+  const parts = { head: h('span', { class: 'timeline-head' }), bars: h('span', { class: 'timeline-bars' }), body: h('div') };
+  return { ...parts, item: h('li', h('details', h('summary', parts.head, parts.bars), parts.body)) };
+}
+
+const lasts = entry => entry.attemptCount > 0 || entry.kind === 'timer';
+
+const toneOf = entry => (entry.state !== 'done' || entry.attemptCount > 0) && TONES[entry.state] || 'neutral';
+
+function head(entry) {
+  const [label, symbol] = KINDS[entry.kind] ?? [entry.kind];
+  const outcome = entry.failure ? errorText(entry.failure) : entry.result;
+  const preview = entry.kind === 'timer' ? `for ${formatTime(entry.fireAtMillis)}`
+    : [entry.workflowId ?? entry.input?.slice(0, MAX_PREVIEW_CHARS), outcome && `→ ${outcome.slice(0, MAX_PREVIEW_CHARS)}`]
+      .filter(Boolean).join(' ');
+  const state = { open: OPEN_WORDS[entry.kind] ?? 'Open', failed: entry.kind !== 'ended' && 'Failed', dropped: 'Dropped' }[entry.state];
+  return [
+    h('span', { class: ['timeline-icon', `tone-${toneOf(entry)}`] }, icon(symbol)),
+    h('span', { class: 'timeline-text' },
+      h('span', { class: 'row' }, h('span', { class: 'muted' }, label), entry.name && h('strong', userText(entry.name)),
+        state && badge(state, toneOf(entry)), entry.attemptCount > 1 && badge(plural(entry.attemptCount, 'attempt'), 'warn')),
+      preview && h('span', { class: 'truncate small muted mono' }, h('bdi', preview))),
+    h('span', { class: 'num small muted' }, formatTime(entry.startMillis).slice(-8), h('br'), lasts(entry) && took(entry)),
+  ];
+}
+
+const took = part => part.endMillis === undefined ? '' : formatDuration(Math.max(0, part.endMillis - part.startMillis));
+
+/** One for each attempt. */
+const bars = entry => entry.attempts.length === 0 ? [[entry, toneOf(entry)]]
+  : entry.attempts.map(attempt => [attempt, attempt.error === undefined ? toneOf(entry) : 'bad']);
+
+function body(hub, entry) {
+  const first = entry.attemptCount - entry.attempts.length + 1;
+  const attempt = (one, index) => h('div', `${formatNumber(first + index)}. ${formatTime(one.startMillis)} `,
+    h('span', { class: 'muted' }, took(one)), one.error && h('div', { class: 'tone-bad' }, userText(one.error)));
+  const inputLabel = { signal: 'Payload', sent: 'Payload', suspended: 'Reason', resumed: 'Reason' }[entry.kind] ?? 'Input';
+  return facts([
+    [lasts(entry) ? 'Began' : 'Time', formatTime(entry.startMillis)],
+    entry.fireAtMillis && ['Due', formatTime(entry.fireAtMillis)],
+    lasts(entry) && entry.endMillis && ['Ended', formatTime(entry.endMillis)],
+    entry.workflowId && ['Workflow', h('a', { href: hub.href(entry.workflowId) }, userText(entry.workflowId))],
+    entry.input !== undefined && [inputLabel, payloadBlock(entry.input, inputLabel)],
+    entry.result !== undefined && ['Result', payloadBlock(entry.result, 'Result')],
+    entry.failure && ['Failure', failureBlock(entry.failure)],
+    entry.attemptCount > 1 && ['Attempts', entry.attempts.map(attempt)],
+    entry.shortened && ['Note', 'Long texts are shortened here. The saved history has them whole.'],
+  ]);
+}
