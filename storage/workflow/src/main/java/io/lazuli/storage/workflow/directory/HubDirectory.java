@@ -148,9 +148,11 @@ public final class HubDirectory {
      * @param millis 0 for the cloud's setting
      */
     public CompletionStage<Boolean> setRetention(HubName hub, long millis) {
-        return change(hub.account(), entries -> named(entries, hub.name())
-                .map(entry -> new Change<>(true, List.<RowOp>of(row(entry.toBuilder().setRetentionMillis(millis).build()))))
-                .orElseGet(() -> new Change<>(false, List.of())));
+        return change(hub.account(), edit -> {
+            Optional<HubEntry> live = edit.named(Standing.LIVE, hub.name());
+            live.ifPresent(entry -> edit.put(Standing.LIVE, entry.toBuilder().setRetentionMillis(millis).build()));
+            return live.isPresent();
+        });
     }
 
     /** Deletes the hub with its rows. False if there was none. */
