@@ -8,11 +8,14 @@ import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.storage.conformance.cloud.NodeNetwork;
+import io.lazuli.storage.conformance.cloud.SystemCommands;
+import io.lazuli.storage.conformance.state.TestPackage;
 import io.lazuli.storage.conformance.workflow.RawHub;
 import io.lazuli.storage.workflow.proto.Nothing;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,26 +23,33 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Workflows on three nodes, while nodes and workers die and stand still. The short form has its nodes in this JVM. The long form
- * has processes in production mode, and a thousand workflows. Times are printed, not asserted.
+ * has processes in production mode, and a thousand workflows for workers of the protocol and as many for a role. Times are
+ * printed, not asserted.
  */
 class WorkflowTrialIT {
 
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
     private static final String HUB = "trial";
+    private static final String ROLE_HUB = "deployment-trial";
+    private static final String SERVICE = """
+            name = trial
+            roles.order { kind = workflow, class = "%s", instances = 3, isolation = %s }
+            """.formatted(AppendingRole.class.getName(), LongForm.choose("node", "service"));
     private static final List<FaultKind> FAULTS = LongForm.choose(List.of(FaultKind.KILL_LEADER),
             List.of(FaultKind.KILL_LEADER, FaultKind.PAUSE, FaultKind.KILL_OLDEST, FaultKind.PAUSE, FaultKind.KILL_LEADER));
-    private static final int WORKFLOWS = Integer.getInteger("lazuli.fault.workflows", LongForm.choose(40, 1_000));
+    private static final int WORKFLOWS = Integer.getInteger("lazuli.fault.workflows", LongForm.choose(20, 1_000));
     /** One group, so that its leader has the hub. On few cores the better compiler of so many JVMs takes minutes. */
     private static final String ONE_GROUP = "lazuli.store.max-groups=1";
-    private static final String NODE_OPTIONS = "-XX:TieredStopAtLevel=1 -D" + ONE_GROUP;
+    private static final String NODE_OPTIONS = 
+            "-XX:TieredStopAtLevel=1 -Dlazuli.host.role-host.jvm-options.0=-XX:TieredStopAtLevel=1 -D" + ONE_GROUP;
 
     private final Random random = new Random(LongForm.seed());
     private final long beganNanos = System.nanoTime();
@@ -48,8 +58,9 @@ class WorkflowTrialIT {
     private TrialSite cloud;
 
     @Test
-    void allWorkflowsFinishRightAndNoRecordedStepIsHandedOutAgain() throws Exception {
+    void allWorkflowsFinishRightAndNoRecordedStepIsHandedOutAgain(@TempDir Path files) throws Exception {
         cloud = start();
+        cloud.command("deploy", TestPackage.of(SERVICE, AppendingRole.class).write(files.resolve("trial.jar")));
         try (RawHub hub = cloud.hub("node-2", HUB)) {
             hub.call("CreateTaskHub", Nothing.newBuilder());
         }
@@ -57,10 +68,11 @@ class WorkflowTrialIT {
             for (FaultKind fault : FAULTS) {
                 suffer(fault, crew);
             }
-            try (RawHub hub = cloud.hub("node-3", HUB)) {
+            try (RawHub hub = cloud.hub("node-3", HUB); RawHub ofRole = cloud.hub("node-3", ROLE_HUB)) {
+                ids.forEach(id -> assertEquals('"' + AppendingRole.RESULT + '"', ofRole.finished(id).getOutput().getValue(), id));
                 ids.forEach(id -> assertEquals(WorkflowCrew.RESULT, hub.finished(id).getOutput().getValue(), id));
             }
-            print(ids.size() + " workflows have finished right: " + crew.verify());
+            print(ids.size() + " workflows of each kind have finished right: " + crew.verify());
         }
     }
 
@@ -87,6 +99,11 @@ class WorkflowTrialIT {
         awaitSteps(crew, 1 + random.nextInt(WORKFLOWS / FAULTS.size()));
         CompletableFuture<Void> stall = crew.stall(others.getFirst());
         crew.kill(others.getLast());
+        List<ProcessHandle> hosts = LongForm.isOn() ? roleHostsOn(others) : List.of();
+        if (!hosts.isEmpty()) {
+            SystemCommands.run("kill", "-STOP", Long.toString(hosts.getFirst().pid()));
+            hosts.stream().skip(1).forEach(ProcessHandle::destroyForcibly);
+        }
         print(fault.option() + " of " + victim + " after " + crew.steps() + " steps");
         cloud.inflict(fault, victim, () -> {
             // These are acknowledged by the hub's next writer.
@@ -96,15 +113,24 @@ class WorkflowTrialIT {
             awaitSteps(crew, 1);
             print("steps run again");
         });
+        if (!hosts.isEmpty() && hosts.getFirst().isAlive()) {
+            SystemCommands.run("kill", "-CONT", Long.toString(hosts.getFirst().pid()));
+        }
         cloud.awaitWhole();
+    }
+
+    private List<ProcessHandle> roleHostsOn(List<String> nodes) {
+        return cloud.admin().get("/instances").findParents("role").stream()
+                .filter(instance -> nodes.contains(instance.path("node").asText()) && instance.path("pid").asLong() > 0)
+                .flatMap(instance -> ProcessHandle.of(instance.path("pid").asLong()).stream()).distinct().toList();
     }
 
     private void startWorkflows(String node, int count) {
         List<String> more = IntStream.range(ids.size(), ids.size() + count).mapToObj(number -> "order-" + number).toList();
         ids.addAll(more);
-        try (RawHub hub = cloud.hub(node, HUB); ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            more.stream()
-                    .map(id -> CompletableFuture.runAsync(() -> Await.until(id + " has started", () -> start(hub, id)), threads))
+        try (RawHub hub = cloud.hub(node, HUB); RawHub ofRole = cloud.hub(node, ROLE_HUB)) {
+            more.stream().flatMap(id -> Stream.of(hub, ofRole).map(one -> CompletableFuture.runAsync(
+                    () -> Await.until(id + " has started", () -> start(one, id)), Thread::startVirtualThread)))
                     .toList().forEach(CompletableFuture::join);
         }
     }

@@ -140,7 +140,8 @@ class HubOperationsTest {
         cloud.command("rm", "counter");
         Await.until("the hub is gone", () -> Blocking.await(hubs().directory().find(name)).isEmpty());
 
-        assertTrue(cloud.run("restore", backups.toString(), "--hub", name.name(), "--except", "deployment:counter").status() != 0);
+        assertTrue(cloud.run("restore", backups.toString(), "--hub", name.name(), "--except", "deployment:counter")
+                .status() != 0);
         assertEquals(Optional.empty(), Blocking.await(hubs().directory().find(name)));
         Await.until("the name is free", () -> cloud.run("restore", backups.toString(), "--deployment", "counter").status() == 0);
 
@@ -241,7 +242,8 @@ class HubOperationsTest {
                     .forEach(metric -> assertTrue(metrics.contains("\n" + metric.group() + "{"), metric.group()));
 
             hub.terminate("long");
-            assertFalse(((HubFacts) node.all(Hooks.DiagnosisTopic.class).stream().filter(topic -> topic.name().equals(HubFacts.TOPIC))
+            assertFalse(((HubFacts) node.all(Hooks.DiagnosisTopic.class).stream()
+                    .filter(topic -> topic.name().equals(HubFacts.TOPIC))
                     .findAny().orElseThrow().answer().get()).toString().contains("LongHistory"));
         }
         Blocking.await(hubs().delete(new HubName(Cloud.ACCOUNT, "sick")));
@@ -279,7 +281,8 @@ class HubOperationsTest {
     /** This month's lines of workflows with that variant. */
     private static List<JsonNode> usage(String variant) {
         return cloud.command("usage", "--json").json().findParents("resource").stream().filter(
-                line -> line.path("resource").asText().equals("workflow") && line.path("variant").asText().equals(variant)).toList();
+                line -> line.path("resource").asText().equals("workflow") && line.path("variant").asText().equals(variant))
+                .toList();
     }
 
     private static void setDate(Instant date) {
@@ -299,7 +302,8 @@ class HubOperationsTest {
         for (int run = 0; run < 3; run++) {
             long epoch = Blocking.await(node.rows().claim(stray)).epoch();
             Blocking.await(node.rows().commit(new RowBatch(stray, epoch, List.of(new RowOp.Put(HubRows.header(), new byte[0])))));
-            Await.until("it is swept", () -> Blocking.await(node.rows().get(stray, HubRows.header(), ReadPoint.latest())).isEmpty());
+            Await.until("it is swept",
+                    () -> Blocking.await(node.rows().get(stray, HubRows.header(), ReadPoint.latest())).isEmpty());
         }
     }
 }

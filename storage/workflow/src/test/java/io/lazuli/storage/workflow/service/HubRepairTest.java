@@ -50,11 +50,13 @@ class HubRepairTest implements Salvage.Findings {
     @Test
     void directoryAndGroupsAgreeAfterwardsAndNoRowsOfAPossibleHubAreLost() throws IOException {
         try (RecoveredStore store = RecoveredStore.open(root, SETTINGS, List.of(), 1, true)) {
-            Stream.of(entry("sound", 1), entry("lost", 2), entry("replaced", 3)).forEach(entry -> list(store, Standing.LIVE, entry));
+            Stream.of(entry("sound", 1), entry("lost", 2), entry("replaced", 3))
+                    .forEach(entry -> list(store, Standing.LIVE, entry));
             Stream.of(entry("restored", 4), entry("unfinished", 5)).forEach(entry -> list(store, Standing.STAGED, entry));
             list(store, Standing.DELETED, entry("deleted", 6));
             Stream.of(entry("sound", 1), entry("restored", 4), entry("deleted", 6), entry("young", 7), entry("replaced", 8))
-                    .forEach(entry -> put(store, entry, HubRows.header(), Header.newBuilder().setLastNumber(9).build().toByteArray()));
+                    .forEach(entry ->
+                    put(store, entry, HubRows.header(), Header.newBuilder().setLastNumber(9).build().toByteArray()));
             put(store, entry("unfinished", 5), HubRows.restoredUntil(), new byte[Long.BYTES]);
 
             repair(store);
@@ -62,8 +64,10 @@ class HubRepairTest implements Salvage.Findings {
             Map<String, HubEntry> live = live(store);
             assertEquals(Set.of("sound", "lost", "replaced", "restored", "young", "recovered8"), live.keySet());
             assertNotEquals(2, live.get("lost").getNumber());
-            assertEquals(Header.newBuilder().setLastNumber(9 + HubRepair.SKIPPED_NUMBERS).build(), header(store, live.get("sound")));
-            Stream.of("restored", "young", "recovered8").forEach(name -> assertTrue(header(store, live.get(name)).getPaused(), name));
+            assertEquals(Header.newBuilder().setLastNumber(9 + HubRepair.SKIPPED_NUMBERS).build(),
+                    header(store, live.get("sound")));
+            Stream.of("restored", "young", "recovered8")
+                    .forEach(name -> assertTrue(header(store, live.get(name)).getPaused(), name));
             List<String> partitions = new ArrayList<>();
             store.names(1, PartitionKind.MAP, partitions::add);
             assertEquals(List.of("hub shop/deleted/6", "hub shop/recovered8/8", "hub shop/restored/4", "hub shop/sound/1",
@@ -95,7 +99,8 @@ class HubRepairTest implements Salvage.Findings {
             Files.write(table, Arrays.copyOf(bytes, bytes.length / 2));
         }
 
-        try (RecoveredStore store = RecoveredStore.open(root.resolve("new"), SETTINGS, SurvivingReplica.in(root.resolve("old")), 1, true)) {
+        try (RecoveredStore store =
+                RecoveredStore.open(root.resolve("new"), SETTINGS, SurvivingReplica.in(root.resolve("old")), 1, true)) {
             repair(store);
 
             List<String> left = ids(store, entry, HubRows.HEAD);
@@ -107,7 +112,8 @@ class HubRepairTest implements Salvage.Findings {
             assertEquals(Map.of(Phase.RUNNING.code(), (long) left.size()), header.getCountsMap());
             assertEquals(10L * left.size(), header.getBytes());
             assertTrue(header.getPaused() && header.getLastNumber() > 3_000);
-            assertTrue(report.getFirst().startsWith("hub shop/orders: damaged") && report.contains("workflow w1000"), "" + report);
+            assertTrue(report.getFirst().startsWith("hub shop/orders: damaged") && report.contains("workflow w1000"),
+                    "" + report);
         }
     }
 

@@ -87,7 +87,8 @@ class HubTransferTest {
         assertEquals(7_000, entry.getRetentionMillis());
         assertEquals(textOf(source.rowsOf(from.partition())), textOf(target.rowsOf(to.partition())));
         Header header = Blocking.await(hubs.rows(to).header()).orElseThrow();
-        assertEquals(List.of(true, 5_000L, 42L), List.of(header.getPaused(), header.getPausedSinceMillis(), header.getLastNumber()));
+        assertEquals(List.of(true, 5_000L, 42L),
+                List.of(header.getPaused(), header.getPausedSinceMillis(), header.getLastNumber()));
         assertRefused(BackupException.Reason.GONE, () -> transfer.write(handle, List.of()));
     }
 
@@ -184,7 +185,8 @@ class HubTransferTest {
             random.nextBytes(value);
             rows.add(new RowOp.Put(HubRows.event("Zoë/" + random.nextInt(50), number), value));
         }
-        Blocking.await(source.commit(new RowBatch(place.partition(), Blocking.await(source.claim(place.partition())).epoch(), rows)));
+        Blocking.await(
+                source.commit(new RowBatch(place.partition(), Blocking.await(source.claim(place.partition())).epoch(), rows)));
         return place;
     }
 
