@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 final class WorkflowLoad {
 
     private static final String OWN = "Lazuli";
-    private static final String DEPLOYMENT = "flows";
     private static final String CONF = """
             name = flows
             roles.steps { kind = workflow, class = %s, instances = %d }
@@ -48,7 +47,7 @@ final class WorkflowLoad {
                 RolePackages.extended(cloud.sample("cart"), List.of(ThreeSteps.class, Starter.class, Callers.class),
                 sample -> CONF.formatted(ThreeSteps.class.getName(), cloud.nodes(), Starter.class.getName()),
                 directory.resolve("flows.jar")).toString());
-        starter = cloud.gateways(DEPLOYMENT, "").getFirst();
+        starter = cloud.gateways("starter-flows", "").getFirst();
     }
 
     /** Three empty steps from the start to the result, alone and with so many at a time, in turns with the peers. */

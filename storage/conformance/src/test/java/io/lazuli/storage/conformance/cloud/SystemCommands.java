@@ -5,12 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Short commands of the operating system, for networks and file systems of a test's own. */
-final class SystemCommands {
+public final class SystemCommands {
 
     private SystemCommands() {}
 
     /** Returns what the command wrote. @throws IOException with that text if it failed */
-    static String run(String... line) throws IOException {
+    public static String run(String... line) throws IOException {
         return run(List.of(line));
     }
 
