@@ -129,8 +129,10 @@ public final class HubClient {
     public CompletionStage<Optional<Snapshot>> await(String id, boolean untilFinished, boolean withPayloads,
             BooleanSupplier wanted) {
         CompletableFuture<Void> over = new CompletableFuture<>();
-        awaitAgain(id, untilFinished, wanted, over);
-        return over.thenCompose(done -> get(id, withPayloads));
+        // A wait outlasts its caller by some seconds. It must not bring back the hub of a deployment that was removed meanwhile.
+        HubClient waiting = hub.hubs().creatingClient(name(), () -> hub.creates().getAsBoolean() && wanted.getAsBoolean());
+        waiting.awaitAgain(id, untilFinished, wanted, over);
+        return over.thenCompose(done -> waiting.get(id, withPayloads));
     }
 
     /** Of the present execution. */
