@@ -27,6 +27,7 @@ import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,15 @@ class FabricDurableSerializerTest {
     @MethodSource({"records", "io.lazuli.fabric.durable.JobSamples#records"})
     void readsWhatTheGoldenFileHolds(String manifest, DurableRecord record) throws IOException {
         assertEquals(record, serializer.fromBinary(golden(manifest).getBytes(StandardCharsets.UTF_8), manifest));
+    }
+
+    @Test
+    void aWorkflowRoleKeepsItsNumberOfSteps() throws IOException {
+        DurableRecord deployed = new DeploymentEvent.Deployed("request-1", DIGEST, List.of(new RoleSpec(
+                "order", RoleKind.WORKFLOW, "a.Order", Isolation.SERVICE, 64, 5, Map.of(), 1, RoleOptions.NONE.withMaxSteps(3))), 7);
+        byte[] stored = serializer.toBinary(deployed);
+        assertTrue(new String(stored, StandardCharsets.UTF_8).contains("\"maxSteps\":3"));
+        assertEquals(deployed, serializer.fromBinary(stored, serializer.manifest(deployed)));
     }
 
     /** The field is optional: a snapshot without it, as older versions wrote them, is among the records above. */

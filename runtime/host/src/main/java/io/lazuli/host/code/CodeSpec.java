@@ -33,6 +33,11 @@ public record CodeSpec(
                 place, List.of());
     }
 
+    /** How long work may go on after a stop. The rest of the stop timeout is left for interrupts and for cleaning up. */
+    long graceMillis() {
+        return stopTimeoutMillis - Math.min(interruptAfterMillis, stopTimeoutMillis / 2);
+    }
+
     /** The id that the code sees. A worker's code that runs as a job must not get the id of one of its instances. */
     public String instanceId() {
         return kind == RoleKind.JOB ? key.deployment() + "/" + key.role() + "/run-" + key.index() : key.toString();

@@ -56,8 +56,7 @@ final class QueueWorker implements WorkerRole, Supervision {
     /** The last part of the stop timeout is left for giving messages back and for the role's own cleaning up. */
     @Override
     public void onStop(RoleContext context) throws Exception {
-        long graceMillis = spec.stopTimeoutMillis() - Math.min(spec.interruptAfterMillis(), spec.stopTimeoutMillis() / 2);
-        receiver.drain(Duration.ofMillis(graceMillis));
+        receiver.drain(Duration.ofMillis(spec.graceMillis()));
         role.onStop(context);
     }
 

@@ -69,13 +69,15 @@ final class WorkflowWorker implements WorkerRole {
         }
     }
 
-    /** The last part of the stop timeout is left for steps that were interrupted, and for the role's own cleaning up. */
     @Override
     public void onStop(RoleContext context) throws Exception {
-        if (link != null) {
-            drain(spec.stopTimeoutMillis() - Math.min(spec.interruptAfterMillis(), spec.stopTimeoutMillis() / 2));
+        try {
+            if (link != null) {
+                drain(spec.graceMillis());
+            }
+        } finally {
+            threads.close();
         }
-        threads.close();
         role.onStop(context);
     }
 

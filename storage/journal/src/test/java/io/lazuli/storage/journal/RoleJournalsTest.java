@@ -95,7 +95,9 @@ class RoleJournalsTest {
         assertEquals(1, await(store.partitions(1, PartitionKind.JOURNAL, "", 100)).size());
         assertEquals(new JournalRemoval.Holdings(true, true), await(removal.holdings()));
         append(recover("shop", "id1"), "again");
-        await(removal.delete(5, false));
+        await(removal.delete(5, false, fence -> {
+            throw new AssertionError("a late removal reaches what other services keep");
+        }));
         assertEquals(List.of("again"), texts(recover("shop", "id1")));
         assertEquals(List.of("old"), texts(recover("shop", "old")));
         await(removal.delete(9, true));

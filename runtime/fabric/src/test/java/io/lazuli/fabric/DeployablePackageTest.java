@@ -1,0 +1,25 @@
+package io.lazuli.fabric;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.kernel.FormatLevel;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DeployablePackageTest {
+
+    @Test
+    void aWorkflowRoleWaitsForItsFormatLevelAndSaysSo() {
+        DeployablePackage checked = new DeployablePackage("digest", List.of(new RoleSpec("order", RoleKind.WORKFLOW, "a.Order",
+                Isolation.SERVICE, 64, 5, Map.of(), 1, RoleOptions.NONE.withMaxSteps(3))), Overrides.NONE);
+
+        assertEquals(FormatLevel.WORKFLOWS, checked.formatLevel());
+        assertEquals("roles of kind workflow, which need format level 10", checked.feature());
+    }
+}
