@@ -102,7 +102,8 @@ final class Course {
         }
         boolean canceled = execution.wasCanceled() && Stream.<Throwable>iterate(thrown, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES).anyMatch(CanceledException.class::isInstance);
-        return canceled ? step -> new Action.Cancel(step, failure) : failWith(failure);
+        return canceled ? step -> new Action.Cancel(step, new Failure(failure.type(), failure.message(), "", true))
+                : failWith(failure);
     }
 
     /** Returns what has failed. */

@@ -15,6 +15,8 @@ import io.lazuli.samples.order.Order.Request;
 import io.lazuli.testkit.TestCloud;
 import io.lazuli.testkit.TestWeb;
 import io.lazuli.testkit.TestWorkflows;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,6 +77,12 @@ class OrderTest {
         WorkflowException failure = assertThrows(WorkflowException.class, () -> order.await(WEEK));
         assertTrue(failure.getMessage().endsWith("has failed 5 times: IllegalStateException: the van has broken down"));
         assertEquals("refund", orders.steps("42").getLast());
+    }
+
+    /** The file is from {@code lazuli workflow show 42 --deployment order --json}. */
+    @Test
+    void theCodeStillFitsAnOrderOfARealCloud() throws URISyntaxException {
+        orders.replay(Path.of(OrderTest.class.getResource("/shipped.json").toURI()));
     }
 
     @Test
