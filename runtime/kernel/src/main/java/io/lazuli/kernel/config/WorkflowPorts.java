@@ -32,6 +32,12 @@ public final class WorkflowPorts {
         return set != 0 ? set : usual ? own(config) - distance : 0;
     }
 
+    /** Whether another port of the same node has this number. */
+    public static boolean isOfAnotherService(Config config, int number) {
+        return config.getConfig("lazuli.ports").entrySet().stream().anyMatch(port -> !port.getKey().endsWith("workflow")
+                && String.valueOf(port.getValue().unwrapped()).equals(Integer.toString(number)));
+    }
+
     private static int read(Config config, String name) {
         String key = "lazuli.ports." + name;
         return config.hasPath(key) ? new SettingsReader(config).intIn(key, 0, MAX_PORT) : 0;

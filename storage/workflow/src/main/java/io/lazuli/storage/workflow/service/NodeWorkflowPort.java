@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The gRPC port of an edge node. The nodes of one machine also share one, beside their shared gateway, because an SDK knows one
- * address. A port that is taken stops no start: the node warns, and tries again.
+ * address. A port that is taken stops no start: the node warns.
  */
 public final class NodeWorkflowPort implements Service {
 
@@ -80,11 +80,16 @@ public final class NodeWorkflowPort implements Service {
         });
     }
 
+    /**
+     * False if it is to be tried again. A port that a stranger has is not: that may be a node of this machine, which would find
+     * it taken after its next restart.
+     */
     private static boolean bind(ServiceContext node, WorkflowPort port, int number, boolean shared, String identity) {
         String cause = "workflow-port-" + number;
         HostPort address = new HostPort(node.place().bindHost(), number);
-        Listener found = shared ? listenerAt(address, identity) : Listener.NONE;
-        String obstacle = "another program or cloud listens there";
+        boolean reserved = WorkflowPorts.isOfAnotherService(node.config(), number);
+        Listener found = reserved ? Listener.STRANGER : shared ? listenerAt(address, identity) : Listener.NONE;
+        String obstacle = reserved ? "another service of this node has that port" : "another program or cloud listens there";
         try {
             if (found != Listener.STRANGER) {
                 Blocking.await(port.listen(address, shared).toCompletableFuture()
@@ -100,10 +105,10 @@ public final class NodeWorkflowPort implements Service {
             node.warnings().clear(cause);
         } else {
             node.warnings().raise(cause,
-                    "workflows are not served at " + address + ": " + obstacle + "; free the port, or set lazuli.ports."
-                    + (shared ? "shared-workflow" : "workflow"));
+                    "workflows are not served at " + address + ": " + obstacle + "; free the port or set lazuli.ports."
+                    + (shared ? "shared-workflow" : "workflow") + ", and restart the node");
         }
-        return false;
+        return found != Listener.OWN_CLOUD;
     }
 
     private enum Listener { NONE, OWN_CLOUD, STRANGER }
