@@ -216,6 +216,6 @@ final class TestHub {
         clock.change(() -> run.status = status);
         awake.remove(run);
         waitingTasks.removeIf(open -> open.run() == run);
-        run.timers.forEach(BooleanSupplier::getAsBoolean);
+        run.timers.removeIf(BooleanSupplier::getAsBoolean);
     }
 }

@@ -424,6 +424,7 @@ class WorkflowsTest {
     }
 
     @Test
+    @SuppressWarnings("UnusedVariable") // The fields of steps are read by reflection.
     void whatCannotWorkIsRefusedWithItsCause() {
         deploy((input, flow) -> flow.call(Scripted.ECHO, input.repeat(2)));
         for (String id : List.of("", "@a", "a\nb", "ü".repeat(101), "\uD83D")) {

@@ -3,10 +3,12 @@ package io.lazuli.role.workflow;
 /** A step throws this, or a subclass, when another attempt would not help. */
 public class PermanentException extends RuntimeException {
 
+    /** The workflow gets the message as {@link StepFailedException#reason()}. */
     public PermanentException(String message) {
         super(message);
     }
 
+    /** The cause is kept in the stack trace of the history. */
     public PermanentException(String message, Throwable cause) {
         super(message, cause);
     }

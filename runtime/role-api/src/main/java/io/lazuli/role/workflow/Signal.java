@@ -58,6 +58,7 @@ public class Signal<T> {
         return new Signal<>(name, None.class);
     }
 
+    /** As {@code lazuli workflow signal} takes it. */
     public final String name() {
         return name;
     }

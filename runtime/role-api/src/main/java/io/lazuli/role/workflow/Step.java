@@ -28,12 +28,14 @@ public final class Step<I, O> {
     /** The code of a step that has a result. It may block. An exception fails the attempt. */
     @FunctionalInterface
     public interface Body<I, O> {
+        /** Makes one attempt. The result may be null. */
         O run(I input, StepContext step) throws Exception;
     }
 
     /** The code of a step that has no result. */
     @FunctionalInterface
     public interface VoidBody<I> {
+        /** Makes one attempt. */
         void run(I input, StepContext step) throws Exception;
     }
 
@@ -101,10 +103,12 @@ public final class Step<I, O> {
         return new Builder(Names.checked("a step", name), Retry.attempts(1), DEFAULT_TIMEOUT);
     }
 
+    /** Without the name of the role, which a history has in front. */
     public String name() {
         return options.name;
     }
 
+    /** The policy, which may be that of one attempt. */
     public Retry retry() {
         return options.retry;
     }

@@ -11,6 +11,7 @@ public interface StepContext {
      */
     String idempotencyKey();
 
+    /** Of the workflow that has called the step. */
     String workflowId();
 
     /** From 1 on. An attempt that a crash has cut short is repeated with the same number. */

@@ -19,6 +19,7 @@ import java.util.random.RandomGenerator;
  */
 public interface Workflow {
 
+    /** What its starter or its parent has named it. It stays when the workflow continues as new. */
     String id();
 
     /** The {@link WorkflowRole#version()} of the code that has begun this workflow, or has last continued it as new. */

@@ -31,6 +31,7 @@ public final class WorkflowException extends RuntimeException {
         this.reason = reason;
     }
 
+    /** Tells a failed call from a workflow without a result. */
     public Reason reason() {
         return reason;
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 public interface WorkflowRef<I, O> {
 
+    /** Unique among the workflows of the deployment. */
     String id();
 
     /**

@@ -30,8 +30,10 @@ public interface WorkflowState<I, O> {
         }
     }
 
+    /** When the state was read. */
     Status status();
 
+    /** When its start was stored. */
     Instant created();
 
     /** That of the start, or of the last {@link Workflow#continueAsNew}. */

@@ -57,22 +57,22 @@ class WorkflowCodeTest {
 
     @Test
     void anAttemptIsInterruptedAtItsTimeoutAndOnlyTheLastIsPermanent() throws InterruptedException {
-        Failure first = failureOf(task("brief", 1));
+        Failure first = failureOf(task(role.brief, 1));
         assertEquals(TimeoutException.class.getName(), first.type());
         assertFalse(first.permanent());
-        assertTrue(failureOf(task("brief", 2)).permanent());
+        assertTrue(failureOf(task(role.brief, 2)).permanent());
         role.interrupted.await();
     }
 
     @Test
     void anErrorWithoutAMessageFailsOnlyItsStep() throws InterruptedException {
-        assertEquals("StackOverflowError", failureOf(task("mute", 1)).summary());
+        assertEquals("StackOverflowError", failureOf(task(role.mute, 1)).summary());
     }
 
     @Test
     void aStopInterruptsTheStepAndLeavesNoOutcome() {
         Thread.currentThread().interrupt();
-        assertThrows(InterruptedException.class, () -> code.run(task("patient", 1)));
+        assertThrows(InterruptedException.class, () -> code.run(task(role.patient, 1)));
         assertEquals(0, role.interrupted.getCount());
     }
 
@@ -87,7 +87,7 @@ class WorkflowCodeTest {
     /** Running workflows have given these to banks and to children. */
     @Test
     void derivedIdsNeverChange() {
-        assertEquals("3b227dbe-52b2-32b5-a89d-231b821a1265", task("brief", 2).idempotencyKey());
+        assertEquals("3b227dbe-52b2-32b5-a89d-231b821a1265", task(role.brief, 2).idempotencyKey());
         assertEquals("w:7e6cffefff82", Ids.ofChild("w", "e", 3));
     }
 
@@ -95,7 +95,7 @@ class WorkflowCodeTest {
         return assertInstanceOf(TaskOutcome.Failed.class, code.run(task)).failure();
     }
 
-    private static Task task(String step, int attempt) {
-        return new Task("w", "e", 2 * (attempt - 1), "flow." + step, null, Task.tagsOf(attempt, 0));
+    private static Task task(Step<?, ?> step, int attempt) {
+        return new Task("w", "e", 2 * (attempt - 1), "flow." + step.name(), null, Task.tagsOf(attempt, 0));
     }
 }
