@@ -21,6 +21,7 @@ spec:
     - {name: blob, port: 10000}
     - {name: queue, port: 10001}
     - {name: table, port: 10002}
+    - {name: workflow, port: 10003}
     - {name: admin, port: 10080}
     - {name: console, port: 10081}
     - {name: gateway, port: 10088}
@@ -38,4 +39,4 @@ spec:
     - from:
         - podSelector:
             matchExpressions: [{key: app.kubernetes.io/name, operator: In, values: [lazuli, lazuli-compute]}]
-    - ports: [{port: 10000}, {port: 10001}, {port: 10002}, {port: 10080}, {port: 10081}, {port: 10088}]
+    - ports: [{port: 10000}, {port: 10001}, {port: 10002}, {port: 10003}, {port: 10080}, {port: 10081}, {port: 10088}]

@@ -55,6 +55,7 @@ spec:
             - {name: blob, containerPort: 10000}
             - {name: queue, containerPort: 10001}
             - {name: table, containerPort: 10002}
+            - {name: workflow, containerPort: 10003}
             - {name: admin, containerPort: 10080}
             - {name: console, containerPort: 10081}
             - {name: gateway, containerPort: 10088}

@@ -81,12 +81,25 @@ class WorkflowRoleTest {
                     .anyMatch(line -> line.contains("workflow old is held") && line.contains("charge")
                     && line.contains("refund")));
             assertEquals(Status.RUNNING, hub.get("old").getState().getStatus());
+            Await.until("show tells why", () -> cloud.command("workflow", "show", "old", "--deployment", "pay").text()
+                    .matches("(?s).*Held.*code that matches its history: [^\n]*'refund'.*"));
 
             cloud.command("rollback", "pay", "--min-ready", "0");
 
             assertEquals("\"charged yes\"", hub.finished("old").getOutput().getValue());
             assertEquals(List.of("once"), lines("old.charged", 1));
         }
+    }
+
+    @Test
+    void theCommandLineCancelsTheWorkflowsOfRolesAndNoOthers() {
+        cloud.command("workflow", "start", "order", "1", "--id", "unwanted", "--deployment", "shop");
+        cloud.command("workflow", "start", "program", "--id", "foreign", "--deployment", "shop");
+
+        cloud.command("workflow", "cancel", "unwanted", "--reason", "too late", "--deployment", "shop");
+
+        assertEquals(Status.CANCELED, shop.finished("unwanted").getStatus());
+        assertTrue(cloud.run("workflow", "cancel", "foreign", "--deployment", "shop").error().contains("so terminate it"));
     }
 
     @Test

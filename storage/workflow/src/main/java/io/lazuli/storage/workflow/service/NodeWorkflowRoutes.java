@@ -1,8 +1,6 @@
 package io.lazuli.storage.workflow.service;
 
-import io.lazuli.api.workflow.HubApi;
 import io.lazuli.kernel.MemberFacts;
-import io.lazuli.kernel.SettingsReader;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
@@ -14,7 +12,6 @@ import io.lazuli.storage.workflow.service.manage.Backing;
 import io.lazuli.storage.workflow.service.manage.HubAdmin;
 import io.lazuli.storage.workflow.service.manage.WorkflowAdmin;
 import io.lazuli.storage.workflow.service.manage.WorkflowRoutes;
-import java.util.concurrent.TimeUnit;
 
 /** The routes of the management API for hubs and workflows. */
 public final class NodeWorkflowRoutes implements Service {
@@ -26,8 +23,7 @@ public final class NodeWorkflowRoutes implements Service {
 
     @Override
     public void start(ServiceContext node) {
-        long retentionMillis = new SettingsReader(node.config())
-                .millisIn("lazuli.workflow.retention", 1_000, TimeUnit.SECONDS.toMillis(HubApi.MAX_SECONDS));
+        long retentionMillis = node.config().getDuration("lazuli.workflow.retention").toMillis();
         node.routes(routes -> {
             Backing backing = new Backing(node.require(Hubs.class), node.require(AccountKeys.class),
                     node.require(ConfiguredAccounts.class).home().account(), node.place().development(), node.clock());
