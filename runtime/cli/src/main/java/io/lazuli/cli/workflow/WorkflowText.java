@@ -118,7 +118,7 @@ final class WorkflowText {
                     lasts ? took(entry.startMillis(), entry.endMillis()) : "", details(entry));
             int number = entry.attemptCount() - entry.attempts().size();
             for (Attempt attempt : entry.attemptCount() > 1 ? entry.attempts() : List.<Attempt>of()) {
-                String state = attempt.error() != null ? "failed" : attempt.endMillis() != null ? "done" : "no answer";
+                String state = attempt.error() != null ? "failed" : attempt.endMillis() != null ? "done" : entry.state();
                 table.row(time(attempt.startMillis()), "", "  attempt " + ++number, state,
                         took(attempt.startMillis(), attempt.endMillis()), shortened(attempt.error(), CELL_CHARS));
             }

@@ -36,7 +36,7 @@ abstract class WorkflowTests extends ConsoleTests {
             assertThat(heading()).hasText("../<b>7</b> ü?");
 
             assertThat(entry("charge")).containsText("3 attempts");
-            assertThat(page.locator(".workflow-waits")).containsText("a timer since");
+            assertThat(page.locator(".workflow-waits")).containsText("a timer, since");
             entry("charge").click();
             assertThat(entry("charge")).containsText("<card> declined");
             assertThat(entry("charge").getByLabel("Result")).hasText("\"paid <i>tea</i>\"");

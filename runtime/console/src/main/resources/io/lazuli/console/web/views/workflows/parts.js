@@ -22,5 +22,5 @@ export const named = ({ name, version }) => [userText(name), version && h('span'
 /** A name whose work waits for a worker, as a sentence. */
 export const unservedText = unserved => [
   `${CAUSES[unserved.cause] ?? 'No worker serves'} the ${unserved.kind} `, h('strong', named(unserved)),
-  `. Waiting: ${formatNumber(unserved.waiting)}`, unserved.sinceMillis > 0 && [', the oldest since ', timeAgo(unserved.sinceMillis)], '.',
+  `. Waiting: ${formatNumber(unserved.waiting)}`, unserved.sinceMillis > 0 && [', of which the oldest came ', timeAgo(unserved.sinceMillis)], '.',
 ];

@@ -66,7 +66,7 @@ function buttons(hub, { id, status, completedMillis, cancelable }, changed) {
 
 function waits(hub, run) {
   const line = wait => h('li',
-    wait.workflowId ? h('a', { href: hub.href(wait.workflowId) }, userText(wait.text)) : userText(wait.text), ' ',
+    wait.workflowId ? h('a', { href: hub.href(wait.workflowId) }, userText(wait.text)) : userText(wait.text), ', ',
     h('span', { class: 'muted' }, `since ${formatTime(wait.sinceMillis)} (`, timeAgo(wait.sinceMillis), ')',
       wait.untilMillis && [`, until ${formatTime(wait.untilMillis)} (`, timeAgo(wait.untilMillis), ')'],
       wait.outSinceMillis && `, out for ${formatDuration(Math.max(0, Date.now() - wait.outSinceMillis))}`,

@@ -71,9 +71,12 @@ function head(entry) {
       h('span', { class: 'row' }, h('span', { class: 'muted' }, label), entry.name && h('strong', userText(entry.name)),
         state && badge(state, toneOf(entry)), entry.attemptCount > 1 && badge(plural(entry.attemptCount, 'attempt'), 'warn')),
       preview && h('span', { class: 'truncate small muted mono' }, h('bdi', preview))),
-    h('span', { class: 'num small muted' }, formatTime(entry.startMillis).slice(-8), h('br'), lasts(entry) && took(entry)),
+    h('span', { class: 'num small muted' }, shortTime(entry.startMillis), h('br'), lasts(entry) && took(entry)),
   ];
 }
+
+/** Without the date if that is today's. */
+const shortTime = millis => formatTime(millis).replace(`${formatTime(Date.now()).split(' ')[0]} `, '');
 
 const took = part => part.endMillis === undefined ? '' : formatDuration(Math.max(0, part.endMillis - part.startMillis));
 
