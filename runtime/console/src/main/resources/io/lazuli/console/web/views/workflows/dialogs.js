@@ -10,7 +10,8 @@ const ORDERS = {
   suspend: { submit: 'Suspend', text: 'It gets no events until it is resumed. Steps that are scheduled still run.' },
   cancel: { submit: 'Cancel workflow', danger: true, text: 'Its code compensates the steps that have run, and then it ends.' },
   terminate: {
-    submit: 'Terminate', danger: true, text: 'It ends at once with its children. Its code does not run again, so nothing is compensated.',
+    submit: 'Terminate', danger: true,
+    text: 'It ends at once with its children. Its code does not run again, so nothing is compensated.',
   },
 };
 
@@ -100,7 +101,7 @@ export const purgeFinished = (hub, chosen) => formDialog({
 
 export const sendSignal = (hub, id) => formDialog({
   title: 'Send signal', submit: 'Send',
-  fields: [field({ label: 'Name', name: 'name', required: true, hint: 'The workflow keeps it until its code waits for this name.' }),
+  fields: [field({ label: 'Name', name: 'name', required: true, hint: 'It is kept until the code waits for it.' }),
     payloadField('Payload')],
   async onsubmit({ name, payload }) {
     await hub.signal(id, name.trim(), checkedJson(payload));

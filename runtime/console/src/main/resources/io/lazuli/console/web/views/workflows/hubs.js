@@ -33,8 +33,9 @@ export async function showHubs(view) {
       },
       {
         title: 'Workflows', class: 'wide',
-        cell: hub => h('span', { class: 'row' }, Object.entries(hub.counts).map(([status, count]) =>
-          h('a', { href: link(hub, status), class: 'workflow-count' }, statusBadge(status), ` ${formatNumber(count)}`))),
+        cell: hub => Object.keys(hub.counts).length === 0 ? 'None' : h('span', { class: 'row' }, Object.entries(hub.counts)
+          .map(([status, count]) =>
+            h('a', { href: link(hub, status), class: 'workflow-count' }, statusBadge(status), ` ${formatNumber(count)}`))),
       },
       { title: 'Workers', align: 'right', cell: hub => formatNumber(hub.workers) },
       { title: 'Size', align: 'right', cell: hub => formatBytes(hub.bytes) },

@@ -29,7 +29,8 @@ export async function search(text, signal) {
     (await hub.list({ prefix: text, maxResults: MAX_FOUND }, signal)).workflows.map(({ id, name, status }) =>
       ({ title: id, detail: `${hub.name} · ${name} · ${status}`, href: hub.href(id) }))));
   return [
-    ...hubs.filter(hub => hub.name.includes(text.toLowerCase())).map(hub => ({ title: hub.name, detail: 'Hub', href: hub.href() })),
+    ...hubs.filter(hub => hub.name.includes(text.toLowerCase()))
+      .map(hub => ({ title: hub.name, detail: 'Hub', href: hub.href() })),
     ...runs.flatMap(result => result.value ?? []),
   ];
 }

@@ -17,10 +17,12 @@ export const statusBadge = status => badge(status, TONES[status]);
 
 export const hubsCrumb = account => ({ label: 'Workflows', href: href(['workflows'], { account }) });
 
-export const named = ({ name, version }) => [userText(name), version && h('span', { class: 'muted' }, ' (', userText(version), ')')];
+export const named = ({ name, version }) =>
+  [userText(name), version && h('span', { class: 'muted' }, ' (', userText(version), ')')];
 
 /** A name whose work waits for a worker, as a sentence. */
 export const unservedText = unserved => [
   `${CAUSES[unserved.cause] ?? 'No worker serves'} the ${unserved.kind} `, h('strong', named(unserved)),
-  `. Waiting: ${formatNumber(unserved.waiting)}`, unserved.sinceMillis > 0 && [', of which the oldest came ', timeAgo(unserved.sinceMillis)], '.',
+  `. Waiting: ${formatNumber(unserved.waiting)}`,
+  unserved.sinceMillis > 0 && [', of which the oldest came ', timeAgo(unserved.sinceMillis)], '.',
 ];

@@ -47,18 +47,21 @@ export async function showRun(view) {
 
   const refresh = await poll(load, { signal: view.signal, everyMillis: POLL_MILLIS, onError: trouble.show });
   const save = button('Save history', { icon: 'download', small: true, onclick: () => saveHistory(hub, id) });
-  view.root.append(
-    pageHeader({ title: id, subtitle, badge: status, crumbs: [hubsCrumb(account), { label: hub.name, href: hub.href() }], actions }),
+  const crumbs = [hubsCrumb(account), { label: hub.name, href: hub.href() }];
+  view.root.append(pageHeader({ title: id, subtitle, badge: status, crumbs, actions }),
     trouble, notices, card({}, about), card({ title: 'Timeline', actions: save, flush: true }, drawn, pages));
 }
 
 function buttons(hub, { id, status, completedMillis, cancelable }, changed) {
   if (completedMillis) {
-    return button('Purge', { icon: 'trash', onclick: detached(async () => await purgeWorkflow(hub, id) && navigate(hub.href())) });
+    return button('Purge',
+      { icon: 'trash', onclick: detached(async () => await purgeWorkflow(hub, id) && navigate(hub.href())) });
   }
-  const order = (label, icon) => button(label, { icon, onclick: detached(() => giveOrder(hub, id, label.toLowerCase()).then(changed)) });
+  const order = (label, icon) =>
+    button(label, { icon, onclick: detached(() => giveOrder(hub, id, label.toLowerCase()).then(changed)) });
   return [
-    ['Suspended', 'Held'].includes(status) && button('Resume', { icon: 'play', onclick: () => hub.order('resume', id).then(changed) }),
+    ['Suspended', 'Held'].includes(status)
+      && button('Resume', { icon: 'play', onclick: () => hub.order('resume', id).then(changed) }),
     status !== 'Suspended' && order('Suspend', 'pause'), cancelable && order('Cancel', 'undo'), order('Terminate', 'stop'),
     button('Send signal', { icon: 'signal', kind: 'primary', onclick: detached(() => sendSignal(hub, id).then(changed)) }),
   ];
@@ -78,7 +81,8 @@ function waits(hub, run) {
 
 const factsOf = (hub, run) => facts([
   ['Created', formatTime(run.createdMillis)],
-  run.completedMillis && ['Ended', `${formatTime(run.completedMillis)}, after ${formatDuration(run.completedMillis - run.createdMillis)}`],
+  run.completedMillis
+    && ['Ended', `${formatTime(run.completedMillis)}, after ${formatDuration(run.completedMillis - run.createdMillis)}`],
   run.parentId && ['Parent', h('a', { href: hub.href(run.parentId) }, userText(run.parentId))],
   Object.keys(run.tags).length > 0 && ['Tags', Object.entries(run.tags).map(tag => h('div', userText(tag.join(' = '))))],
   ['History', `${plural(run.historyEvents, 'event')}, ${formatBytes(run.historyBytes)}`],

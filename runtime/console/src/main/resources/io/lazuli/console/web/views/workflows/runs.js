@@ -3,8 +3,8 @@ import { hrefWith, navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { detached } from '../../ui/detached.js';
 import {
-  badge, button, card, emptyState, filterField, formatDuration, formatNumber, h, notice, pageHeader, pager, patch, plural, table, tabs,
-  timeAgo, troubleBox, userText,
+  badge, button, card, emptyState, filterField, formatDuration, formatNumber, h, notice, pageHeader, pager, patch, plural,
+  table, tabs, timeAgo, troubleBox, userText,
 } from '../../ui/index.js';
 import { deleteHub, purgeFinished, setRetention, startWorkflow } from './dialogs.js';
 import { STATUSES, hubsCrumb, named, statusBadge, unservedText } from './parts.js';
@@ -55,8 +55,9 @@ export async function showRuns(view) {
     }),
     button('Start workflow', { icon: 'play', kind: 'primary', onclick: detached(() => startWorkflow(hub, view.query.name)) }),
   ];
-  view.root.append(pageHeader({ title: hub.name, subtitle: summary, crumbs: [hubsCrumb(hub.account)], actions }), trouble, notices,
-    sections, h('div', { class: 'toolbar' }, filter('Id begins with', 'prefix'), filter('Name is', 'name')), card({}, list), pages);
+  view.root.append(pageHeader({ title: hub.name, subtitle: summary, crumbs: [hubsCrumb(hub.account)], actions }),
+    trouble, notices, sections,
+    h('div', { class: 'toolbar' }, filter('Id begins with', 'prefix'), filter('Name is', 'name')), card({}, list), pages);
 }
 
 const columns = hub => [

@@ -64,7 +64,9 @@ function head(entry) {
   const preview = entry.kind === 'timer' ? `for ${formatTime(entry.fireAtMillis)}`
     : [entry.workflowId ?? entry.input?.slice(0, MAX_PREVIEW_CHARS), outcome && `→ ${outcome.slice(0, MAX_PREVIEW_CHARS)}`]
       .filter(Boolean).join(' ');
-  const state = { open: OPEN_WORDS[entry.kind] ?? 'Open', failed: entry.kind !== 'ended' && 'Failed', dropped: 'Dropped' }[entry.state];
+  const state = {
+    open: OPEN_WORDS[entry.kind] ?? 'Open', failed: entry.kind !== 'ended' && 'Failed', dropped: 'Dropped',
+  }[entry.state];
   return [
     h('span', { class: ['timeline-icon', `tone-${toneOf(entry)}`] }, icon(symbol)),
     h('span', { class: 'timeline-text' },
