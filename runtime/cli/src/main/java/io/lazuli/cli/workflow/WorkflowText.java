@@ -88,8 +88,9 @@ final class WorkflowText {
         add("Custom status", shortened(workflow.customStatus(), LINE_CHARS));
         add("Output", shortened(workflow.output(), LINE_CHARS));
         for (Failure failure = workflow.failure(); failure != null; failure = failure.cause()) {
-            add(failure.equals(workflow.failure()) ? "Failure" : "Caused by", shortened(error(failure), LINE_CHARS));
-            Objects.requireNonNullElse(failure.stackTrace(), "").lines().limit(MAX_TRACE_LINES)
+            String error = error(failure);
+            add(failure.equals(workflow.failure()) ? "Failure" : "Caused by", shortened(error, LINE_CHARS));
+            Objects.requireNonNullElse(failure.stackTrace(), "").lines().dropWhile(error::contains).limit(MAX_TRACE_LINES)
                     .forEach(line -> add("", shortened(line.strip(), LINE_CHARS)));
         }
     }

@@ -15,8 +15,11 @@ export const payloadBlock = (text, label) =>
 
 const errorText = ({ type, message }) => [type, message].filter(Boolean).join(': ');
 
-const traceText = failure => [errorText(failure), failure.stackTrace, failure.cause && `Caused by ${traceText(failure.cause)}`]
-  .filter(Boolean).join('\n');
+/** Many traces begin with the error. */
+const traceText = failure => [
+  !failure.stackTrace?.startsWith(errorText(failure)) && errorText(failure), failure.stackTrace,
+  failure.cause && `Caused by ${traceText(failure.cause)}`,
+].filter(Boolean).join('\n');
 
 export const failureBlock = failure => payloadBlock(traceText(failure), 'Failure');
 
