@@ -5,15 +5,13 @@ import io.lazuli.role.workflow.Workflow;
 import java.util.List;
 
 /**
- * A role whose method {@link #run} goes on through crashes, updates and waits of months. The cloud records the outcome of each
- * {@link Step}. To continue a workflow, it calls {@code run} again from the start and answers from that record, which is a
- * replay.
+ * A role whose method {@link #run} goes on through crashes, updates and waits of months. The cloud records the outcome of
+ * each {@link Step}. To continue a workflow, it calls {@code run} again from the start and answers from that record, which
+ * is a replay.
  *
  * <p>So {@code run} must make the same calls each time. It takes time, random numbers and ids from its {@link Workflow}, and
- * leaves
- * files, the network and settings to steps. Each instance is one object of the class, and serves many workflows at once. The
- * state
- * of a workflow therefore belongs in local variables.
+ * leaves files, the network and settings to steps. Each instance is one object of the class, and serves many workflows at once.
+ * The state of a workflow therefore belongs in local variables.
  *
  * @param <I> the input; {@code Void} for none. Inputs and results travel as JSON of at most 1 MiB
  * @param <O> the result; {@code Void} for none

@@ -24,8 +24,12 @@ import java.util.function.Predicate;
 /** Stands for the hub of the deployment. The caller of each method holds the clock's monitor. */
 final class TestHub {
 
-    /** An attempt of a step that has no outcome yet. */
-    record OpenTask(TestRun run, Task task) {}
+    /**
+     * An attempt of a step that has no outcome yet.
+     *
+     * @param refusals the instances that cannot read its input, with their reasons
+     */
+    record OpenTask(TestRun run, Task task, Map<TestInstance, String> refusals) {}
 
     private final TestClock clock;
     private final Map<String, TestRun> runs = new LinkedHashMap<>();
@@ -52,6 +56,12 @@ final class TestHub {
             if (run.status == Status.HELD && !run.holdSeen) {
                 run.holdSeen = true;
                 throw new AssertionError("the workflow '" + run.id + "' is held: " + run.problem);
+            }
+        }
+        for (OpenTask open : waitingTasks) {
+            if (!open.refusals().isEmpty()) {
+                waitingTasks.remove(open);
+                throw new AssertionError(open.refusals().values().iterator().next());
             }
         }
     }
@@ -115,8 +125,9 @@ final class TestHub {
         }
     }
 
-    Optional<OpenTask> nextTask(Predicate<String> served) {
-        return waitingTasks.stream().filter(open -> served.test(open.task().name())).findFirst();
+    Optional<OpenTask> nextTask(Predicate<String> served, TestInstance worker) {
+        return waitingTasks.stream().filter(open -> served.test(open.task().name()) && !open.refusals().containsKey(worker))
+                .findFirst();
     }
 
     void take(OpenTask open) {
@@ -130,12 +141,16 @@ final class TestHub {
         }
     }
 
-    void complete(OpenTask open, TaskOutcome outcome) {
+    void complete(OpenTask open, TaskOutcome outcome, TestInstance worker) {
         int step = open.task().step();
-        receive(open.run(), switch (outcome) {
-            case TaskOutcome.Completed completed -> new HistoryEvent.Completed(step, completed.result());
-            case TaskOutcome.Failed failed -> new HistoryEvent.Failed(step, failed.failure());
-        });
+        switch (outcome) {
+            case TaskOutcome.Completed completed -> receive(open.run(), new HistoryEvent.Completed(step, completed.result()));
+            case TaskOutcome.Failed failed -> receive(open.run(), new HistoryEvent.Failed(step, failed.failure()));
+            case TaskOutcome.Abandoned abandoned -> {
+                open.refusals().put(worker, abandoned.reason());
+                release(open);
+            }
+        }
     }
 
     void terminate(TestRun run) {
@@ -159,11 +174,11 @@ final class TestHub {
             case Action.ScheduleTask task -> {
                 run.past.add(new HistoryEvent.TaskScheduled(task.step(), task.name()));
                 Task attempt = new Task(run.id, run.executionId, task.step(), task.name(), task.input(), task.tags());
-                clock.change(() -> waitingTasks.add(new OpenTask(run, attempt)));
+                clock.change(() -> waitingTasks.add(new OpenTask(run, attempt, new LinkedHashMap<>())));
             }
             case Action.CreateTimer timer -> beginTimer(run, timer);
             case Action.StartChild child -> beginChild(run, child);
-            case Action.SendSignal signal -> find(signal.workflowId())
+            case Action.SendSignal signal -> find(signal.workflowId()).filter(receiver -> isMeant(receiver, run, signal))
                     .ifPresent(receiver -> receive(receiver, new HistoryEvent.Signaled(signal.name(), signal.payload())));
             case Action.Complete complete -> {
                 end(run, Status.COMPLETED);
@@ -174,6 +189,12 @@ final class TestHub {
             case Action.Cancel cancel -> fail(run, Status.CANCELED, cancel.failure());
             case Action.ContinueAsNew next -> continueAsNew(run, next);
         }
+    }
+
+    /** The id of a child may belong to another workflow, which its parent must not cancel. */
+    private static boolean isMeant(TestRun receiver, TestRun sender, Action.SendSignal signal) {
+        return !signal.name().equals(HistoryEvent.Signaled.CANCEL)
+                || receiver.parent.filter(parent -> parent.run() == sender).isPresent();
     }
 
     private void beginTimer(TestRun run, Action.CreateTimer timer) {
@@ -199,8 +220,7 @@ final class TestHub {
 
     private void continueAsNew(TestRun former, Action.ContinueAsNew action) {
         end(former, Status.COMPLETED);
-        TestRun next =
-                start(former.name, former.id, action.version().isEmpty() ? former.version : action.version(), action.input());
+        TestRun next = start(former.name, former.id, action.version(), action.input());
         next.continueFrom(former);
         next.inbox.addAll(action.carriedOver());
         former.inbox.stream().filter(HistoryEvent.Signaled.class::isInstance).forEach(next.inbox::add);

@@ -15,9 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An instance of a workflow role. Timers, retries and the timeouts of steps follow the test's time. Workflows outlive {@link
- * #stop}
- * and {@link #crash}, so the next instance may have other code.
+ * An instance of a workflow role. Timers, retries and the timeouts of steps follow the test's time. Workflows outlive
+ * {@link #stop} and {@link #crash}, so the next instance may have other code.
  *
  * @param <I> the workflow's input
  * @param <O> its result
@@ -112,8 +111,8 @@ public final class TestWorkflows<I, O> extends TestInstance {
     /**
      * Replays a file that {@code lazuli workflow show ID --json} has written. No step runs.
      *
-     * @throws AssertionError if the cloud would hold that workflow with this code, or the code does not end where the history
-     * does
+     * @throws AssertionError if the cloud would hold that workflow with this code, or the code does not end where
+     *     the history does
      * @throws IllegalArgumentException if the file is no history of a role of this name
      * @throws UncheckedIOException if it cannot be read
      */

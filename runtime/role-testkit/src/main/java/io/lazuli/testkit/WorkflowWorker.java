@@ -60,11 +60,11 @@ final class WorkflowWorker implements WorkerRole {
             Optional<Episode> episode;
             synchronized (clock) {
                 clock.park(() -> context.stopping() || hub.nextEpisode(context.role(), instance).isPresent()
-                        || hub.nextTask(taskNames::contains).isPresent());
+                        || hub.nextTask(taskNames::contains, instance).isPresent());
                 if (context.stopping()) {
                     break;
                 }
-                hub.nextTask(taskNames::contains).ifPresent(this::begin);
+                hub.nextTask(taskNames::contains, instance).ifPresent(this::begin);
                 run = hub.nextEpisode(context.role(), instance);
                 episode = run.map(hub::take);
             }
@@ -100,7 +100,7 @@ final class WorkflowWorker implements WorkerRole {
         context.start(() -> {
             Thread thread = Thread.currentThread();
             BooleanSupplier inTime = clock.schedule(attempt.step().timeout(), () -> {
-                hub.complete(open, attempt.timedOut(thread));
+                hub.complete(open, attempt.timedOut(thread), instance);
                 running--;
             });
             perform(open, attempt, inTime);
@@ -126,7 +126,7 @@ final class WorkflowWorker implements WorkerRole {
                 if (outcome == null) {
                     hub.release(open);
                 } else {
-                    hub.complete(open, outcome.get());
+                    hub.complete(open, outcome.get(), instance);
                 }
             }
         });

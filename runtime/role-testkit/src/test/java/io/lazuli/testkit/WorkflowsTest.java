@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +68,12 @@ class WorkflowsTest {
         static final Step<String, String> FLAKY = Step.named("flaky").retry(Retry.attempts(4).backoff(HOUR, HOUR.multipliedBy(3))
                 .except(IllegalStateException.class)).returns((text, step) -> {
                     throw new IOException(text);
+                });
+        static final Step<String, Void> UNLOCK = Step.named("unlock").evenIfCanceled()
+                .retry(Retry.attempts(2).backoff(HOUR, HOUR)).runs((key, step) -> {
+                    if (step.attempt() == 1) {
+                        throw new IOException("not yet");
+                    }
                 });
         static final Step<Integer, Integer> NAP = Step.named("nap").timeout(HOUR).returns((minutes, step) -> {
             step.context().pause(Duration.ofMinutes(minutes));
@@ -235,6 +242,122 @@ class WorkflowsTest {
         assertEquals(Status.CANCELED, state(run).status());
         assertEquals(List.of("flaky", "undo"), instance.steps("child"));
         assertEquals(List.of("undo child", "undo w"), undone());
+    }
+
+    @Test
+    void aStepThatCleansUpRunsAndIsRetriedWheneverTheCancellationComes() {
+        deploy((input, flow) -> {
+            try {
+                flow.call(Scripted.NAP, 10);
+            } finally {
+                flow.call(Scripted.UNLOCK, "key");
+            }
+            return flow.call(Scripted.ECHO, "too late");
+        });
+        for (int minutes : List.of(5, 30)) {
+            WorkflowRef<String, String> run = instance.start("w" + minutes, "");
+            cloud.advance(Duration.ofMinutes(minutes));
+            run.cancel("enough");
+            assertMessage("was canceled", WorkflowException.class, () -> run.await(YEAR));
+            assertEquals(List.of("nap", "unlock", "unlock"), instance.steps("w" + minutes));
+        }
+    }
+
+    @Test
+    void aCompensationWaitsForAStepThatWasGivenUp() {
+        WorkflowRef<String, String> run = start((input, flow) -> {
+            flow.compensateWith(Scripted.UNDO, "nap");
+            flow.start(Scripted.NAP, 10).cancel();
+            throw new IOException("no room");
+        });
+        assertEquals(List.of(), undone());
+        assertMessage("no room", WorkflowException.class, () -> run.await(YEAR));
+        assertEquals(List.of("undo nap"), undone());
+    }
+
+    @Test
+    void aParentCancelsNoOtherWorkflowThatHasTheIdOfItsChild() {
+        WorkflowRef<String, String> other = start((input, flow) -> {
+            if (input.isEmpty()) {
+                return "got " + flow.awaitSignal(NUMBER);
+            }
+            flow.startChild(Scripted.class, "w", "").cancel();
+            return "done";
+        });
+        assertEquals("done", instance.start("parent", "parent").await(Duration.ZERO));
+        other.signal(NUMBER, 1);
+        assertEquals("got 1", other.await(Duration.ZERO));
+    }
+
+    @Test
+    void aSetKeepsTheOrderOfItsText() {
+        record Basket(Set<String> items, Set<String> missing) {}
+        WorkflowRef<String, String> run = start((input, flow) -> "" + flow.awaitSignal(Signal.of("basket", Basket.class)));
+        run.signal(new Signal<Map<String, List<String>>>("basket") {}, Map.of("items", List.of("c", "a", "b")));
+        assertEquals("Basket[items=[c, a, b], missing=[]]", run.await(Duration.ZERO));
+    }
+
+    @Test
+    void theSizeOfAHistoryHasSentSignalsButNoneThatWait() {
+        WorkflowRef<String, String> run = deploy((input, flow) -> {
+            int before = flow.historySize();
+            flow.send("other", GO, null);
+            flow.awaitSignal(GO);
+            return before + " " + flow.historySize();
+        }).ref("w");
+        instance.stop();
+        run.start("");
+        IntStream.range(0, 5).forEach(any -> run.signal(GO));
+        cloud.role("flow").startWorkflows(instance.role);
+        assertEquals("2 4", run.await(Duration.ZERO));
+    }
+
+    @Test
+    void signalsThatCannotGoAlongHoldTheWorkflowUntilCodeTakesThem() {
+        Signal<String> text = Signal.of("text", String.class);
+        WorkflowRef<String, String> run = start((input, flow) -> {
+            flow.awaitSignal(GO);
+            return flow.continueAsNew(new Scripted(null), input);
+        });
+        IntStream.range(0, 6).forEach(any -> run.signal(text, "x".repeat(1_000_000)));
+        run.signal(GO);
+        assertMessage("cannot continue as new with 6 signals", WorkflowException.class, () -> run.await(YEAR));
+        deploy((input, flow) -> {
+            flow.awaitSignal(GO);
+            return "took " + Stream.generate(() -> flow.pollSignal(text)).takeWhile(Optional::isPresent).count();
+        });
+        assertEquals("took 6", run.await(Duration.ZERO));
+    }
+
+    @Test
+    void anInputThatOnlyOtherCodeCanReadWaitsForThatCode() {
+        class Counting implements WorkflowRole<Integer, String> {
+            final Step<Integer, String> echo = Step.named("echo").returns((number, step) -> "misread");
+
+            @Override
+            public String run(Integer input, Workflow flow) {
+                return "misread";
+            }
+        }
+        TestWorkflows<String, String> writer = cloud.role("flow").startWorkflows(new Scripted((input, flow) -> {
+            flow.call(Scripted.ECHO, "text");
+            return "done";
+        }));
+        writer.replace(Scripted.ECHO, (text, step) -> "" + Scripted.NAP.body().run(10, step));
+        WorkflowRef<String, String> stepping = writer.start("stepping", "");
+        writer.crash();
+        synchronized (cloud.clock) {
+            cloud.hub.start("flow", "continued", "1", "\"text\"");
+        }
+
+        TestWorkflows<Integer, String> other = cloud.role("flow").startWorkflows(new Counting());
+        assertMessage("the input cannot be read", WorkflowException.class, () -> other.ref("continued").await(YEAR));
+        assertEquals(Status.HELD, other.ref("continued").state().orElseThrow().status());
+        assertTrue(other.logs().stream().anyMatch(line -> line.contains("the step 'echo' is given back")));
+        other.stop();
+        cloud.role("flow").startWorkflows(writer.role);
+        assertEquals("done", stepping.await(Duration.ZERO));
+        assertEquals("done", writer.ref("continued").await(Duration.ZERO));
     }
 
     @Test

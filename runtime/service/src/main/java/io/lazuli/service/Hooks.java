@@ -53,6 +53,11 @@ public final class Hooks {
         CompletionStage<Optional<String>> of(String deployment, String role);
     }
 
+    /** Tells the names of a deployment's workflow roles, during an update those of both versions. None if it does not exist. */
+    public interface WorkflowRoles {
+        CompletionStage<List<String>> of(String deployment);
+    }
+
     /** Says which nodes are drained, as far as this node has heard. */
     public interface KnownDrains {
         boolean isDrained(NodeId node);

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * One link of a workflow role as a worker of its hub. An item is a request on the link, and the reply is its answer. Any thread.
  *
- * <p>The session outlasts its link until the hub has every answer that has arrived. Otherwise a finished step could be offered
- * again.
+ * <p>The session outlasts its link until the hub has every answer that has arrived. Otherwise a finished step could
+ * be offered again.
  */
 final class RoleSession implements WorkerSession.Sink {
 
@@ -144,18 +144,17 @@ final class RoleSession implements WorkerSession.Sink {
     private final class Answering {
 
         private final String token;
-        private final boolean episode;
 
         Answering(WorkItem item) {
             this.token = item.getToken();
-            this.episode = item.hasEpisode();
         }
 
         /** @param failure null if there is an answer */
         CompletionStage<Void> record(WorkflowMessage answer, Throwable failure) {
             Completions completions = hubs.client(hub).completions();
             return CompletableFuture.completedStage(answer)
-                    .thenCompose(given -> failure == null ? complete(completions, given) : unanswered(completions, failure))
+                    .thenCompose(given -> failure == null ? complete(completions, given)
+                            : CompletableFuture.failedStage(failure))
                     .handle((recorded, refusal) -> {
                         if (refusal != null) {
                             LOG.info("work of {} is offered again: {}", instance.key(), RequestException.messageOf(refusal));
@@ -173,16 +172,11 @@ final class RoleSession implements WorkerSession.Sink {
                 case WorkflowMessage.Decided(Decision.Proceed proceed) ->
                         completions.complete(ToHub.answer(token, proceed), () -> true);
                 case WorkflowMessage.Decided(Decision.Hold hold) -> completions.hold(token, hold.reason(), code(), () -> true);
+                case WorkflowMessage.TooLarge tooLarge -> completions.complete(ToHub.tooLarge(token), () -> true);
                 case WorkflowMessage.Ran ran -> completions.complete(ToHub.answer(token, ran.outcome()), () -> true);
                 case WorkflowMessage.Abandoned abandoned -> CompletableFuture.completedStage(null);
                 default -> RequestException.failed("a reply does not fit its request");
             };
-        }
-
-        /** On an open link only an answer beyond the link's limits fails. Each replay would give the same. */
-        private CompletionStage<Void> unanswered(Completions completions, Throwable failure) {
-            return episode && isLinked() && RequestException.causeOf(failure) instanceof RequestException
-                    ? completions.complete(ToHub.tooLarge(token), () -> true) : CompletableFuture.failedStage(failure);
         }
 
         private boolean isLinked() {

@@ -41,6 +41,7 @@ final class ToHub {
         switch (outcome) {
             case TaskOutcome.Completed completed -> payload(completed.result(), answer::setResult);
             case TaskOutcome.Failed failed -> answer.setFailure(failure(failed.failure()));
+            case TaskOutcome.Abandoned abandoned -> throw new IllegalArgumentException(abandoned.reason());
         }
         return answer.build();
     }
@@ -77,7 +78,7 @@ final class ToHub {
 
     private static void write(ContinueAsNew next, End.Builder end) {
         payload(next.input(), end::setResult);
-        Events.copy(!next.version().isEmpty(), Events.text(next.version()), end::setNewVersion);
+        end.setNewVersion(Events.text(next.version()));
         for (HistoryEvent.Signaled carried : next.carriedOver()) {
             payload(carried.payload(),
                     end.addCarriedOverBuilder().setId(Events.INCOMING).getSignalBuilder().setName(carried.name())::setInput);

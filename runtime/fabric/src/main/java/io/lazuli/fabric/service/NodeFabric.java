@@ -3,6 +3,7 @@ package io.lazuli.fabric.service;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.Fabric;
+import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.backup.DeploymentTransfer;
@@ -13,9 +14,12 @@ import io.lazuli.fabric.routes.JobRoutes;
 import io.lazuli.fabric.routes.PackageRoutes;
 import io.lazuli.fabric.routes.UpdateRoutes;
 import io.lazuli.fabric.state.RoleState;
+import io.lazuli.host.CallableRole;
 import io.lazuli.host.CloudDomain;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebUrls;
 import io.lazuli.host.packages.PackageSource;
+import io.lazuli.kernel.Failures;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
@@ -28,6 +32,9 @@ import io.lazuli.storage.journal.LostJournals;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.store.LeaderBoard;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Deployments: their packages, their controller, and the state of their actors and entities. */
 public final class NodeFabric implements Service {
@@ -61,6 +68,7 @@ public final class NodeFabric implements Service {
         node.provide(Hooks.RoleKinds.class, (deployment, role) -> fabric.deployments().thenApply(all -> all.stream()
                 .filter(info -> info.name().equals(deployment)).flatMap(info -> info.roles().stream())
                 .filter(info -> info.name().equalsIgnoreCase(role)).findAny().map(info -> ApiJson.word(info.kind()))));
+        node.provide(Hooks.WorkflowRoles.class, deployment -> workflowRoles(fabric, deployment));
         node.provide(CloudDomain.class, new CloudDomain(settings.cloudDomain()));
         node.provide(UploadDirectory.class, new UploadDirectory(packages.scratch()));
 
@@ -84,5 +92,12 @@ public final class NodeFabric implements Service {
                 .item("deployment " + deployment + ": journals and shards that are lost and will begin empty: " + count));
         LostJournals.hit(salvage.store(),
                 name -> salvage.findings().item("journal " + name + ": damaged; events or snapshots may be missing"));
+    }
+
+    private static CompletionStage<List<String>> workflowRoles(FabricService fabric, String deployment) {
+        return fabric.updates().callableRoles(deployment)
+                .thenApply(all -> all.stream().filter(role -> role.kind() == RoleKind.WORKFLOW).map(CallableRole::role).toList())
+                .exceptionallyCompose(failure -> Failures.cause(failure) instanceof FabricException known && !known.isTemporary()
+                        ? CompletableFuture.completedStage(List.of()) : CompletableFuture.failedStage(failure));
     }
 }

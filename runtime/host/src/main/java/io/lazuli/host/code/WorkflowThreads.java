@@ -9,6 +9,7 @@ import io.lazuli.support.link.WorkflowRequest;
 import io.lazuli.support.workflow.Decision;
 import io.lazuli.support.workflow.Episode;
 import io.lazuli.support.workflow.Task;
+import io.lazuli.support.workflow.TaskOutcome;
 import io.lazuli.support.workflow.WorkflowCode;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -134,7 +135,8 @@ final class WorkflowThreads implements Endpoint {
     private WorkflowMessage run(Task task) throws InterruptedException {
         stepSlots.acquire();
         try {
-            return new WorkflowMessage.Ran(code.run(task));
+            TaskOutcome outcome = code.run(task);
+            return outcome instanceof TaskOutcome.Abandoned ? new WorkflowMessage.Abandoned() : new WorkflowMessage.Ran(outcome);
         } finally {
             stepSlots.release();
         }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class FrameCodec {
 
-    private static final int MAX_ELEMENTS = 10_000;
+    static final int MAX_ELEMENTS = 10_000;
     /** In a whole frame, so that small elements cannot make it many times as large in memory. */
     private static final int MAX_VALUES = 200_000;
     private static final int USUAL_FRAME_BYTES = 512;

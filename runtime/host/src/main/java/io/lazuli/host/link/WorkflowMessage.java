@@ -42,7 +42,10 @@ public sealed interface WorkflowMessage {
     /** What a node gives to a workflow role. The token is the hub's. */
     sealed interface Work extends WorkflowMessage {}
 
-    /** A history may not fit into a frame, so it comes in pages. The last is answered {@link Decided} or {@link Abandoned}. */
+    /**
+     * A history may not fit into a frame, so it comes in pages. The last is answered {@link Decided}, {@link TooLarge} or
+     * {@link Abandoned}.
+     */
     record Replay(String token, Episode page, boolean last) implements Work {}
 
     /** Answered {@link Ran} or {@link Abandoned}. */
@@ -51,7 +54,22 @@ public sealed interface WorkflowMessage {
     /** The hub needs no answer to this work any more. */
     record Obsolete(String token) implements Work {}
 
-    record Decided(Decision decision) implements WorkflowMessage {}
+    record Decided(Decision decision) implements WorkflowMessage {
+
+        /** More than a hub takes, and less than a frame. */
+        private static final int MAX_BYTES = 6 << 20;
+
+        /** {@link TooLarge} takes the place of one that would not pass the link. */
+        @Override
+        public Reply toReply() {
+            byte[] body = toBytes();
+            boolean tooMany = decision instanceof Decision.Proceed proceed && proceed.actions().size() > FrameCodec.MAX_ELEMENTS;
+            return tooMany || body.length > MAX_BYTES ? new TooLarge().toReply() : Reply.Result.of(body);
+        }
+    }
+
+    /** The decision is beyond the limits of a hub. Each replay would make the same. */
+    record TooLarge() implements WorkflowMessage {}
 
     record Ran(TaskOutcome outcome) implements WorkflowMessage {}
 

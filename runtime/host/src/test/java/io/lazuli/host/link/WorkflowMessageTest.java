@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.RequestException;
 import io.lazuli.support.workflow.Action;
 import io.lazuli.support.workflow.Decision;
@@ -47,6 +48,16 @@ class WorkflowMessageTest {
 
         assertEquals(most, WorkflowMessage.of(most.toBytes()));
         assertThrows(RequestException.class, () -> WorkflowMessage.of(decided(Collections.nCopies(10_001, RETRY)).toBytes()));
+    }
+
+    @Test
+    void aDecisionThatWouldNotPassTheLinkSaysSo() {
+        Action large = new Action.ScheduleTask(1, "a.b", "x".repeat(1 << 20), Map.of());
+        for (List<Action> actions : List.of(Collections.nCopies(10_001, RETRY), Collections.nCopies(9, large))) {
+            assertEquals(new WorkflowMessage.TooLarge(), WorkflowMessage.of((Reply.Result) decided(actions).toReply()));
+        }
+        WorkflowMessage fitting = decided(Collections.nCopies(5, large));
+        assertEquals(fitting, WorkflowMessage.of((Reply.Result) fitting.toReply()));
     }
 
     private static WorkflowMessage decided(List<Action> actions) {

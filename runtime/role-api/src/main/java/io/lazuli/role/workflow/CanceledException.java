@@ -2,7 +2,8 @@ package io.lazuli.role.workflow;
 
 /**
  * Thrown once inside a workflow that somebody has canceled. Let it pass: the compensations then run, and the workflow ends as
- * Canceled. Steps in {@code catch} and {@code finally} blocks work as always. A {@link Pending} that was canceled throws it, too.
+ * Canceled. Later calls work as always. A step in a {@code finally} block may itself be the call that throws, unless it has
+ * {@link Step.Builder#evenIfCanceled()}. A {@link Pending} that was canceled throws it, too.
  */
 public final class CanceledException extends RuntimeException {
 

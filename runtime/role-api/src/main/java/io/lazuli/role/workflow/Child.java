@@ -1,8 +1,8 @@
 package io.lazuli.role.workflow;
 
 /**
- * A workflow that another has started. It goes on when its parent completes. When its parent fails or is canceled, it is
- * canceled.
+ * A workflow that another has started. It goes on when its parent completes. When its parent fails or is canceled,
+ * it is canceled.
  *
  * @param <O> the result
  */

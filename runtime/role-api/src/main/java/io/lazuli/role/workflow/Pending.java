@@ -19,15 +19,15 @@ public interface Pending<T> {
     boolean isDone();
 
     /**
-     * Gives it up, unless it is done. A step gets no further attempt, but one that runs is not interrupted. A child is canceled.
-     * The workflow's end does not wait for either, unless it has a compensation to run for them.
+     * Gives it up, unless it is done. A child is canceled. A step gets no further attempt, and one that runs goes on
+     * until the workflow ends, which interrupts it. That end waits for neither, unless the workflow fails or is canceled
+     * and has noted compensations.
      */
     void cancel();
 
     /**
      * As {@link Workflow#compensateWith}, with the result as input. The compensation runs only if this has succeeded, also when
-     * the
-     * workflow has failed before that.
+     * the workflow has failed before that.
      *
      * @return this
      */

@@ -6,8 +6,7 @@ import java.util.Objects;
 
 /**
  * A kind of message to a running workflow. Signals wait in their order until the workflow takes them, also if they come early.
- * One
- * whose value is missing or cannot be read is dropped, with a warning in the role's log.
+ * One whose value is missing or cannot be read is dropped, with a warning in the role's log.
  *
  * <pre>{@code
  * static final Signal<Approval> APPROVED = Signal.of("approved", Approval.class);
@@ -42,8 +41,7 @@ public class Signal<T> {
      * A signal with a value.
      *
      * @param name 1 to 100 bytes of letters, digits and {@code _}, with spaces and {@code .:/-} between them. A signal that is
-     * sent
-     *     in another letter case arrives, too
+     *     sent in another letter case arrives, too
      * @throws IllegalArgumentException for any other name
      */
     public static <T> Signal<T> of(String name, Class<T> type) {

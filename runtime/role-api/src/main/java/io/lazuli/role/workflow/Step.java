@@ -7,12 +7,12 @@ import java.util.Objects;
  * A piece of work whose outcome is recorded. A recorded step never runs again. After a crash an unrecorded one does, so it should
  * pass {@link StepContext#idempotencyKey()} to what it calls. Steps run on any instance of the role, each on a virtual thread.
  *
- * <p>A step is a field of its role. The cloud finds it there, and takes the types of input and result from the field's
- * declaration:
+ * <p>A step is a field of its role. The cloud finds it there, and takes the types of input and result from
+ * the field's declaration:
  *
  * <pre>{@code
  * static final Step<Request, Payment> CHARGE = Step.named("charge").retry(Retry.attempts(5)).returns(Order::charge);
- * static final Step<Payment, Void> REFUND = Step.named("refund").runs((payment, step) -> bank.refund(payment));
+ * static final Step<Payment, Void> REFUND = Step.named("refund").runs((payment, step) -> bank.refund(payment.id()));
  * }</pre>
  *
  * @param <I> the input; {@code Void} for none
@@ -45,16 +45,18 @@ public final class Step<I, O> {
         private final String name;
         private final Retry retry;
         private final Duration timeout;
+        private final boolean evenIfCanceled;
 
-        private Builder(String name, Retry retry, Duration timeout) {
+        private Builder(String name, Retry retry, Duration timeout, boolean evenIfCanceled) {
             this.name = name;
             this.retry = retry;
             this.timeout = timeout;
+            this.evenIfCanceled = evenIfCanceled;
         }
 
         /** Without this, a step has one attempt. The policy may change while workflows run. */
         public Builder retry(Retry policy) {
-            return new Builder(name, Objects.requireNonNull(policy, "policy"), timeout);
+            return new Builder(name, Objects.requireNonNull(policy, "policy"), timeout, evenIfCanceled);
         }
 
         /**
@@ -67,7 +69,15 @@ public final class Step<I, O> {
             if (limit.compareTo(Duration.ofMillis(1)) < 0 || limit.compareTo(MAX_TIMEOUT) > 0) {
                 throw new IllegalArgumentException("the timeout of the step '" + name + "' is 1 ms to 365 days, not " + limit);
             }
-            return new Builder(name, retry, limit);
+            return new Builder(name, retry, limit, evenIfCanceled);
+        }
+
+        /**
+         * For a step that cleans up, as in a {@code finally} block. A cancellation keeps it neither from starting nor from being
+         * tried again. The next call without this option throws the {@link CanceledException}.
+         */
+        public Builder evenIfCanceled() {
+            return new Builder(name, retry, timeout, true);
         }
 
         /** The step with this code, which has a result. */
@@ -100,7 +110,7 @@ public final class Step<I, O> {
      * @throws IllegalArgumentException for any other name
      */
     public static Builder named(String name) {
-        return new Builder(Names.checked("a step", name), Retry.attempts(1), DEFAULT_TIMEOUT);
+        return new Builder(Names.checked("a step", name), Retry.attempts(1), DEFAULT_TIMEOUT, false);
     }
 
     /** Without the name of the role, which a history has in front. */
@@ -116,6 +126,11 @@ public final class Step<I, O> {
     /** Of each attempt. */
     public Duration timeout() {
         return options.timeout;
+    }
+
+    /** Whether it has the option {@link Builder#evenIfCanceled()}. */
+    public boolean runsEvenIfCanceled() {
+        return options.evenIfCanceled;
     }
 
     /** For the cloud and for tests. A workflow uses {@link Workflow#call}, or nothing would be recorded. */

@@ -1,9 +1,9 @@
 package io.lazuli.role.workflow;
 
 /**
- * A step has failed with its last attempt, or a child has ended without a result. The original exception was thrown in another
- * process, perhaps days ago. So only its class name and its message are here, and {@code lazuli workflow show} has its stack
- * trace.
+ * A step has failed with its last attempt, or a child has ended without a result. The original exception was thrown in
+ * another process, perhaps days ago. So only its class name and its message are here, and {@code lazuli workflow show} has
+ * its stack trace.
  */
 public final class StepFailedException extends RuntimeException {
 

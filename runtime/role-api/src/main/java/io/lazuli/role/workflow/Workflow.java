@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
  * {@code finally} blocks make on that way out have no effect.
  *
  * <p>After a cancellation, the next call that starts or waits for something throws {@link CanceledException}. A running attempt
- * of a step is not interrupted, and its result is still returned. A value that has no JSON of at most 1 MiB causes an
- * {@link IllegalArgumentException}.
+ * of a step is not interrupted, and its result is still returned. A step that cleans up needs
+ * {@link Step.Builder#evenIfCanceled()}. A value that has no JSON of at most 1 MiB causes an {@link IllegalArgumentException}.
  */
 public interface Workflow {
 
@@ -110,20 +110,23 @@ public interface Workflow {
 
     /**
      * Notes a step that runs if {@code run} ends with an exception, as after a cancellation. Compensations run one after the
-     * other,
-     * the last first, when all other steps and children have ended. One that fails does not stop the rest.
+     * other, the last first, when all other steps and children have ended. One that fails does not stop the rest.
      */
     <I> void compensateWith(Step<I, ?> step, I input);
 
     /**
      * Write {@code return flow.continueAsNew(this, input)}. The workflow then begins again with the same id, an empty history and
-     * the newest version. Signals that it has not taken go along. Its compensations and its children stay behind.
+     * the newest version. Signals that it has not taken go along, and it is held if they are more than 10,000 or 5 MiB. Its
+     * compensations and its children stay behind.
      *
      * @return null
      */
     <I, O> O continueAsNew(WorkflowRole<I, O> self, I input);
 
-    /** The number of events up to here. Each replay reads them all, so a loop should continue as new after a few thousand. */
+    /**
+     * The number of events up to here, without the signals that wait to be taken. Each replay reads them all, so a loop should
+     * continue as new after a few thousand.
+     */
     int historySize();
 
     /** Any value with JSON, for {@link WorkflowState#customStatus} and {@code lazuli workflow show}. Null removes it. */

@@ -46,8 +46,7 @@ public interface WorkflowRef<I, O> {
      * Waits for the result.
      *
      * @throws WorkflowException {@code FAILED}, {@code CANCELED} or {@code TERMINATED} if it has ended so, {@code TIMED_OUT} if
-     * it
-     *     still runs, {@code NOT_FOUND} if no workflow has this id
+     *     it still runs, {@code NOT_FOUND} if no workflow has this id
      */
     O await(Duration timeout);
 }

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.LRUMap;
 import com.fasterxml.jackson.databind.util.LookupCache;
@@ -25,6 +26,7 @@ import io.lazuli.role.EntityRef;
 import io.lazuli.support.json.Json;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,6 +42,8 @@ public final class JacksonJson implements Json {
     private static final int MAX_CACHED_TYPES = 200;
 
     private final ObjectMapper mapper;
+    /** Null until it is needed. Two threads may each make one. */
+    private volatile ObjectMapper ordering;
 
     /**
      * @param loader of the role's classes
@@ -80,6 +84,19 @@ public final class JacksonJson implements Json {
 
     @Override
     public Object read(byte[] json, Type declared, Object replyTo) {
+        return read(mapper, json, declared, replyTo);
+    }
+
+    @Override
+    public Object readInOrder(byte[] json, Type declared) {
+        if (ordering == null) {
+            ordering = mapper.copy()
+                    .registerModule(new SimpleModule("ordered sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class));
+        }
+        return read(ordering, json, declared, null);
+    }
+
+    private static Object read(ObjectMapper mapper, byte[] json, Type declared, Object replyTo) {
         try {
             return mapper.readerFor(mapper.constructType(declared)).withAttribute(References.REPLY_TO, replyTo).readValue(json);
         } catch (IOException e) {

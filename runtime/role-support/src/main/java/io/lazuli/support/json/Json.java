@@ -27,6 +27,9 @@ public interface Json {
     /** @param replyTo is given to a constructor that takes an {@code ActorRef}; may be null */
     Object read(byte[] json, Type declared, Object replyTo);
 
+    /** As {@link #read(byte[], Type)}, but a {@code Set} keeps the order of the text, which is the same in each JVM. */
+    Object readInOrder(byte[] json, Type declared);
+
     /**
      * The last {@link #TYPE} of an object, if that is a string. Whoever admits commands by name has to read it this way, or a
      * second one could get past.

@@ -25,6 +25,6 @@ public sealed interface Action {
     /** Ends as Canceled. The failure has the reason, and is stored as that of a failed workflow is. */
     record Cancel(int step, Failure failure) implements Action {}
 
-    /** @param version that of the next execution; empty to keep what the workflow has */
+    /** @param version that of the next execution */
     record ContinueAsNew(int step, String input, String version, List<HistoryEvent.Signaled> carriedOver) implements Action {}
 }

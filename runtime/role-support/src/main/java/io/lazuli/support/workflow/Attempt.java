@@ -32,7 +32,13 @@ public final class Attempt implements StepContext {
      * @throws Exception that of the code, for {@link #failed(Throwable)}
      */
     public <I> TaskOutcome call(Step.Body<I, ?> body) throws Exception {
-        I input = code.payloads.read(task.input(), declared.types().input(), "the input");
+        I input;
+        try {
+            input = code.payloads.read(task.input(), declared.types().input(), "the input");
+        } catch (IllegalArgumentException e) {
+            // Another version may have written it, and may read it.
+            return abandoned(e.getMessage());
+        }
         Object result = body.run(input, this);
         try {
             return new TaskOutcome.Completed(code.payloads.write(result, declared.types().result(), "the result"));
@@ -62,7 +68,8 @@ public final class Attempt implements StepContext {
         try {
             return outcome.get(step().timeout().toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            return failed(e.getCause());
+            return code.context.stopping() ? abandoned("it has thrown " + Failure.of(e.getCause(), false).summary()
+                    + " while its instance stops") : failed(e.getCause());
         } catch (TimeoutException e) {
             return timedOut(thread);
         } catch (InterruptedException e) {
@@ -70,6 +77,12 @@ public final class Attempt implements StepContext {
             thread.join(step().timeout());
             throw e;
         }
+    }
+
+    private TaskOutcome abandoned(String why) {
+        String reason = "workflow " + task.workflowId() + ": the " + step() + " is given back, because " + why;
+        code.context.logger().log(Level.WARNING, reason);
+        return new TaskOutcome.Abandoned(reason);
     }
 
     private TaskOutcome failed(Throwable thrown, boolean retried) {

@@ -31,17 +31,14 @@ final class Course {
     Decision follow() {
         execution.await("its start", () -> execution.started != null);
         execution.take(end());
-        return execution.proceed();
+        Decision.Proceed last = execution.proceed();
+        return CarryOver.excess(replay.episode.workflowId(), last).<Decision>map(Decision.Hold::new).orElse(last);
     }
 
     private IntFunction<Action> end() {
         String version = execution.started.version();
-        if (version.isEmpty() && code.version > 1 && execution.script.isFresh()) {
-            // Only a start or a continuation can give a version, and whoever starts a workflow does not know its code.
-            return continueWith(execution.started.input());
-        }
         if (!version.matches("|[1-9][0-9]{0,8}")) {
-            return refuse("the version of a workflow of a role is a number from 1 on, not '" + version + "'");
+            return refuse("the version of a workflow of a role is a number from 1 on, not '" + version + "'", true);
         }
         int number = version.isEmpty() ? 1 : Integer.parseInt(version);
         if (number > code.version) {
@@ -55,7 +52,12 @@ final class Course {
         try {
             input = code.payloads.read(execution.started.input(), code.types.input(), "the input");
         } catch (IllegalArgumentException e) {
-            return refuse(e.getMessage());
+            // Each continuation has a version, and code has written its input.
+            return refuse(e.getMessage(), execution.started.version().isEmpty());
+        }
+        if (execution.started.version().isEmpty() && code.version > 1 && execution.script.isFresh()) {
+            // Only a start or a continuation can give a version, and whoever starts a workflow does not know its code.
+            return continueWith(execution.started.input());
         }
         String result;
         try {
@@ -74,16 +76,15 @@ final class Course {
     }
 
     /** A start that does not fit is the starter's fault. Once other code has accepted it, it is a mismatch. */
-    private IntFunction<Action> refuse(String reason) {
-        if (!execution.script.isFresh()) {
+    private IntFunction<Action> refuse(String reason, boolean byStarter) {
+        if (!byStarter || !execution.script.isFresh()) {
             throw replay.held(reason);
         }
         return failWith(new Failure(INVALID_INPUT, reason, "", true));
     }
 
     private IntFunction<Action> continueWith(String input) {
-        String version = code.version > 1 ? Integer.toString(code.version) : "";
-        return step -> new Action.ContinueAsNew(step, input, version, execution.leftOver());
+        return step -> new Action.ContinueAsNew(step, input, Integer.toString(code.version), execution.leftOver());
     }
 
     private IntFunction<Action> abort(Flow flow, Exception thrown) {
@@ -92,7 +93,8 @@ final class Course {
         execution.beginCompensation();
         execution.calls.forEach(Call::windDown);
         for (Call<?> call : execution.calls) {
-            execution.await(call, () -> !call.isAtWork() || call.isOver() && !call.isCompensated());
+            // Any compensation may be meant for a call that was given up.
+            execution.await(call, () -> !call.isAtWork() || call.isOver() && flow.compensations.isEmpty());
         }
         List<String> problems = compensate(flow);
         if (!problems.isEmpty()) {

@@ -71,13 +71,14 @@ final class Execution {
         begin(operation, step -> new Action.CreateTimer(step, script.nowMillis() + delayMillis));
     }
 
-    /** Waits until one is done. A cancellation ends the wait as soon as none of them is at work. */
+    /** Waits until one is done. A cancellation ends the wait as soon as none of them is at work or outlasts it. */
     void awaitAny(List<? extends Operation<?>> operations) {
         await(operations.getFirst(), () -> {
             if (operations.stream().anyMatch(Operation::isOver)) {
                 return true;
             }
-            if (cancellation == Cancellation.ARRIVED && operations.stream().noneMatch(Operation::isAtWork)) {
+            if (cancellation == Cancellation.ARRIVED
+                    && operations.stream().noneMatch(one -> one.isAtWork() || one.outlastsCancellation())) {
                 throwIfCanceled();
             }
             return false;
@@ -98,7 +99,7 @@ final class Execution {
         }
     }
 
-    Decision proceed() {
+    Decision.Proceed proceed() {
         return new Decision.Proceed(script.actions(), customStatus);
     }
 
@@ -167,7 +168,7 @@ final class Execution {
         if (cancellation == Cancellation.NONE) {
             cancellation = Cancellation.ARRIVED;
             cancelSignal = signal;
-            calls.forEach(Call::windDown);
+            calls.stream().filter(call -> !call.outlastsCancellation()).forEach(Call::windDown);
         }
     }
 

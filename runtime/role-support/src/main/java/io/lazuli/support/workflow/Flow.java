@@ -59,7 +59,10 @@ final class Flow implements Workflow {
 
     @Override
     public <I, O> Pending<O> start(Step<I, O> step, I input) {
-        checkStart();
+        replay.check();
+        if (!step.runsEvenIfCanceled()) {
+            execution.throwIfCanceled();
+        }
         Steps.Declared declared = declared(step);
         return new StepCall<>(this, declared, inputOf(declared, input));
     }
@@ -171,7 +174,7 @@ final class Flow implements Workflow {
     @Override
     public int historySize() {
         replay.check();
-        return execution.script.events();
+        return execution.script.events() - execution.signals.count();
     }
 
     @Override

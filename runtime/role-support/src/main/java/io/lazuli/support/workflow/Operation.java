@@ -17,7 +17,6 @@ abstract class Operation<T> implements Pending<T> {
     /** Null unless it has succeeded. That can also happen after it was given up. */
     private Supplier<T> result;
     private Supplier<RuntimeException> failure;
-    private boolean compensated;
 
     Operation(Flow flow) {
         this.flow = flow;
@@ -29,6 +28,11 @@ abstract class Operation<T> implements Pending<T> {
 
     /** Whether an attempt or a child runs, whose outcome a cancellation has to wait for. */
     boolean isAtWork() {
+        return false;
+    }
+
+    /** Whether it goes on after a cancellation, and leaves that to a later call. */
+    boolean outlastsCancellation() {
         return false;
     }
 
@@ -49,10 +53,6 @@ abstract class Operation<T> implements Pending<T> {
 
     final boolean hasSucceeded() {
         return result != null;
-    }
-
-    final boolean isCompensated() {
-        return compensated;
     }
 
     /** After a success. */
@@ -83,7 +83,9 @@ abstract class Operation<T> implements Pending<T> {
         execution.awaitAny(List.of(this));
         claim();
         if (failure != null) {
-            execution.throwIfCanceled();
+            if (!outlastsCancellation()) {
+                execution.throwIfCanceled();
+            }
             throw failure.get();
         }
         return result();
@@ -107,7 +109,6 @@ abstract class Operation<T> implements Pending<T> {
     @Override
     public final Pending<T> compensateWith(Step<? super T, ?> step) {
         execution.replay.check();
-        compensated = true;
         flow.compensateIfSucceeded(this, step);
         return this;
     }

@@ -44,7 +44,7 @@ public final class Payloads {
         }
         try {
             return text == null || text.isEmpty() || type == Void.class ? null
-                    : (T) json.get().read(text.getBytes(StandardCharsets.UTF_8), type);
+                    : (T) json.get().readInOrder(text.getBytes(StandardCharsets.UTF_8), type);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(what + " cannot be read as " + type.getTypeName() + ": " + e.getMessage(), e);
         }

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 
 /**
  * The thread of one replay, and its decision. The decision is made first, and only then an {@link Error} leads out of the code.
- * So
- * nothing that the code catches, or does in a {@code finally} block, can change it.
+ * So nothing that the code catches, or does in a {@code finally} block, can change it.
  */
 final class Replay {
 
     /** Code that has caught the error so often does that in a loop. */
     private static final int MAX_EXITS = 1_000;
+    private static final int CHECKS_PER_YIELD = 4_096;
     private static final ThreadLocal<Boolean> REPLAYING = new ThreadLocal<>();
 
     /** Leads out of the code. It takes no suppressed exceptions and no stack trace. */
@@ -33,6 +33,7 @@ final class Replay {
     private final CompletableFuture<Decision> decision = new CompletableFuture<>();
     private Thread thread;
     private int exits;
+    private int checks;
 
     Replay(WorkflowCode code, Episode episode) {
         this.code = code;
@@ -84,6 +85,10 @@ final class Replay {
                     + "; use flow.start and flow.all for parallel work";
             decision.complete(new Decision.Hold(reason));
             throw new IllegalStateException(reason);
+        }
+        if (++checks % CHECKS_PER_YIELD == 0) {
+            // Code that spins would keep its carrier from all other virtual threads, also from the one that has to hold it.
+            Thread.yield();
         }
         if (isDecided()) {
             throw exit();

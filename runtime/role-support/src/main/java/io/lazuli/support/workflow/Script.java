@@ -9,8 +9,7 @@ import java.util.function.IntFunction;
 
 /**
  * A history, read one episode at a time. In a recorded episode the code has to take the recorded actions. In the last one, which
- * is
- * fresh, its actions are collected.
+ * is fresh, its actions are collected.
  */
 final class Script {
 
@@ -29,6 +28,7 @@ final class Script {
     private final List<Action> actions = new ArrayList<>();
     private int position;
     private int events;
+    private int sentSignals;
     private int nextStep;
     private boolean fresh;
     private long nowMillis;
@@ -46,9 +46,9 @@ final class Script {
         return nowMillis;
     }
 
-    /** The events before this episode, and those that have come in for it. */
+    /** The events before this episode, those that have come in for it, and the sent signals, which a hub does not show. */
     int events() {
-        return events;
+        return events + sentSignals;
     }
 
     int nextStep() {
@@ -100,6 +100,7 @@ final class Script {
         } else if (expected.isPresent()) {
             recorded.remove();
         }
+        sentSignals += action instanceof Action.SendSignal ? 1 : 0;
         return nextStep++;
     }
 

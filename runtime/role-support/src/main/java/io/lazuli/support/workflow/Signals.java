@@ -26,6 +26,10 @@ final class Signals {
         queueOf(event.name()).add(new Arrived(execution.nextMoment(), event));
     }
 
+    int count() {
+        return byName.values().stream().mapToInt(Deque::size).sum();
+    }
+
     /** In the order of their arrival. */
     List<HistoryEvent.Signaled> waiting() {
         return byName.values().stream().flatMap(Deque::stream).sorted(Comparator.comparingInt(Arrived::moment))

@@ -1,5 +1,7 @@
 package io.lazuli.support.workflow;
 
+import io.lazuli.role.workflow.Retry;
+
 /** A step with all its attempts. Each further one is a timer and a new task. */
 final class StepCall<T> extends Call<T> {
 
@@ -17,6 +19,11 @@ final class StepCall<T> extends Call<T> {
     }
 
     @Override
+    boolean outlastsCancellation() {
+        return declared.step().runsEvenIfCanceled();
+    }
+
+    @Override
     void resume() {
         if (!isWindingDown()) {
             attempts++;
@@ -26,7 +33,8 @@ final class StepCall<T> extends Call<T> {
 
     @Override
     void failed(Failure failure) {
-        if (failure.permanent() || isWindingDown()) {
+        // A worker that is no role never calls a failure permanent.
+        if (failure.permanent() || attempts >= Retry.MAX_ATTEMPTS || isWindingDown()) {
             failFinally(declared.step().name(), attempts == 1 ? " has failed: " : " has failed " + attempts + " times: ",
                     failure);
         } else {

@@ -8,4 +8,7 @@ public sealed interface TaskOutcome {
 
     /** The history must keep {@link Failure#permanent()}. */
     record Failed(Failure failure) implements TaskOutcome {}
+
+    /** Nothing is recorded, and the attempt is offered again. */
+    record Abandoned(String reason) implements TaskOutcome {}
 }

@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * One object of a workflow role, as a worker sees it. It keeps nothing between calls, and is safe for any thread. The caller
- * calls the role's {@code onStart} and {@code onStop}. Role code runs on virtual threads of its own, with the role's class
- * loader.
+ * One object of a workflow role, as a worker sees it. It keeps nothing between calls, and is safe for any thread. The
+ * caller calls the role's {@code onStart} and {@code onStop}. Role code runs on virtual threads of its own, with the
+ * role's class loader.
  */
 public final class WorkflowCode {
 

@@ -14,8 +14,14 @@ import io.lazuli.role.workflow.Workflow;
 import io.lazuli.support.jackson.JacksonJson;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +40,9 @@ class WorkflowCodeTest {
 
         @Override
         public Void run(Void input, Workflow flow) throws InterruptedException {
+            while (flow.id().equals("spins")) {
+                flow.now();
+            }
             hang();
             return null;
         }
@@ -48,9 +57,14 @@ class WorkflowCodeTest {
     }
 
     private final Stuck role = new Stuck();
+    private volatile boolean stopping;
     private final RoleContext context = (RoleContext) Proxy.newProxyInstance(getClass().getClassLoader(),
             new Class<?>[] {RoleContext.class},
-            (proxy, method, arguments) -> method.getName().equals("role") ? "flow" : System.getLogger("flow"));
+            (proxy, method, arguments) -> switch (method.getName()) {
+                case "role" -> "flow";
+                case "stopping" -> stopping;
+                default -> System.getLogger("flow");
+            });
     private final WorkflowCode code =
             new WorkflowCode(role, context, () -> new JacksonJson(getClass().getClassLoader(), (name, key) -> null),
             type -> "flow");
@@ -82,6 +96,25 @@ class WorkflowCodeTest {
                 new Episode("w", "e", List.of(), List.of(new HistoryEvent.EpisodeStarted(1), new HistoryEvent.Started("", null)));
         String reason = assertInstanceOf(Decision.Hold.class, new Replay(code, episode).decide(0)).reason();
         assertTrue(reason.endsWith("belongs in a step"), reason);
+    }
+
+    @Test
+    void codeThatSpinsOnEachCarrierIsHeld() throws InterruptedException, ExecutionException {
+        Episode episode = new Episode(
+                "spins", "e", List.of(), List.of(new HistoryEvent.EpisodeStarted(1), new HistoryEvent.Started("", null)));
+        Callable<Decision> replay = () -> new Replay(code, episode).decide(1);
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<Decision> one
+                    : threads.invokeAll(Collections.nCopies(Runtime.getRuntime().availableProcessors(), replay))) {
+                assertInstanceOf(Decision.Hold.class, one.get());
+            }
+        }
+    }
+
+    @Test
+    void aStepThatThrowsWhileItsInstanceStopsUsesUpNoAttempt() throws InterruptedException {
+        stopping = true;
+        assertInstanceOf(TaskOutcome.Abandoned.class, code.run(task(role.mute, 1)));
     }
 
     /** Running workflows have given these to banks and to children. */

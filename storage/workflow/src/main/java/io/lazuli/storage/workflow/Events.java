@@ -22,6 +22,8 @@ public final class Events {
     public static final int INCOMING = -1;
     /** The type of a failure that a limit has caused. */
     public static final String LIMIT_EXCEEDED = "LimitExceeded";
+    /** Asks a workflow of a role to end as Canceled. */
+    public static final String CANCEL_SIGNAL = "$cancel";
     public static final Nothing NOTHING = Nothing.getDefaultInstance();
     public static final List<Status> FINISHED = List.of(Status.COMPLETED, Status.FAILED, Status.CANCELED, Status.TERMINATED);
 

@@ -169,6 +169,20 @@ class WorkflowRoleTest {
     }
 
     @Test
+    void aProgramsWorkerWithoutFiltersGetsNoWorkOfARoleThatHasNoInstance() throws IOException {
+        deploy("mixed", program("mixed"), workflow("twice", FlowRoles.Twice.class, IN_NODE + ", instances = 0"));
+        try (RawHub hub = hubOf("mixed")) {
+            hub.start("of role", "twice");
+            try (RawHub.Worker worker = hub.work()) {
+                for (String id : List.of("first", "second")) {
+                    hub.start(id, "by-sdk");
+                    assertEquals(id, worker.next().getEpisode().getId());
+                }
+            }
+        }
+    }
+
+    @Test
     void aProgramsTokenReachesNoOtherHubAndManagesNone() {
         List<String> environment = lines("shop.env", 2);
         assertEquals(Code.PERMISSION_DENIED, RawHub.refusal(() -> shop.call("DeleteTaskHub", Nothing.newBuilder())).getCode());

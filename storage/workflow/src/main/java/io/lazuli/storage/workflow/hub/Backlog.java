@@ -56,6 +56,7 @@ final class Backlog {
     private final NavigableSet<Work> delayed =
             new TreeSet<>(Comparator.<Work>comparingLong(work -> work.dueTick).thenComparing(work -> work.key));
     private final Map<ActorRef<SessionNews>, Worker> workers = new HashMap<>();
+    private Reserved reserved = Reserved.NOTHING;
     private int episodes;
     private long tick;
     private long lastNumber;
@@ -170,6 +171,18 @@ final class Backlog {
         }
     }
 
+    /** Leases go on. */
+    void reserve(Reserved now) {
+        if (!now.equals(reserved)) {
+            reserved = now;
+            lanes.values().forEach(this::findWorkers);
+        }
+    }
+
+    boolean serves(Worker worker, Lane.Key lane) {
+        return worker.profile.serves(lane, reserved);
+    }
+
     boolean takes(ActorRef<SessionNews> session) {
         return workers.size() < WorkflowLimits.MAX_WORKERS || workers.containsKey(session);
     }
@@ -253,7 +266,7 @@ final class Backlog {
 
     private Worker join(ActorRef<SessionNews> session, WorkerProfile profile) {
         Worker worker = new Worker(++lastNumber, session, profile);
-        lanes.values().stream().filter(lane -> profile.serves(lane.key)).forEach(lane -> {
+        lanes.values().stream().filter(lane -> serves(worker, lane.key)).forEach(lane -> {
             lane.workers.add(worker);
             review(lane);
         });
@@ -291,10 +304,16 @@ final class Backlog {
     private void joinLane(Work work, Lane.Key key) {
         work.lane = lanes.computeIfAbsent(key, first -> {
             Lane lane = new Lane(key);
-            workers.values().stream().filter(worker -> worker.profile.serves(key)).forEach(lane.workers::add);
+            findWorkers(lane);
             return lane;
         });
         work.lane.open++;
+    }
+
+    private void findWorkers(Lane lane) {
+        lane.workers.clear();
+        workers.values().stream().filter(worker -> serves(worker, lane.key)).forEach(lane.workers::add);
+        review(lane);
     }
 
     private void leaveLane(Work work) {

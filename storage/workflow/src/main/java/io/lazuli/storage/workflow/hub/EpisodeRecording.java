@@ -175,8 +175,13 @@ final class EpisodeRecording {
             default -> {
                 SignalSent sent = event.getSignalSent();
                 Signal.Builder signal = Signal.newBuilder().setName(sent.getName());
-                change.hub.send(Command.newBuilder().setId(sent.getId())
-                        .setSignal(sent.hasInput() ? signal.setInput(sent.getInput()) : signal));
+                Command.Builder command = Command.newBuilder().setId(sent.getId())
+                        .setSignal(sent.hasInput() ? signal.setInput(sent.getInput()) : signal);
+                if (sent.getName().equals(Events.CANCEL_SIGNAL) && lease.worker.profile.isRole()) {
+                    // A role cancels only its children, and the id of one may belong to another workflow.
+                    command.setParent(Parent.newBuilder().setExecution(head.getExecution()));
+                }
+                change.hub.send(command);
                 head.setSentBelow(Math.max(head.getSentBelow(), event.getId() + 1));
             }
         }

@@ -16,10 +16,12 @@ import io.lazuli.storage.workflow.directory.HubPlace;
 import io.lazuli.storage.workflow.rows.HubReader;
 import io.lazuli.storage.workflow.rows.HubRows;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -67,14 +69,17 @@ public final class Hub implements PartitionOpening.Kind<HubCommand, HubRequest, 
     /** @param named also if the directory could not be read */
     record Checked(long epoch, boolean named) implements Result {}
 
+    record RolesRead(long epoch, List<String> roles, Throwable error) implements Result {}
+
     enum Tick implements Internal { TICK }
 
     /**
      * @param takesGrowth whether a group has room for more data
      * @param random gives a generator for one actor
+     * @param roles gives the workflow roles of a deployment
      */
     public record Needs(RowStore store, HubDirectory directory, Clock clock, IntPredicate takesGrowth, Executor executor,
-            Supplier<RandomGenerator> random) {}
+            Supplier<RandomGenerator> random, Function<String, CompletionStage<List<String>>> roles) {}
 
     private final HubPlace place;
     private final Needs needs;

@@ -45,6 +45,7 @@ final class ServingHub {
     /** Mail waits while so many workflows wait for a worker. */
     private static final int MAX_EPISODES_FOR_MAIL = WorkflowLimits.MAX_OPEN_EPISODES * 3 / 2;
     private static final int CONFIRM_TICKS = 10;
+    private static final int ROLES_TICKS = 10;
     /** Three minutes without a request, a worker or a change. */
     private static final int MAX_IDLE_TICKS = 1_800;
 
@@ -65,6 +66,8 @@ final class ServingHub {
     private int pendingRequests;
     private long pendingBytes;
     private long ticks;
+    /** From this tick on, the roles of the deployment may be read again. */
+    private long rolesTick;
     private int idleTicks;
     private boolean stopping;
 
@@ -79,6 +82,7 @@ final class ServingHub {
         this.rows = new HubReader(needs.store(), partition, opened.claim().at(), needs.executor());
         this.calls = new Calls<>(new HubAnswers(), HubRows.CALLS, opened.calls(), needs.clock()::nanos);
         this.turns = new Turns<>(MAX_TURNS_IN_FLIGHT, MAX_TURN_ANSWERS, Hub.ENDING, TIMED_OUT, calls);
+        state.backlog.reserve(place.name().deployment().isPresent() ? Reserved.ALL : Reserved.NOTHING);
     }
 
     Behavior<HubCommand> behavior() {
@@ -89,6 +93,7 @@ final class ServingHub {
                 .onMessage(Hub.Loaded.class, loaded -> afterRead(loaded.error(), () -> workflows.loaded(loaded.workflow())))
                 .onMessage(Hub.Refilled.class, read -> afterRead(read.error(), () -> read.mailbox().refilled(read.page())))
                 .onMessage(Hub.Checked.class, checked -> checked.named() ? Behaviors.same() : leave())
+                .onMessage(Hub.RolesRead.class, this::rolesRead)
                 .onMessageEquals(Hub.Tick.TICK, this::tick)
                 .onMessageEquals(HubCommand.Stop.STOP, this::stop)
                 .onSignal(PreRestart.class, signal -> ended())
@@ -161,6 +166,24 @@ final class ServingHub {
         if (!obsolete.isEmpty()) {
             afterTurn(() -> sync.session().tell(new SessionNews.Obsolete(obsolete)));
         }
+        if (sync.profile().filters().isEmpty() && ticks >= rolesTick) {
+            place.name().deployment().ifPresent(this::readRoles);
+        }
+    }
+
+    private void readRoles(String deployment) {
+        rolesTick = Long.MAX_VALUE;
+        context.pipeToSelf(needs.roles().apply(deployment), (roles, error) -> new Hub.RolesRead(epoch, roles, error));
+    }
+
+    private Behavior<HubCommand> rolesRead(Hub.RolesRead read) {
+        rolesTick = ticks + ROLES_TICKS;
+        if (read.error() == null) {
+            state.backlog.reserve(new Reserved(false, read.roles()));
+        } else {
+            context.getLog().debug("the hub {} has not learned the roles: {}", place.name(), read.error().toString());
+        }
+        return work();
     }
 
     private void submit(HubRequest.Asked request, String id, int bytes, Consumer<Workflow> decide) {
@@ -306,7 +329,7 @@ final class ServingHub {
         if (open == null) {
             state.backlog.remove(lease.work);
             state.batch.delete(HubRows.openEpisode(workflow.id));
-        } else if (!lease.worker.profile.serves(Lane.Key.of(open))) {
+        } else if (!state.backlog.serves(lease.worker, Lane.Key.of(open))) {
             state.backlog.release(lease, false);
         } else {
             Delivery delivery = Deliveries.ofEpisode(lease, workflow, needs.clock().epochMillis());

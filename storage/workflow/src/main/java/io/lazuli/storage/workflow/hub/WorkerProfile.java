@@ -6,7 +6,7 @@ import java.util.List;
  * What one worker serves.
  *
  * @param label for people, such as an address or an instance
- * @param filters empty if it takes all
+ * @param filters empty if it takes all but the work of roles
  * @param maxEpisodes that it has at a time
  * @param streamsHistory whether it takes a history that fits into no item
  * @param loneSignals whether each signal needs an episode of its own. The Java SDK 1.5.0 carries over all signals of its last
@@ -32,12 +32,19 @@ public record WorkerProfile(String label, List<Filter> filters, int maxEpisodes,
         return new WorkerProfile(label, filters, 0, 0, streamsHistory, loneSignals, code);
     }
 
-    boolean serves(Lane.Key lane) {
+    boolean isRole() {
+        return !code.isEmpty();
+    }
+
+    boolean serves(Lane.Key lane, Reserved reserved) {
         if (lane.large() && !streamsHistory || lane.heldBy().contains(code)) {
             return false;
         }
+        if (filters.isEmpty()) {
+            return !reserved.covers(lane);
+        }
         // Workers with a strict version put it on their activities too, although those are scheduled without one.
-        return filters.isEmpty() || filters.stream().anyMatch(filter -> filter.workflow == lane.episodes()
+        return filters.stream().anyMatch(filter -> filter.workflow == lane.episodes()
                 && filter.name.equalsIgnoreCase(lane.name()) && (filter.versions.isEmpty()
                         || filter.versions.contains(lane.version()) || !lane.episodes() && lane.version().isEmpty()));
     }

@@ -52,7 +52,8 @@ public final class NodeWorkflows implements Service {
         SecureRandom random = new SecureRandom();
         HubDirectory directory = new HubDirectory(node.rows(), executor);
         HubRegion region = new HubRegion(node.system(), leaders, new Hub.Needs(node.rows(), directory, node.clock(),
-                leaders::takesGrowth, executor, SecureRandom::new));
+                leaders::takesGrowth, executor, SecureRandom::new,
+                deployment -> node.require(Hooks.WorkflowRoles.class).of(deployment)));
         Hubs hubs = new Hubs(new Hubs.Needs(node.system(), node.rows(), directory, region,
                 node.require(Partitions.Services.class).caller(), leaders::groups, node.clock(), executor, random));
         node.provide(Hubs.class, hubs);

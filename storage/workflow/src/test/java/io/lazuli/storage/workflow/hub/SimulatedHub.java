@@ -79,9 +79,12 @@ final class SimulatedHub {
 
     /** Leases the next work to one worker that takes everything, and has lost what it had. Null if none waits. */
     Lease lease() {
+        return lease(new WorkerProfile("", List.of(), 1_000, 1_000, true, false, ""));
+    }
+
+    Lease lease(WorkerProfile profile) {
         state.backlog.tick();
-        state.backlog.sync(
-                new HubRequest.Sync("", null, new WorkerProfile("", List.of(), 1_000, 1_000, true, false, ""), List.of(), 0), 0);
+        state.backlog.sync(new HubRequest.Sync("", null, profile, List.of(), 0), 0);
         Lease lease = state.backlog.next(clock.epochMillis());
         if (lease != null) {
             state.backlog.sent(lease);

@@ -34,7 +34,6 @@ import java.util.stream.Stream;
 public record WorkflowAdmin(Backing backing, Hooks.RoleKinds roleKinds) implements WorkflowOperations {
 
     /** The signal that the worker of a role takes as a cancellation. */
-    private static final String CANCEL_SIGNAL = "$cancel";
     private static final String ROLE_KIND = "workflow";
     private static final List<Phase> FINISHED = Stream.of(Phase.values()).filter(Phase::isFinished).toList();
 
@@ -116,7 +115,7 @@ public record WorkflowAdmin(Backing backing, Hooks.RoleKinds roleKinds) implemen
                 throw new ApiException(409, "NotCancelable", "only the workflow of a role of the kind workflow can be canceled; '"
                         + request.id() + "' is none, so terminate it");
             }
-            return send(hub, request.id(), CANCEL_SIGNAL, Words.reason(request.remark()));
+            return send(hub, request.id(), Events.CANCEL_SIGNAL, Words.reason(request.remark()));
         });
     }
 
