@@ -17,7 +17,8 @@ final class Replay {
 
     /** Code that has caught the error so often does that in a loop. */
     private static final int MAX_EXITS = 1_000;
-    private static final int CHECKS_PER_YIELD = 4_096;
+    private static final int CHECKS_PER_PAUSE = 16_384;
+    private static final long PAUSE_NANOS = 1_000_000;
     private static final ThreadLocal<Boolean> REPLAYING = new ThreadLocal<>();
 
     /** Leads out of the code. It takes no suppressed exceptions and no stack trace. */
@@ -86,9 +87,10 @@ final class Replay {
             decision.complete(new Decision.Hold(reason));
             throw new IllegalStateException(reason);
         }
-        if (++checks % CHECKS_PER_YIELD == 0) {
+        if (++checks % CHECKS_PER_PAUSE == 0) {
             // Code that spins would keep its carrier from all other virtual threads, also from the one that has to hold it.
-            Thread.yield();
+            // After a mere yield the carrier may take the same thread again.
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
         if (isDecided()) {
             throw exit();
