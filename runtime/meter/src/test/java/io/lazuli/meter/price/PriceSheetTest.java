@@ -6,11 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.meter.MeterException;
+import io.lazuli.service.usage.Meter;
+import io.lazuli.service.usage.Owner;
+import io.lazuli.service.usage.UsageKey;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +34,16 @@ class PriceSheetTest {
     void byteOrderMarkLineEndsTabsAndCaseDoNotMatter() {
         assertEquals(PriceSheet.parse(DEFAULT),
                 PriceSheet.parse("\uFEFF" + DEFAULT.replace("\n", "\r\n").replace(" ", "\t").toUpperCase(Locale.ROOT)));
+    }
+
+    @Test
+    void theDefaultSheetPricesWorkflowsWithItemsThatEarlierVersionsRead() {
+        PriceSheet sheet = PriceSheet.parse(DEFAULT);
+        assertEquals("transactions",
+                sheet.priceOf(new UsageKey(Owner.account("shop"), Meter.TRANSACTIONS, "workflow", "write")).item());
+        assertEquals(List.of(false, true, false),
+                Stream.of("", "storage/workflow 1 per GiB-month", "instances/workflow 1 per hour")
+                .map(line -> PriceSheet.parse(DEFAULT + line).namesWorkflows()).toList());
     }
 
     @Test

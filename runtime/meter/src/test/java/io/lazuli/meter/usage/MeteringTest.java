@@ -15,6 +15,7 @@ import io.lazuli.security.AccountSas;
 import io.lazuli.security.SigningKey;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;
+import io.lazuli.service.usage.StoredSizes;
 import io.lazuli.service.usage.UsageKey;
 import io.lazuli.storage.partition.StorageStack;
 import io.lazuli.storage.protocol.blob.BlobFrontEnd;
@@ -218,6 +219,32 @@ class MeteringTest {
         writer.flush();
         new HourlyRows(store).expire(Instant.parse("2002-03-31T23:00:00Z").toEpochMilli());
         assertEquals("{blob=10}", used(Meter.EGRESS));
+    }
+
+    @Test
+    void theBytesOfAnotherServiceCountUntilItForgetsTheAccount() {
+        for (List<String> accounts : List.of(List.of("sizedelsewhere"), List.<String>of())) {
+            Collector collector = new Collector(store, List.of(new Sized(accounts)), CLOCK, () -> true);
+            collector.measure();
+            collector.accrue(true);
+
+            assertEquals(accounts.stream().map(name -> new StoredLevel.Part("workflow", "", 7)).toList(), StoreCalls
+                    .byAccount(store, StoredLevel.PARTITION, "", StoredLevel::decode)
+                    .getOrDefault("sizedelsewhere", new StoredLevel(0, List.of())).parts());
+        }
+    }
+
+    private record Sized(List<String> accounts) implements StoredSizes {
+
+        @Override
+        public String resource() {
+            return "workflow";
+        }
+
+        @Override
+        public long bytesOf(String account, Runnable pause) {
+            return accounts.contains(account) ? 7 : 0;
+        }
     }
 
     private static Collector collect() {

@@ -24,6 +24,7 @@ import io.lazuli.storage.workflow.directory.HubPlace;
 import io.lazuli.storage.workflow.proto.Action;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Started;
+import io.lazuli.storage.workflow.proto.Status;
 import io.lazuli.storage.workflow.proto.TaskRequest;
 import io.lazuli.storage.workflow.proto.Timer;
 import io.lazuli.storage.workflow.proto.WorkFilter;
@@ -56,6 +57,7 @@ class HubOperationsTest {
 
     private static final Duration RETENTION = Duration.ofDays(30);
     private static final String MEBIBYTE = "x".repeat(1 << 20);
+    private static final int STREAMS_HISTORY = 1;
 
     @AutoClose
     private static TestCloud cloud;
@@ -86,13 +88,13 @@ class HubOperationsTest {
             RawHub.Worker worker = hub.work();
             hub.start("große/Bestellung 1", "order");
             hub.answer(worker.next(), task(0, "charge", MEBIBYTE), task(1, "ship", MEBIBYTE), timer(2, Duration.ofDays(1)));
-            hub.complete(worker.next(), "paid");
-            WorkItem shipping = nextOf(worker, WorkItem::hasTask);
+            hub.complete(worker.next(), "done");
+            WorkItem unfinished = nextOf(worker, WorkItem::hasTask);
             worker.close();
             List<Event> history = hub.history("große/Bestellung 1", false);
 
             cloud.command("backup", place);
-            assertTrue(cloud.command("backup", place, "--json").json().path("reusedBytes").asLong() > 0);
+            assertTrue(cloud.command("backup", place, "--json").json().findPath("reusedBytes").asLong() > 0);
             cloud.command("backup", "verify", place);
             hub.terminate("große/Bestellung 1");
             hub.start("later", "order");
@@ -101,7 +103,7 @@ class HubOperationsTest {
 
             assertEquals(history, hub.history("große/Bestellung 1", false));
             assertFalse(hub.get("later").getExists());
-            hub.complete(shipping, "of the replaced hub");
+            hub.complete(unfinished, "of the replaced hub");
             RawHub.Worker next = hub.work();
             Await.until("the paused hub has its worker", () -> Blocking.await(client("saved").overview()).workers() == 1);
             assertTrue(Blocking.await(client("saved").openWork("große/Bestellung 1")).items().stream()
@@ -110,7 +112,7 @@ class HubOperationsTest {
 
             cloud.command(said.substring(said.indexOf("workflow hub resume")).strip().split(" "));
             TaskRequest repeated = nextOf(next, WorkItem::hasTask).getTask();
-            assertEquals(List.of("ship", MEBIBYTE), List.of(repeated.getName(), repeated.getInput().getValue()));
+            assertTrue(unfinished.getTask().equals(repeated), "only the activity without a result is repeated");
             hub.terminate("große/Bestellung 1");
 
             cloud.command("restore", place, "--account", Cloud.ACCOUNT, "--as", "copy");
@@ -206,17 +208,13 @@ class HubOperationsTest {
     @Test
     void doctorAndMetricsTellOfWorkflowsThatDoNotGoOn() throws IOException {
         try (RawHub hub = connect("sick")) {
-            RawHub.Worker worker = hub.work(WorkRequest.newBuilder()
+            RawHub.Worker worker = hub.work(WorkRequest.newBuilder().addCapabilities(STREAMS_HISTORY)
                     .setFilters(WorkFilters.newBuilder().addWorkflows(WorkFilter.newBuilder().setName("flow"))));
             hub.start("long", "flow");
             for (int step = 0; step < 16; step += 4) {
-                hub.answer(worker.next(), IntStream.range(step, step + 4).mapToObj(id -> task(id, "nobody\nknows", MEBIBYTE))
+                hub.answer(worker.next(), IntStream.range(step, step + 4).mapToObj(id -> task(id, "nobody knows", MEBIBYTE))
                         .toArray(Action[]::new));
-                if (step == 0) {
-                    worker.close();
-                    worker = hub.work(WorkRequest.newBuilder().addCapabilities(1)
-                            .setFilters(WorkFilters.newBuilder().addWorkflows(WorkFilter.newBuilder().setName("flow"))));
-                }
+                assertEquals(Status.RUNNING, hub.get("long").getState().getStatus());
                 hub.signal("long", "more", "");
             }
             hub.answer(worker.next());

@@ -1,0 +1,37 @@
+package io.lazuli.cli.doctor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.api.monitor.HubFacts;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class HubRulesTest {
+
+    private final Diagnosis diagnosis = new Diagnosis();
+
+    @Test
+    void aCloudWithoutHubsGetsNoLine() {
+        HubRules.judge(new Facts.Hubs(Optional.of(new HubFacts(0, 0, 0, List.of())), ""), diagnosis);
+
+        assertEquals(new Diagnosis().text(), diagnosis.text());
+    }
+
+    @Test
+    void eachFindingIsAWarningThatSaysWhatToDo() {
+        HubFacts.Hub hub = new HubFacts.Hub("shop", "orders", true, 7, List.of(new HubFacts.Held("a", "step 2\nFAILURE")),
+                List.of(new HubFacts.Unserved(true, "order", "2", true, 3)),
+                List.of(new HubFacts.LongHistory("loop", 30_000, 50_000, 3L << 20, 32L << 20)));
+
+        HubRules.judge(new Facts.Hubs(Optional.of(new HubFacts(50, 2, 4, List.of(hub))), ""), diagnosis);
+
+        for (String words : List.of("lazuli workflow hub resume orders --account shop", "holds 7 workflows; 'a': step 2 FAILURE",
+                "serves the workflow 'order' in version '2' with a history of more than 4 MiB; open: 3",
+                "30000 of 50000 events and 3 of 32 MiB", "continue-as-new", "3 more hubs", "2 hubs could not be read")) {
+            assertTrue(diagnosis.text().contains(words), diagnosis.text());
+        }
+        assertEquals(Finding.Severity.WARNING.exitCode(), diagnosis.exitCode());
+    }
+}
