@@ -1,6 +1,5 @@
 package io.lazuli.role;
 
-import io.lazuli.role.workflow.WorkflowRef;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

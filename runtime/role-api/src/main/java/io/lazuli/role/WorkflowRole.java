@@ -1,7 +1,5 @@
 package io.lazuli.role;
 
-import io.lazuli.role.workflow.Step;
-import io.lazuli.role.workflow.Workflow;
 import java.util.List;
 
 /**

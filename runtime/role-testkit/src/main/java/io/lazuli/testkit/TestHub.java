@@ -1,7 +1,7 @@
 package io.lazuli.testkit;
 
-import io.lazuli.role.workflow.WorkflowException;
-import io.lazuli.role.workflow.WorkflowState.Status;
+import io.lazuli.role.WorkflowException;
+import io.lazuli.role.WorkflowState.Status;
 import io.lazuli.support.workflow.Action;
 import io.lazuli.support.workflow.Decision;
 import io.lazuli.support.workflow.Episode;

@@ -1,6 +1,6 @@
 package io.lazuli.testkit;
 
-import io.lazuli.role.workflow.WorkflowState.Status;
+import io.lazuli.role.WorkflowState.Status;
 import io.lazuli.support.workflow.Decision;
 import io.lazuli.support.workflow.Episode;
 import io.lazuli.support.workflow.HistoryEvent;

@@ -1,9 +1,9 @@
 package io.lazuli.testkit;
 
+import io.lazuli.role.Step;
 import io.lazuli.role.WorkerRole;
+import io.lazuli.role.WorkflowRef;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Step;
-import io.lazuli.role.workflow.WorkflowRef;
 import io.lazuli.support.workflow.HistoryEvent;
 import io.lazuli.support.workflow.WorkflowClient;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.lazuli.testkit;
 
 import io.lazuli.role.RoleContext;
+import io.lazuli.role.Step;
 import io.lazuli.role.WorkerRole;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Step;
 import io.lazuli.support.workflow.Attempt;
 import io.lazuli.support.workflow.Decision;
 import io.lazuli.support.workflow.Episode;

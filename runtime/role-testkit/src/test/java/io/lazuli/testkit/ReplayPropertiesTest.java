@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.role.Pending;
+import io.lazuli.role.Signal;
+import io.lazuli.role.Step;
+import io.lazuli.role.StepFailedException;
+import io.lazuli.role.Workflow;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Pending;
-import io.lazuli.role.workflow.Signal;
-import io.lazuli.role.workflow.Step;
-import io.lazuli.role.workflow.StepFailedException;
-import io.lazuli.role.workflow.Workflow;
 import io.lazuli.support.workflow.Action;
 import io.lazuli.support.workflow.Decision;
 import io.lazuli.support.workflow.Episode;

@@ -2,7 +2,7 @@ package io.lazuli.workflow;
 
 import com.google.protobuf.StringValue;
 import io.lazuli.host.link.WorkflowMessage;
-import io.lazuli.role.workflow.WorkflowState;
+import io.lazuli.role.WorkflowState;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.client.Snapshot;
 import io.lazuli.storage.workflow.proto.Ended;

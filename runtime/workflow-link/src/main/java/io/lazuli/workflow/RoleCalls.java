@@ -2,7 +2,7 @@ package io.lazuli.workflow;
 
 import io.lazuli.host.link.WorkflowMessage;
 import io.lazuli.kernel.Failures;
-import io.lazuli.role.workflow.WorkflowException.Reason;
+import io.lazuli.role.WorkflowException.Reason;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.client.HubClient;

@@ -3,7 +3,7 @@ package io.lazuli.bench.role;
 import com.sun.net.httpserver.HttpExchange;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.WebRole;
-import io.lazuli.role.workflow.WorkflowRef;
+import io.lazuli.role.WorkflowRef;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;

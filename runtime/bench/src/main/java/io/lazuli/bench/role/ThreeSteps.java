@@ -1,8 +1,8 @@
 package io.lazuli.bench.role;
 
+import io.lazuli.role.Step;
+import io.lazuli.role.Workflow;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Step;
-import io.lazuli.role.workflow.Workflow;
 import java.time.Duration;
 
 /** A workflow of three steps that each add one. With a negative input it sleeps for a month instead. */

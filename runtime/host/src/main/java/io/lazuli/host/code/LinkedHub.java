@@ -1,8 +1,8 @@
 package io.lazuli.host.code;
 
 import io.lazuli.host.link.WorkflowMessage;
-import io.lazuli.role.workflow.WorkflowException;
-import io.lazuli.role.workflow.WorkflowException.Reason;
+import io.lazuli.role.WorkflowException;
+import io.lazuli.role.WorkflowException.Reason;
 import io.lazuli.support.link.Endpoint;
 import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.RequestException;

@@ -1,6 +1,6 @@
 package io.lazuli.host.link;
 
-import io.lazuli.role.workflow.WorkflowException;
+import io.lazuli.role.WorkflowException;
 import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.RequestException;
 import io.lazuli.support.link.WorkflowRequest;

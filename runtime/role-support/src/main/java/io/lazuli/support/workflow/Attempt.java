@@ -1,8 +1,8 @@
 package io.lazuli.support.workflow;
 
 import io.lazuli.role.RoleContext;
-import io.lazuli.role.workflow.Step;
-import io.lazuli.role.workflow.StepContext;
+import io.lazuli.role.Step;
+import io.lazuli.role.StepContext;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;

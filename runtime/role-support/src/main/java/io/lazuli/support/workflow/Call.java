@@ -1,6 +1,6 @@
 package io.lazuli.support.workflow;
 
-import io.lazuli.role.workflow.StepFailedException;
+import io.lazuli.role.StepFailedException;
 import java.lang.reflect.Type;
 import java.util.function.IntFunction;
 

@@ -1,6 +1,6 @@
 package io.lazuli.support.workflow;
 
-import io.lazuli.role.workflow.Child;
+import io.lazuli.role.Child;
 import java.lang.reflect.Type;
 
 /** A child workflow. */

@@ -1,8 +1,8 @@
 package io.lazuli.support.workflow;
 
+import io.lazuli.role.CanceledException;
+import io.lazuli.role.StepFailedException;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.CanceledException;
-import io.lazuli.role.workflow.StepFailedException;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;

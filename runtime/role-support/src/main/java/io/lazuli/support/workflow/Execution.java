@@ -1,6 +1,6 @@
 package io.lazuli.support.workflow;
 
-import io.lazuli.role.workflow.CanceledException;
+import io.lazuli.role.CanceledException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

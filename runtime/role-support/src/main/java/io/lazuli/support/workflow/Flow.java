@@ -1,11 +1,11 @@
 package io.lazuli.support.workflow;
 
+import io.lazuli.role.Child;
+import io.lazuli.role.Pending;
+import io.lazuli.role.Signal;
+import io.lazuli.role.Step;
+import io.lazuli.role.Workflow;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Child;
-import io.lazuli.role.workflow.Pending;
-import io.lazuli.role.workflow.Signal;
-import io.lazuli.role.workflow.Step;
-import io.lazuli.role.workflow.Workflow;
 import io.lazuli.support.json.Subtypes;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.lazuli.support.workflow;
 
-import io.lazuli.role.workflow.CanceledException;
-import io.lazuli.role.workflow.Pending;
-import io.lazuli.role.workflow.Step;
+import io.lazuli.role.CanceledException;
+import io.lazuli.role.Pending;
+import io.lazuli.role.Step;
 import java.util.List;
 import java.util.function.Supplier;
 

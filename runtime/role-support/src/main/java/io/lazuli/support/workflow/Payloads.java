@@ -1,6 +1,6 @@
 package io.lazuli.support.workflow;
 
-import io.lazuli.role.workflow.Signal;
+import io.lazuli.role.Signal;
 import io.lazuli.support.json.Json;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;

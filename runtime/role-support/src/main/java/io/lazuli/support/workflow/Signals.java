@@ -1,6 +1,6 @@
 package io.lazuli.support.workflow;
 
-import io.lazuli.role.workflow.Signal;
+import io.lazuli.role.Signal;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Comparator;

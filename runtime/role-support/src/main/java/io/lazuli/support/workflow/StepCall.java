@@ -1,8 +1,8 @@
 package io.lazuli.support.workflow;
 
-import io.lazuli.role.workflow.Retry;
+import io.lazuli.role.Retry;
 
-/** A step with all its attempts. Each further one is a timer and a new task. */
+/** A step with all its attempts. Each further one is a timer and a new task, unless the failure is permanent. */
 final class StepCall<T> extends Call<T> {
 
     private final Steps.Declared declared;

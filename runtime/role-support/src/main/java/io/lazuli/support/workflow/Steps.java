@@ -1,7 +1,7 @@
 package io.lazuli.support.workflow;
 
+import io.lazuli.role.Step;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Step;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;

@@ -1,7 +1,7 @@
 package io.lazuli.support.workflow;
 
-import io.lazuli.role.workflow.WorkflowException;
-import io.lazuli.role.workflow.WorkflowState;
+import io.lazuli.role.WorkflowException;
+import io.lazuli.role.WorkflowState;
 import java.time.Duration;
 import java.util.Optional;
 

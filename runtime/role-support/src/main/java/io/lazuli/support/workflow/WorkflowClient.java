@@ -1,11 +1,11 @@
 package io.lazuli.support.workflow;
 
+import io.lazuli.role.Signal;
+import io.lazuli.role.WorkflowException;
+import io.lazuli.role.WorkflowException.Reason;
+import io.lazuli.role.WorkflowRef;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Signal;
-import io.lazuli.role.workflow.WorkflowException;
-import io.lazuli.role.workflow.WorkflowException.Reason;
-import io.lazuli.role.workflow.WorkflowRef;
-import io.lazuli.role.workflow.WorkflowState;
+import io.lazuli.role.WorkflowState;
 import io.lazuli.support.json.Json;
 import io.lazuli.support.persistence.PersistenceScopes;
 import io.lazuli.support.workflow.WorkflowBackend.Snapshot;

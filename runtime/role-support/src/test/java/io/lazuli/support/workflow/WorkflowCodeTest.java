@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.role.Retry;
 import io.lazuli.role.RoleContext;
+import io.lazuli.role.Step;
+import io.lazuli.role.Workflow;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Retry;
-import io.lazuli.role.workflow.Step;
-import io.lazuli.role.workflow.Workflow;
 import io.lazuli.support.jackson.JacksonJson;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.lazuli.samples.order;
 
-import io.lazuli.role.workflow.WorkflowState;
+import io.lazuli.role.WorkflowState;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package io.lazuli.samples.order;
 
+import io.lazuli.role.Retry;
+import io.lazuli.role.Signal;
+import io.lazuli.role.Step;
+import io.lazuli.role.Workflow;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Retry;
-import io.lazuli.role.workflow.Signal;
-import io.lazuli.role.workflow.Step;
-import io.lazuli.role.workflow.Workflow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

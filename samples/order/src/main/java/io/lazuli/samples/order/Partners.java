@@ -1,7 +1,7 @@
 package io.lazuli.samples.order;
 
-import io.lazuli.role.workflow.PermanentException;
-import io.lazuli.role.workflow.StepContext;
+import io.lazuli.role.PermanentException;
+import io.lazuli.role.StepContext;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 

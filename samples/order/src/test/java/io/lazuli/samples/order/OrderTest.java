@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.role.workflow.WorkflowException;
-import io.lazuli.role.workflow.WorkflowRef;
-import io.lazuli.role.workflow.WorkflowState.Status;
+import io.lazuli.role.WorkflowException;
+import io.lazuli.role.WorkflowRef;
+import io.lazuli.role.WorkflowState.Status;
 import io.lazuli.samples.order.Order.Decision;
 import io.lazuli.samples.order.Order.Receipt;
 import io.lazuli.samples.order.Order.Request;

@@ -1,8 +1,8 @@
 package io.lazuli.storage.conformance.fault;
 
+import io.lazuli.role.Step;
+import io.lazuli.role.Workflow;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Step;
-import io.lazuli.role.workflow.Workflow;
 import java.time.Duration;
 
 /** The workflow of {@link WorkflowCrew} as a role. With an input it is its own child. */

@@ -1,15 +1,15 @@
 package io.lazuli.storage.conformance.workflow;
 
+import io.lazuli.role.Retry;
 import io.lazuli.role.RoleContext;
+import io.lazuli.role.Signal;
+import io.lazuli.role.Step;
+import io.lazuli.role.StepContext;
 import io.lazuli.role.WorkerRole;
+import io.lazuli.role.Workflow;
+import io.lazuli.role.WorkflowException;
+import io.lazuli.role.WorkflowRef;
 import io.lazuli.role.WorkflowRole;
-import io.lazuli.role.workflow.Retry;
-import io.lazuli.role.workflow.Signal;
-import io.lazuli.role.workflow.Step;
-import io.lazuli.role.workflow.StepContext;
-import io.lazuli.role.workflow.Workflow;
-import io.lazuli.role.workflow.WorkflowException;
-import io.lazuli.role.workflow.WorkflowRef;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package io.lazuli.role.workflow;
+package io.lazuli.role;
 
 /**
  * A workflow that another has started. It goes on when its parent completes. When its parent fails or is canceled,

@@ -1,4 +1,4 @@
-package io.lazuli.role.workflow;
+package io.lazuli.role;
 
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package io.lazuli.role.workflow;
+package io.lazuli.role;
 
 import java.time.Duration;
 import java.util.Objects;

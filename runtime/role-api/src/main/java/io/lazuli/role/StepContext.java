@@ -1,6 +1,4 @@
-package io.lazuli.role.workflow;
-
-import io.lazuli.role.RoleContext;
+package io.lazuli.role;
 
 /** What one attempt of a step knows. */
 public interface StepContext {

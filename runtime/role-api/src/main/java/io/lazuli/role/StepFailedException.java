@@ -1,4 +1,4 @@
-package io.lazuli.role.workflow;
+package io.lazuli.role;
 
 /**
  * A step has failed with its last attempt, or a child has ended without a result. The original exception was thrown in

@@ -1,4 +1,4 @@
-package io.lazuli.role.workflow;
+package io.lazuli.role;
 
 /**
  * Thrown once inside a workflow that somebody has canceled. Let it pass: the compensations then run, and the workflow ends as

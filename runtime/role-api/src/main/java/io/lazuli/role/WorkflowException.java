@@ -1,4 +1,4 @@
-package io.lazuli.role.workflow;
+package io.lazuli.role;
 
 /** A call of a {@link WorkflowRef} has failed, or its workflow has no result. */
 public final class WorkflowException extends RuntimeException {

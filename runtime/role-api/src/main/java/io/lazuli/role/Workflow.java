@@ -1,6 +1,5 @@
-package io.lazuli.role.workflow;
+package io.lazuli.role;
 
-import io.lazuli.role.WorkflowRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

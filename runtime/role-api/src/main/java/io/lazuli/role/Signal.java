@@ -1,4 +1,4 @@
-package io.lazuli.role.workflow;
+package io.lazuli.role;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;

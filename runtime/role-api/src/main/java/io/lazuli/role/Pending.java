@@ -1,4 +1,4 @@
-package io.lazuli.role.workflow;
+package io.lazuli.role;
 
 /**
  * A step, child, timer or signal that a workflow can wait for. It belongs to the call of {@code run} that has made it.

@@ -1,4 +1,4 @@
-package io.lazuli.role.workflow;
+package io.lazuli.role;
 
 /** A step throws this, or a subclass, when another attempt would not help. */
 public class PermanentException extends RuntimeException {
