@@ -10,9 +10,9 @@ import io.vertx.grpc.common.GrpcStatus;
 /** Bounds the bytes of requests and histories that the calls of one node hold. For the port's event loop. */
 final class CallMemory {
 
-    private static final long MAX_CLIENT_BYTES = 64L << 20;
+    private static final long MAX_CLIENT_BYTES = 40L << 20;
     /** A refused answer means that a step runs again, so clients are refused first. */
-    private static final long MAX_ANSWER_BYTES = 2 * MAX_CLIENT_BYTES;
+    private static final long MAX_ANSWER_BYTES = 64L << 20;
 
     private long heldBytes;
 
