@@ -26,7 +26,7 @@ final class WorkflowLoad {
             roles.steps { kind = workflow, class = %s, instances = %d }
             roles.starter { kind = web, class = %s }
             """;
-    private static final String LIST = "/accounts/devstoreaccount1/hubs/deployment-flows/workflows?max=50";
+    private static final String LIST = "/accounts/devstoreaccount1/hubs/deployment-flows/workflows?maxResults=50";
     private static final List<Integer> SLEEPERS = List.of(10_000, 100_000);
     /** Few enough for one request through the gateway. */
     private static final int STARTS_PER_REQUEST = 5_000;
