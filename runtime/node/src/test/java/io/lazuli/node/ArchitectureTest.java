@@ -40,6 +40,7 @@ class ArchitectureTest {
     private static final String SAMPLES = "io.lazuli.samples..";
     private static final String SERVICE = "io.lazuli.service..";
     private static final String STORAGE_SERVICE = "io.lazuli.storage.service..";
+    private static final String WORKFLOW_SERVICE = "io.lazuli.storage.workflow.service..";
     private static final String BACKUP_SERVICE = "io.lazuli.backup.service..";
     /** What every service may import. */
     private static final List<String> BASE =
@@ -122,8 +123,8 @@ class ArchitectureTest {
 
     @Test
     void servicesRepeatTheirWorkByTheOneMechanism() {
-        check(noClasses().that().resideInAnyPackage(NODE, SERVICE, STORAGE_SERVICE, BACKUP_SERVICE, "io.lazuli.cluster..",
-                        "io.lazuli.entity..", "io.lazuli.meter..", "io.lazuli.monitor..", "io.lazuli.fabric..")
+        check(noClasses().that().resideInAnyPackage(NODE, SERVICE, STORAGE_SERVICE, WORKFLOW_SERVICE, BACKUP_SERVICE,
+                        "io.lazuli.cluster..", "io.lazuli.entity..", "io.lazuli.meter..", "io.lazuli.monitor..", "io.lazuli.fabric..")
                 .should().dependOnClassesThat().belongToAnyOf(ScheduledExecutorService.class, Timer.class));
     }
 
@@ -164,9 +165,9 @@ class ArchitectureTest {
 
     @Test
     void storageBelowItsServiceImportsOfTheRuntimeOnlyKernelNetAndSecurity() {
-        check(noClasses().that(resideInAPackage(STORAGE).and(not(resideInAPackage(STORAGE_SERVICE))))
+        check(noClasses().that(resideInAPackage(STORAGE).and(not(resideInAnyPackage(STORAGE_SERVICE, WORKFLOW_SERVICE))))
                 .should().dependOnClassesThat(oursExcept(STORAGE, NET, "io.lazuli.kernel..", "io.lazuli.security..")
-                        .or(resideInAPackage(STORAGE_SERVICE))));
+                        .or(resideInAnyPackage(STORAGE_SERVICE, WORKFLOW_SERVICE))));
     }
 
     @Test
@@ -233,8 +234,15 @@ class ArchitectureTest {
         check(noClasses()
                 .that(not(resideInAnyPackage(
                         "io.lazuli.storage.protocol..", "io.lazuli.admin..", "io.lazuli.gateway..", "io.lazuli.console..",
-                        "io.lazuli.storage.store.raft..", "io.lazuli.monitor.metrics..", STORAGE_SERVICE, NET, NODE)))
+                        "io.lazuli.storage.store.raft..", "io.lazuli.monitor.metrics..", "io.lazuli.storage.workflow.grpc..",
+                        STORAGE_SERVICE, WORKFLOW_SERVICE, NET, NODE)))
                 .should().dependOnClassesThat().resideInAPackage("io.vertx.."));
+    }
+
+    @Test
+    void rolesAndTheirHostsLoadNoProtocolBuffers() {
+        check(noClasses().that().resideInAnyPackage("io.lazuli.role..", "io.lazuli.support..", "io.lazuli.host..", TEST_KIT)
+                .should().dependOnClassesThat().resideInAnyPackage("com.google.protobuf..", "io.grpc.."));
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public final class TransactionCount {
 
-    private final String owner;
+    private final String account;
     private final String service;
     private final boolean metered;
     private final FormatLevel level;
@@ -25,8 +25,7 @@ public final class TransactionCount {
     public TransactionCount(PartitionId partition, FormatLevel level, Clock clock) {
         String name = partition.name();
         int numberAt = partition.kind() == PartitionKind.QUEUE || partition.kind().isRange() ? name.lastIndexOf('-') : -1;
-        String account = numberAt < 0 ? name : name.substring(0, numberAt);
-        this.owner = "account/" + account;
+        this.account = numberAt < 0 ? name : name.substring(0, numberAt);
         this.metered = UsageCounter.isMetered(account);
         this.level = level;
         this.clock = clock;
@@ -67,7 +66,6 @@ public final class TransactionCount {
     }
 
     private Increment increment(String kind, int count) {
-        int hour = UsageCounter.hourOf(clock.epochMillis());
-        return new Increment(new UsageCounter(hour, owner, "transactions", service, kind).key(), count);
+        return new Increment(UsageCounter.ofTransactions(clock.epochMillis(), account, service, kind).key(), count);
     }
 }

@@ -21,6 +21,11 @@ public record UsageCounter(int hour, String owner, String meter, String resource
     private static final int HEAD_BYTES = 1 + Integer.BYTES;
     private static final String SEPARATOR = "\0";
 
+    /** @param kind {@code write} or {@code delete} */
+    public static UsageCounter ofTransactions(long epochMillis, String account, String resource, String kind) {
+        return new UsageCounter(hourOf(epochMillis), "account/" + account, "transactions", resource, kind);
+    }
+
     /** Whether the cloud counts usage: not before all its nodes can. */
     public static boolean isCounting(FormatLevel level) {
         return level.hasReached(Counters.FORMAT_LEVEL);

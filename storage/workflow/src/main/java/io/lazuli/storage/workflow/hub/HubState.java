@@ -1,8 +1,6 @@
 package io.lazuli.storage.workflow.hub;
 
 import io.lazuli.kernel.Clock;
-import io.lazuli.service.usage.Meter;
-import io.lazuli.service.usage.Owner;
 import io.lazuli.storage.partition.writer.OpenBatch;
 import io.lazuli.storage.partition.writer.SealedBatch;
 import io.lazuli.storage.partition.writer.UsageCounter;
@@ -153,8 +151,9 @@ final class HubState {
     List<Increment> takeUsage(String account, long nowMillis) {
         List<Increment> usage = Map.of("write", writes, "delete", deletes).entrySet().stream()
                 .filter(counted -> counted.getValue() > 0)
-                .map(counted -> new Increment(new UsageCounter(UsageCounter.hourOf(nowMillis), Owner.account(account).toString(),
-                        Meter.TRANSACTIONS.id(), Hub.METERED_RESOURCE, counted.getKey()).key(), counted.getValue()))
+                .map(counted -> new Increment(
+                        UsageCounter.ofTransactions(nowMillis, account, Hub.METERED_RESOURCE, counted.getKey()).key(),
+                        counted.getValue()))
                 .toList();
         writes = 0;
         deletes = 0;
