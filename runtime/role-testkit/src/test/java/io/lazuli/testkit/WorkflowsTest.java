@@ -336,7 +336,7 @@ class WorkflowsTest {
 
             @Override
             public String run(Integer input, Workflow flow) {
-                return "misread";
+                return flow.call(echo, input);
             }
         }
         TestWorkflows<String, String> writer = cloud.role("flow").startWorkflows(new Scripted((input, flow) -> {
