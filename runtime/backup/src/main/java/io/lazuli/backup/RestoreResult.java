@@ -11,7 +11,8 @@ import java.util.Map;
  * @param keptAccounts existed and were left as they are, with their keys and settings
  * @param withoutSecrets accounts and deployments that were restored without their keys or secrets, such as {@code account shop}
  * @param deployments the names of those that were restored, by this run or the interrupted one
- * @param pausedHubs likewise the hubs, each as {@code ACCOUNT/NAME}. Its JSON is left out if there are none
+ * @param pausedHubs likewise the hubs, each as {@code ACCOUNT/NAME}. The hub of a deployment is in the cloud's own account, and
+ *     has only its name. The JSON is left out if there are none
  */
 public record RestoreResult(Generation generation, Map<ItemKind, Totals> restored, long skippedItems, List<String> keptAccounts,
         List<String> withoutSecrets, List<String> deployments,

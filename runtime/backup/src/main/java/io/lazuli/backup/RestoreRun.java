@@ -17,9 +17,11 @@ import io.lazuli.backup.work.Retry;
 import io.lazuli.backup.work.Workers;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -60,6 +62,7 @@ final class RestoreRun {
     /** Both by an item's place among the wanted ones. */
     private final BitSet toRestore = new BitSet();
     private final BitSet toReplace = new BitSet();
+    private final Set<String> replacedDeployments = new HashSet<>();
     private final Examples obstacles = new Examples(MAX_LISTED_OBSTACLES);
     private final Examples obstructed = new Examples(MAX_LISTED_OBSTACLES);
     private final Examples conflicts = new Examples();
@@ -184,7 +187,23 @@ final class RestoreRun {
         if (!conflicts.isEmpty()) {
             throw new BackupException(Reason.EXISTS, "nothing was restored, because the cloud has " + conflicts);
         }
+        protectHubsThatAreLeftOut();
         requireNoObstacle();
+    }
+
+    /** The cloud deletes the hub of a deployment that is replaced. So the backup's hub has to take its place. */
+    private void protectHubsThatAreLeftOut() {
+        if (replacedDeployments.isEmpty() || !generation.manifest().kinds().contains(ItemKind.HUB)) {
+            return;
+        }
+        selection.forEach(ItemKind.HUB, stored -> {
+            Item hub = stored.item();
+            String deployment = StoredItem.deploymentOf(hub);
+            if (replacedDeployments.contains(deployment) && (exclusions.leaveOut(hub) || isRenamed(hub))) {
+                noteObstacle(stored, hub, "replacing the deployment " + deployment + " would delete it, but it "
+                        + (isRenamed(hub) ? "is restored to another account" : "is left out"));
+            }
+        });
     }
 
     private Answer ask(StoredItem stored) {
@@ -204,7 +223,8 @@ final class RestoreRun {
 
     private synchronized void noteObstacle(StoredItem stored, Item item, String obstacle) {
         obstacles.add(StoredItem.describe(item) + " (" + obstacle + ")");
-        obstructed.add(Exclusions.nameOf(stored.item()));
+        String deployment = StoredItem.deploymentOf(item);
+        obstructed.add(replacedDeployments.contains(deployment) ? "deployment:" + deployment : Exclusions.nameOf(stored.item()));
     }
 
     private void requireNoObstacle() {
@@ -225,6 +245,9 @@ final class RestoreRun {
         } else if (isToRestore(item, answer.state())) {
             toRestore.set(place);
             toReplace.set(place, answer.state() == State.PRESENT);
+            if (answer.state() == State.PRESENT && item.kind().equals(ItemKind.DEPLOYMENT)) {
+                replacedDeployments.add(item.name());
+            }
             answer.obstacle().ifPresent(obstacle -> noteObstacle(answer.stored(), item, obstacle));
             totalBytes += answer.stored().totals().bytes();
             if (!answer.stored().encryptedSecrets().isEmpty() && box.isEmpty() && !request.withoutSecrets() && !isRenamed(item)) {
@@ -324,7 +347,8 @@ final class RestoreRun {
             deployments.add(item.name());
         }
         if (item.kind().equals(ItemKind.HUB)) {
-            hubs.add(item.account() + "/" + item.name());
+            boolean goesToOwnAccount = !StoredItem.deploymentOf(item).isEmpty() && !isRenamed(item);
+            hubs.add(goesToOwnAccount ? item.name() : item.account() + "/" + item.name());
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.lazuli.cli.backup;
 
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.workflow.HubApi;
 import io.lazuli.backup.RestoreRequest;
 import io.lazuli.backup.RestoreRequest.ItemName;
 import io.lazuli.backup.RestoreResult;
@@ -111,9 +112,14 @@ public final class RestoreCommand extends RepositoryCommand {
         }
         if (!result.pausedHubs().isEmpty()) {
             text.add("Hubs are paused, because their workflows would repeat the steps since the backup. This lets them go on:");
-            result.pausedHubs().stream().map(hub -> hub.split("/", 2))
-                    .forEach(hub -> text.add("  lazuli workflow hub resume " + hub[1] + " --account " + hub[0]));
+            result.pausedHubs().forEach(hub -> text.add("  lazuli workflow hub resume " + argumentsOf(hub)));
         }
         return text.toString();
+    }
+
+    private static String argumentsOf(String pausedHub) {
+        String[] parts = pausedHub.split("/", 2);
+        return parts.length == 2 ? parts[1] + " --account " + parts[0]
+                : "--deployment " + pausedHub.substring(HubApi.OF_DEPLOYMENT.length());
     }
 }
