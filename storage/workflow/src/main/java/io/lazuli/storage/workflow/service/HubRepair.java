@@ -74,34 +74,54 @@ final class HubRepair {
         entries(Standing.DELETED).forEach(entry -> unnamed.remove(HubPlace.of(account, entry)));
         // A restore that was staged then may have been finished since. Its partition tells.
         entries(Standing.STAGED).forEach(entry -> store.write(directory, List.of(Standing.STAGED.delete(entry))));
+        List<HubPlace> halfRestored = unnamed.stream().filter(this::isHalfRestored).toList();
+        for (HubPlace place : halfRestored) {
+            store.write(place.partition(), List.of(ALL_ROWS));
+            unnamed.remove(place);
+        }
         for (HubEntry entry : entries(Standing.LIVE)) {
             HubPlace place = HubPlace.of(account, entry);
             names.add(entry.getName());
+            List<HubPlace> namesakes = unnamed.stream().filter(other -> other.name().equals(place.name())).toList();
             if (unnamed.remove(place)) {
                 goOn(place, place, false);
+            } else if (namesakes.size() == 1) {
+                HubPlace found = namesakes.getFirst();
+                unnamed.remove(found);
+                adopt(found, found, "is empty, so an earlier or later hub of this name takes its place");
             } else {
                 // With a new number it takes no answer to what the lost one has handed out.
                 store.write(directory, List.of(Standing.LIVE.put(
                         entry.toBuilder().setNumber(random.nextLong(1, Long.MAX_VALUE)).build())));
-                tell(place, salvage.lostGroups().contains(place.group()) ? "its content is lost; it will be empty"
+                tell(place, halfRestored.contains(place) ? "only a part of its restore is left; it will be empty"
+                        : salvage.lostGroups().contains(place.group()) ? "its content is lost; it will be empty"
                         : "is empty; if it had workflows, they are lost");
             }
         }
-        unnamed.forEach(this::adopt);
+        for (HubPlace found : unnamed) {
+            if (names.add(found.name().name())) {
+                adopt(found, found, "was found without its entry; it is new or was deleted");
+            } else {
+                adopt(found, renamed(found), "was found beside another hub '" + found.name().name()
+                        + "', and gets this name; it is new or was deleted");
+            }
+        }
     }
 
-    /** The hub is newer than the directory, or its deletion is newer than its group. Nothing tells which. */
-    private void adopt(HubPlace found) {
-        boolean unfinishedRestore = store.get(found.partition(), HubRows.restoredUntil()).isPresent();
-        if (unfinishedRestore) {
-            store.write(found.partition(), List.of(ALL_ROWS));
-            return;
-        }
-        HubPlace place = names.add(found.name().name()) ? found : renamed(found);
+    /** Damage can bring the mark back to a hub that has served for long. */
+    private boolean isHalfRestored(HubPlace place) {
+        return store.get(place.partition(), HubRows.restoredUntil()).isPresent() && !store.isHit(place.partition(), KeyRange.ALL);
+    }
+
+    /**
+     * The hub is newer than the directory, or its deletion is newer than its group. Nothing tells which. Its retention was in its
+     * own entry, and any guess but the longest could purge what was to be kept.
+     */
+    private void adopt(HubPlace found, HubPlace place, String finding) {
         store.write(directory, List.of(Standing.LIVE.put(HubEntry.newBuilder().setName(place.name().name())
-                .setGroup(place.group()).setNumber(place.number()).setCreatedMillis(salvage.nowMillis()).build())));
-        tell(place, (place.equals(found) ? "was found without its entry" : "was found beside another hub '" + found.name().name()
-                + "', and gets this name") + "; it is new or was deleted, and will be paused");
+                .setGroup(place.group()).setNumber(place.number()).setCreatedMillis(salvage.nowMillis())
+                .setRetentionMillis(NodeWorkflows.MAX_RETENTION.toMillis()).build())));
+        tell(place, finding + "; it will be paused, and keeps finished workflows until you set its retention");
         goOn(found, place, true);
     }
 
@@ -132,7 +152,8 @@ final class HubRepair {
         if ((adopted || damaged) && !header.getPaused()) {
             next.setPaused(true).setPausedSinceMillis(salvage.nowMillis());
         }
-        store.write(partition, List.of(new RowOp.Put(HubRows.header(), next.build().toByteArray()), HubRows.CALLS.removal()));
+        store.write(partition, List.of(new RowOp.Put(HubRows.header(), next.build().toByteArray()), HubRows.CALLS.removal(),
+                new RowOp.Delete(HubRows.restoredUntil())));
         if (!place.equals(found)) {
             store.scan(partition, new byte[0], null,
                     row -> store.write(place.partition(), List.of(new RowOp.Put(row.key(), row.value()))));

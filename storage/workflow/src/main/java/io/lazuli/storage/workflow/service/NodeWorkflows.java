@@ -32,9 +32,10 @@ import java.util.concurrent.Executor;
 /** Hubs of workflows. Every node can call them, and their actors live on the storage nodes. */
 public final class NodeWorkflows implements Service {
 
+    static final Duration MAX_RETENTION = Duration.ofDays(36_500);
+
     private static final Duration REGION_INTERVAL = Duration.ofMillis(200);
     private static final Duration MIN_RETENTION = Duration.ofSeconds(1);
-    private static final Duration MAX_RETENTION = Duration.ofDays(36_500);
 
     @Override
     public Descriptor describe() {

@@ -50,31 +50,36 @@ class HubRepairTest implements Salvage.Findings {
     @Test
     void directoryAndGroupsAgreeAfterwardsAndNoRowsOfAPossibleHubAreLost() throws IOException {
         try (RecoveredStore store = RecoveredStore.open(root, SETTINGS, List.of(), 1, true)) {
-            Stream.of(entry("sound", 1), entry("lost", 2), entry("replaced", 3))
+            Stream.of(entry("sound", 1), entry("lost", 2), entry("replaced", 3), entry("twice", 9), entry("half", 10))
                     .forEach(entry -> list(store, Standing.LIVE, entry));
             Stream.of(entry("restored", 4), entry("unfinished", 5)).forEach(entry -> list(store, Standing.STAGED, entry));
             list(store, Standing.DELETED, entry("deleted", 6));
-            Stream.of(entry("sound", 1), entry("restored", 4), entry("deleted", 6), entry("young", 7), entry("replaced", 8))
-                    .forEach(entry ->
+            Stream.of(entry("sound", 1), entry("restored", 4), entry("deleted", 6), entry("young", 7), entry("replaced", 8),
+                    entry("twice", 9), entry("twice", 11)).forEach(entry ->
                     put(store, entry, HubRows.header(), Header.newBuilder().setLastNumber(9).build().toByteArray()));
-            put(store, entry("unfinished", 5), HubRows.restoredUntil(), new byte[Long.BYTES]);
+            Stream.of(entry("unfinished", 5), entry("half", 10))
+                    .forEach(entry -> put(store, entry, HubRows.restoredUntil(), new byte[Long.BYTES]));
 
             repair(store);
 
             Map<String, HubEntry> live = live(store);
-            assertEquals(Set.of("sound", "lost", "replaced", "restored", "young", "recovered8"), live.keySet());
+            assertEquals(Set.of("sound", "lost", "replaced", "restored", "young", "twice", "half", "recovered11"), live.keySet());
             assertNotEquals(2, live.get("lost").getNumber());
             assertEquals(Header.newBuilder().setLastNumber(9 + HubRepair.SKIPPED_NUMBERS).build(),
                     header(store, live.get("sound")));
-            Stream.of("restored", "young", "recovered8")
-                    .forEach(name -> assertTrue(header(store, live.get(name)).getPaused(), name));
+            for (String adopted : List.of("restored", "young", "replaced", "recovered11")) {
+                assertTrue(header(store, live.get(adopted)).getPaused(), adopted);
+                assertEquals(NodeWorkflows.MAX_RETENTION.toMillis(), live.get(adopted).getRetentionMillis(), adopted);
+            }
             List<String> partitions = new ArrayList<>();
             store.names(1, PartitionKind.MAP, partitions::add);
-            assertEquals(List.of("hub shop/deleted/6", "hub shop/recovered8/8", "hub shop/restored/4", "hub shop/sound/1",
-                    "hub shop/young/7"), partitions);
-            assertEquals(List.of("hub shop/lost: is empty", "hub shop/replaced: is empty",
-                    "hub shop/recovered8: was found beside another hub 'replaced', and gets this name",
-                    "hub shop/restored: was found without its entry", "hub shop/young: was found without its entry"),
+            assertEquals(List.of("hub shop/deleted/6", "hub shop/recovered11/11", "hub shop/replaced/8", "hub shop/restored/4",
+                    "hub shop/sound/1", "hub shop/twice/9", "hub shop/young/7"), partitions);
+            assertEquals(List.of("hub shop/half: only a part of its restore is left", "hub shop/lost: is empty",
+                    "hub shop/replaced: is empty, so an earlier or later hub of this name takes its place",
+                    "hub shop/restored: was found without its entry",
+                    "hub shop/recovered11: was found beside another hub 'twice', and gets this name",
+                    "hub shop/young: was found without its entry"),
                     report.stream().map(line -> line.split(";")[0]).toList());
         }
     }
