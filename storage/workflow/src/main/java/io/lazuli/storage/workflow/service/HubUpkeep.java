@@ -89,10 +89,11 @@ record HubUpkeep(Hubs hubs, Supplier<? extends Collection<Integer>> groups, long
         Blocking.await(hubs.directory().finishDeletions(account));
     }
 
+    /** The header of a paused hub lacks the present pause, and the hub may be resumed before the purge arrives. */
     private void purge(HubPlace place, HubEntry entry) {
         long keptMillis = entry.getRetentionMillis() > 0 ? entry.getRetentionMillis() : retentionMillis;
-        Blocking.await(hubs.rows(place).header()).map(header -> lastExpiredEnd(header, keptMillis, clock.settledMillis()))
-                .filter(endMillis -> endMillis > 0)
+        Blocking.await(hubs.rows(place).header()).filter(header -> !header.getPaused())
+                .map(header -> lastExpiredEnd(header, keptMillis, clock.settledMillis())).filter(endMillis -> endMillis > 0)
                 .ifPresent(endMillis -> awaitPatiently(hubs.client(place.name()).purgeEndedBy(endMillis)));
     }
 

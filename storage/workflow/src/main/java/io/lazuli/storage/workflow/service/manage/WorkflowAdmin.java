@@ -150,7 +150,9 @@ public record WorkflowAdmin(Backing backing, Hooks.RoleKinds roleKinds) implemen
             throw ApiException.invalid("'olderThanSeconds' must be given; 0 stands for any age");
         }
         Set<Phase> phases = Words.phases("the status of a finished workflow", request.statuses(), FINISHED);
-        long lastMillis = Math.max(0, backing.clock().epochMillis() - TimeUnit.SECONDS.toMillis(request.olderThanSeconds()));
+        // A date that has jumped ahead makes nothing old.
+        long lastMillis = request.olderThanSeconds() == 0 ? backing.clock().epochMillis()
+                : Math.max(0, backing.clock().settledMillis() - TimeUnit.SECONDS.toMillis(request.olderThanSeconds()));
         Predicate<Head> wanted = head -> phases.contains(Phase.of(head)) && head.getCompletedMillis() <= lastMillis;
         return hub.listFinished(new Selection(phases, 0, lastMillis, ""), Listing.MAX_PAGE, request.marker())
                 .thenCompose(page -> hub.purge(page.values(), request.recursive(), wanted)
