@@ -29,6 +29,9 @@ public final class Hooks {
 
         CompletionStage<Boolean> existsFor(String deployment);
 
+        /** Whether a backup's checkpoint has any of it. It blocks. */
+        boolean existsIn(FrozenRows rows, String deployment);
+
         /**
          * For a deployment that runs nowhere. It is called again after a failure, and after a crash.
          *

@@ -1,9 +1,11 @@
 package io.lazuli.workflow;
 
 import io.lazuli.host.WorkflowAccess;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.SigningKey;
 import io.lazuli.service.Hooks;
+import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.storage.workflow.AccessToken;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.Right;
@@ -39,6 +41,12 @@ record DeploymentHubs(HubDirectory directory, ConfiguredAccounts accounts)
     @Override
     public CompletionStage<Boolean> existsFor(String deployment) {
         return inAnyAccount(deployment, hub -> directory.find(hub).thenApply(Optional::isPresent));
+    }
+
+    /** A backup takes only the hub in the cloud's own account for the deployment's. */
+    @Override
+    public boolean existsIn(FrozenRows rows, String deployment) {
+        return Blocking.await(new HubDirectory(rows.store(), Runnable::run).find(nameOf(deployment))).isPresent();
     }
 
     @Override

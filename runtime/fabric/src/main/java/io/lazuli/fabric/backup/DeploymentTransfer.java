@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -67,13 +68,17 @@ public final class DeploymentTransfer implements ItemTransfer {
     private final LeaderBoard leaders;
     private final FabricService fabric;
     private final PackageContents packages;
+    private final BiPredicate<FrozenRows, String> hasOtherState;
     private final RandomGenerator random = new SecureRandom();
 
-    public DeploymentTransfer(RowStore store, LeaderBoard leaders, FabricService fabric, StoredPackages packages) {
+    /** @param hasOtherState whether other services keep something for a deployment. That is restored with its item */
+    public DeploymentTransfer(RowStore store, LeaderBoard leaders, FabricService fabric, StoredPackages packages,
+            BiPredicate<FrozenRows, String> hasOtherState) {
         this.store = store;
         this.leaders = leaders;
         this.fabric = fabric;
         this.packages = new PackageContents(packages);
+        this.hasOtherState = hasOtherState;
     }
 
     /**
@@ -97,8 +102,8 @@ public final class DeploymentTransfer implements ItemTransfer {
         FabricRows frozen = new FabricRows(rows.store());
         List<String> names = frozen.deploymentNames().tailSet(cursor, false).stream().limit(PAGE_DEPLOYMENTS).toList();
         List<Item> items = names.stream().map(frozen::deployment)
-                .filter(state -> SavedDeployments.of(state).isPresent()
-                        || (state.disposal() == StoredState.Disposal.KEEP && hasJournals(rows.store(), state.name())))
+                .filter(state -> SavedDeployments.of(state).isPresent() || (state.disposal() == StoredState.Disposal.KEEP
+                        && (hasJournals(rows.store(), state.name()) || hasOtherState.test(rows, state.name()))))
                 .map(state -> DeploymentJson.item(state.name(), SavedDeployments.of(state))).toList();
         return new Page<>(items, names.size() < PAGE_DEPLOYMENTS ? "" : names.getLast());
     }

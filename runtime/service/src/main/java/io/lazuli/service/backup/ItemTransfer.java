@@ -22,6 +22,11 @@ public interface ItemTransfer {
         return true;
     }
 
+    /** Accounts that have such items. A backup holds them also if the cloud has forgotten their keys. */
+    default List<String> accountsWithItems(FrozenRows rows) {
+        return List.of();
+    }
+
     /** False if something moved between two groups' checkpoints, so that its rows are in neither. New ones are then taken. */
     default boolean isWhole(FrozenRows rows, String account) {
         return true;

@@ -53,7 +53,9 @@ public final class NodeAccounts implements Service {
                 account -> node.runAll(Hooks.AccountPurge.class, hook -> hook.purge(account)), node.clock(), new SecureRandom());
         node.provide(AccountService.class, accounts.service());
 
-        AccountTransfer transfer = new AccountTransfer(node.rows(), configured, accounts.service(), services);
+        AccountTransfer transfer = new AccountTransfer(node.rows(), configured, accounts.service(), services,
+                rows -> node.all(Hooks.BackupItems.class).stream()
+                        .flatMap(items -> items.transfer().accountsWithItems(rows).stream()).toList());
         node.backup(ItemKind.ACCOUNT, transfer);
         node.provide(Hooks.FrozenAccounts.class, transfer::accounts);
 

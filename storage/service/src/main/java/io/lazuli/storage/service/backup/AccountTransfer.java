@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,31 +57,36 @@ public final class AccountTransfer implements ItemTransfer {
     private final ConfiguredAccounts configured;
     private final AccountService created;
     private final Partitions.Services services;
+    private final Function<FrozenRows, List<String>> withOtherItems;
     private final RandomGenerator random = new SecureRandom();
 
-    public AccountTransfer(RowStore store, ConfiguredAccounts configured, AccountService created, Partitions.Services services) {
+    /** @param withOtherItems names the accounts that have items of other kinds than queues, tables and containers */
+    public AccountTransfer(RowStore store, ConfiguredAccounts configured, AccountService created, Partitions.Services services,
+            Function<FrozenRows, List<String>> withOtherItems) {
         this.store = store;
         this.configured = configured;
         this.created = created;
         this.services = services;
+        this.withOtherItems = withOtherItems;
     }
 
     /** Sorted. Those with data that this node's configuration lacks are among them; those that are being deleted are not. */
     public List<String> accounts(FrozenRows rows) {
         AccountBookState book = new FabricRows(rows.store()).accounts();
         SortedSet<String> names = new StoredBytes(rows.store(), () -> {}).accounts();
+        names.addAll(withOtherItems.apply(rows));
         names.addAll(configured.names());
         names.addAll(book.accounts().keySet());
-        return names.stream().filter(name -> isThere(rows.store(), book, name)).toList();
+        return names.stream().filter(name -> isThere(rows, book, name)).toList();
     }
 
-    private boolean isThere(RowStore frozen, AccountBookState book, String name) {
+    private boolean isThere(FrozenRows rows, AccountBookState book, String name) {
         if (configured.names().contains(name)) {
             return true;
         }
         Account account = book.accounts().get(name);
         return account != null ? account.phase() == Account.Phase.ACTIVE
-                : AccountName.isValid(name) && holdsAnything(frozen, name);
+                : AccountName.isValid(name) && (holdsAnything(rows.store(), name) || withOtherItems.apply(rows).contains(name));
     }
 
     /** The directories of a deleted account stay, but they are empty. */
@@ -99,7 +105,7 @@ public final class AccountTransfer implements ItemTransfer {
     @Override
     public Page<Item> items(FrozenRows rows, String account, String cursor) {
         AccountBookState book = new FabricRows(rows.store()).accounts();
-        if (!isThere(rows.store(), book, account)) {
+        if (!isThere(rows, book, account)) {
             return Page.last(List.of());
         }
         ObjectNode secrets = JsonNodeFactory.instance.objectNode();

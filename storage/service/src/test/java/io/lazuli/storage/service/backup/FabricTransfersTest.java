@@ -101,8 +101,9 @@ class FabricTransfersTest {
     @BeforeAll
     static void start() throws IOException {
         cloud = new FabricCloud(directory);
-        accounts = new AccountTransfer(cloud.store, cloud.configured, cloud.accounts, cloud.stack.services);
-        deployments = new DeploymentTransfer(cloud.store, cloud.stack.stores.leaderBoard(), cloud.fabric, cloud.packages);
+        accounts = new AccountTransfer(cloud.store, cloud.configured, cloud.accounts, cloud.stack.services, rows -> List.of());
+        deployments = new DeploymentTransfer(cloud.store, cloud.stack.stores.leaderBoard(), cloud.fabric, cloud.packages,
+                (rows, name) -> false);
     }
 
     @AfterAll
@@ -204,7 +205,8 @@ class FabricTransfersTest {
                     }
                     return method.invoke(cloud.fabric, arguments);
                 });
-        DeploymentTransfer late = new DeploymentTransfer(cloud.store, cloud.stack.stores.leaderBoard(), stalling, cloud.packages);
+        DeploymentTransfer late = new DeploymentTransfer(cloud.store, cloud.stack.stores.leaderBoard(), stalling, cloud.packages,
+                (rows, name) -> false);
 
         assertThrows(FencedException.class, () -> late.finish(handle, copy, REPLACE));
 

@@ -73,6 +73,13 @@ final class HubTransfer implements ItemTransfer {
         return !Blocking.await(directoryOf(rows).accounts()).isEmpty();
     }
 
+    @Override
+    public List<String> accountsWithItems(FrozenRows rows) {
+        HubDirectory directory = directoryOf(rows);
+        return Blocking.await(directory.accounts()).stream()
+                .filter(account -> !Blocking.await(directory.list(account)).isEmpty()).toList();
+    }
+
     /** A hub without rows was never used, unless it has been deleted since the checkpoint of its directory. */
     @Override
     public boolean isWhole(FrozenRows rows, String account) {
