@@ -27,6 +27,9 @@ public final class HubApi {
     public static final Endpoint<ListHubs, HubPage> LIST = Endpoint.get(
             "/accounts/{account}/hubs", Permission.READ, ListHubs.class, HubPage.class,
             "Lists hubs in the order of their names").revealing(Reveals.DATA);
+    public static final Endpoint<ListNames, Names> NAMES = Endpoint.get(
+            "/accounts/{account}/hub-names", Permission.READ, ListNames.class, Names.class,
+            "Lists the names of all hubs in their order, and wakes none of them").revealing(Reveals.DATA);
     public static final Endpoint<OfHub, Hub> SHOW = Endpoint.get(
             HUB, Permission.READ, OfHub.class, Hub.class,
             "Shows a hub's counts, its workers, and the names that none of them serves").revealing(Reveals.DATA);
@@ -48,6 +51,11 @@ public final class HubApi {
             @InPath @Named(Name.ACCOUNT) String account,
             @InQuery(fallback = "50") @Range(min = 1, max = 100) Integer maxResults,
             @InQuery(value = "The nextMarker of the page before", fallback = "") String marker) {}
+
+    public record ListNames(@InPath @Named(Name.ACCOUNT) String account) {}
+
+    /** @param names none while not all nodes know workflows */
+    public record Names(List<String> names) {}
 
     public record HubPage(List<Hub> hubs, @Omittable String nextMarker) {}
 

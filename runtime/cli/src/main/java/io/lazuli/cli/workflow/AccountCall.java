@@ -9,6 +9,7 @@ import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
@@ -64,9 +65,10 @@ abstract class AccountCall extends CloudCommand {
     }
 
     private String otherHubs() {
-        HubApi.HubPage page = cloud().call(HubApi.LIST, new HubApi.ListHubs(account(), MAX_NAMED_HUBS, null));
-        return page.hubs().isEmpty() ? "'lazuli workflow hub create' makes one" : "choose one with " + page.hubs().stream()
-                .map(hub -> hub.deployment() == null ? "--hub " + hub.name() : "--deployment " + hub.deployment())
-                .collect(Collectors.joining(", ")) + (page.nextMarker() == null ? "" : ", ...");
+        List<String> names = cloud().call(HubApi.NAMES, new HubApi.ListNames(account())).names();
+        return names.isEmpty() ? "'lazuli workflow hub create' makes one" : "choose one with " + names.stream()
+                .limit(MAX_NAMED_HUBS).map(name -> name.startsWith(HubApi.OF_DEPLOYMENT)
+                        ? "--deployment " + name.substring(HubApi.OF_DEPLOYMENT.length()) : "--hub " + name)
+                .collect(Collectors.joining(", ")) + (names.size() > MAX_NAMED_HUBS ? ", ..." : "");
     }
 }

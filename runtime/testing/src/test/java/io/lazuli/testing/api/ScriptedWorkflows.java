@@ -56,6 +56,7 @@ record ScriptedWorkflows(Script script) {
     HubOperations hubs() {
         return script.fake(HubOperations.class, Map.of(
                 "list", new HubApi.HubPage(List.of(HUB), "more"), "show", HUB, "resume", true,
+                "names", new HubApi.Names(List.of(HUB.name(), "orders")),
                 "create", (Reply) given ->
                         new HubApi.Created("orders", ((HubApi.CreateHub) given[0]).retentionSeconds() == null, 3_600),
                 "token", new HubApi.Token("lzw1.shop.orders.r.99.signature", "shop", "orders", List.of("read"), 2, 99L)));

@@ -139,6 +139,17 @@ class HubOperationsTest {
         cloud.command("deploy", "word-count", "--name", "counter");
         Blocking.await(hubs().creatingClient(name).start("one", Started.newBuilder().setName("flow").build(), List.of()));
         cloud.command("backup", backups.toString());
+        Blocking.await(hubs().client(name).start("two", Started.newBuilder().setName("flow").build(), List.of()));
+        for (List<String> withoutHub : List.of(List.of("--except", "hub:" + name),
+                List.of("--except", "account:" + Cloud.ACCOUNT),
+                List.of("--deployment", "counter", "--account", Cloud.ACCOUNT, "--as", "other"))) {
+            String refusal = cloud.run(Stream.concat(Stream.of("restore", backups.toString(), "--replace"), withoutHub.stream())
+                    .toArray(String[]::new)).error();
+            assertTrue(refusal.contains("would delete it") && refusal.contains("--except deployment:counter"), refusal);
+        }
+        assertTrue(Blocking.await(hubs().client(name).get("two", false)).isPresent());
+        String said = cloud.command("restore", backups.toString(), "--deployment", "counter", "--replace").text();
+        assertTrue(said.contains("lazuli workflow hub resume --deployment counter"), said);
         cloud.command("rm", "counter");
         Await.until("the hub is gone", () -> Blocking.await(hubs().directory().find(name)).isEmpty());
 
@@ -149,7 +160,27 @@ class HubOperationsTest {
 
         assertTrue(Blocking.await(hubs().client(name).get("one", false)).isPresent());
         assertTrue(Blocking.await(hubs().client(name).header()).getPaused());
-        cloud.command("rm", "counter");
+
+        cloud.command("rm", "counter", "--keep-state");
+        cloud.command("backup", backups.toString());
+        Blocking.await(hubs().delete(name));
+        cloud.command("restore", backups.toString(), "--deployment", "counter");
+        assertTrue(Blocking.await(hubs().client(name).get("one", false)).isPresent());
+        Blocking.await(hubs().delete(name));
+    }
+
+    @Test
+    void aBackupHoldsAnUnknownAccountThatHasOnlyAHub(@TempDir Path backups) {
+        HubName name = new HubName("forgotten", "only");
+        Blocking.await(hubs().create(name, 0));
+        cloud.command("backup", backups.toString());
+        Blocking.await(hubs().delete(name));
+
+        cloud.command("restore", backups.toString(), "--account", name.account());
+
+        assertEquals("{\"names\":[\"only\"]}",
+                cloud.http("node-1", "GET", "/api/v1/accounts/forgotten/hub-names", "").body().strip());
+        Blocking.await(hubs().delete(name));
     }
 
     @Test
@@ -169,6 +200,7 @@ class HubOperationsTest {
             Instant today = Instant.ofEpochMilli(cloud.clock("node-1").epochMillis());
             setDate(today.plus(Duration.ofDays(365)));
             awaitUpkeep();
+            cloud.command("workflow", "purge", "--hub", "brief", "--older-than", "100d");
             assertTrue(brief.get("ended").getExists());
             assertEquals(List.of(), Blocking.await(client("usual").history("open")).orElseThrow().inbox(), "no timer has fired");
             setDate(today);

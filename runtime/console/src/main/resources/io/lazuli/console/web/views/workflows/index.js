@@ -2,7 +2,7 @@
 import { href, navigate } from '../../links.js';
 import { loadStyles } from '../../ui/index.js';
 import { showHubs } from './hubs.js';
-import { Hub, listHubs, ownAccount } from './service.js';
+import { Hub, hubNames, ownAccount } from './service.js';
 
 await loadStyles(new URL('workflows.css', import.meta.url));
 
@@ -24,7 +24,7 @@ async function toHubOfDeployment({ params, query, signal }) {
 /** Hubs of the cloud's own account by name, and the workflows of a few by the start of their ids. */
 export async function search(text, signal) {
   const account = await ownAccount();
-  const hubs = (await listHubs(account, { signal })).hubs.map(({ name }) => new Hub(account, name));
+  const hubs = (await hubNames(account, signal)).map(name => new Hub(account, name));
   const runs = await Promise.allSettled(hubs.slice(0, MAX_SEARCHED_HUBS).map(async hub =>
     (await hub.list({ prefix: text, maxResults: MAX_FOUND }, signal)).workflows.map(({ id, name, status }) =>
       ({ title: id, detail: `${hub.name} · ${name} · ${status}`, href: hub.href(id) }))));

@@ -10,6 +10,7 @@ export async function ownAccount() {
 }
 
 export const listHubs = (account, { marker, signal }) => api.get(path`/accounts/${account}/hubs`, { query: { marker }, signal });
+export const hubNames = async (account, signal) => (await api.get(path`/accounts/${account}/hub-names`, { signal })).names;
 
 export class Hub {
   constructor(account, name) {

@@ -42,6 +42,13 @@ public record HubAdmin(Backing backing, long retentionMillis) implements HubOper
     }
 
     @Override
+    public CompletionStage<HubApi.Names> names(HubApi.ListNames request) {
+        backing.keysOf(request.account());
+        return backing.hubs().list(request.account())
+                .thenApply(all -> new HubApi.Names(all.stream().map(HubEntry::getName).toList()));
+    }
+
+    @Override
     public CompletionStage<HubApi.Hub> show(OfHub request) {
         HubName hub = backing.name(request.account(), request.hub());
         return entry(hub).thenCompose(entry -> describe(hub.account(), entry));

@@ -11,6 +11,8 @@ public interface HubOperations {
 
     CompletionStage<HubApi.HubPage> list(HubApi.ListHubs request);
 
+    CompletionStage<HubApi.Names> names(HubApi.ListNames request);
+
     CompletionStage<HubApi.Hub> show(OfHub request);
 
     CompletionStage<HubApi.Created> create(HubApi.CreateHub request);

@@ -15,6 +15,7 @@ public record WorkflowRoutes(HubOperations hubs, WorkflowOperations workflows) {
     public void addTo(Routes routes) {
         routes.explain(WorkflowException.class, WorkflowRoutes::error);
         routes.serve(HubApi.LIST, hubs::list);
+        routes.serve(HubApi.NAMES, hubs::names);
         routes.serve(HubApi.SHOW, hubs::show);
         routes.answer(HubApi.CREATE,
                 (request, call) -> hubs.create(request).thenApply(hub -> new Answer<>(hub.created() ? 201 : 200, hub)));
