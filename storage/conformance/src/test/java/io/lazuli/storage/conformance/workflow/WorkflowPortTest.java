@@ -93,7 +93,7 @@ class WorkflowPortTest {
             hub.answer(worker.next(), end(""));
 
             cloud.command("account", "roll-key", ACCOUNT, "1");
-            cloud.command("account", "delete", "leaving");
+            cloud.command("account", "delete", "leaving", "--no-wait");
 
             assertEquals(Code.UNAUTHENTICATED, worker.ended.join().getCode());
             assertEquals(Code.UNAUTHENTICATED, left.ended.join().getCode());
