@@ -1,6 +1,7 @@
 package io.lazuli.storage.workflow.client;
 
 import io.lazuli.kernel.Failures;
+import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.WorkflowException;
@@ -30,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -44,6 +46,9 @@ public final class HubClient {
 
     /** @param complete false if its time was over before all were purged */
     public record Purged(int count, boolean complete) {}
+
+    /** @param last whether the wait is over */
+    private record Round(boolean last, Optional<Snapshot> found) {}
 
     private final HubAccess hub;
 
@@ -128,11 +133,12 @@ public final class HubClient {
      */
     public CompletionStage<Optional<Snapshot>> await(String id, boolean untilFinished, boolean withPayloads,
             BooleanSupplier wanted) {
-        CompletableFuture<Void> over = new CompletableFuture<>();
+        CompletableFuture<Optional<Snapshot>> over = new CompletableFuture<>();
         // A wait outlasts its caller by some seconds. It must not bring back the hub of a deployment that was removed meanwhile.
         HubClient waiting = hub.hubs().creatingClient(name(), () -> hub.creates().getAsBoolean() && wanted.getAsBoolean());
-        waiting.awaitAgain(id, untilFinished, wanted, over);
-        return over.thenCompose(done -> waiting.get(id, withPayloads));
+        waiting.awaitAgain(() -> waiting.awaitOnce(id, untilFinished, withPayloads), wanted, over);
+        return over.thenCompose(
+                found -> found.isPresent() ? CompletableFuture.completedStage(found) : waiting.get(id, withPayloads));
     }
 
     /** Of the present execution. */
@@ -228,21 +234,32 @@ public final class HubClient {
     }
 
     /** Each round is a stage of its own, so that a wait of months builds no chain. */
-    private void awaitAgain(String id, boolean untilFinished, BooleanSupplier wanted, CompletableFuture<Void> over) {
+    private void awaitAgain(
+            Supplier<CompletionStage<Round>> round, BooleanSupplier wanted, CompletableFuture<Optional<Snapshot>> over) {
         long startNanos = hub.hubs().needs.clock().nanos();
-        Retries.guarded(() -> hub.atPlace(place -> hub.ask(place, HubReply.Done.class, AWAIT_TIMEOUT,
-                (entity, replyTo) -> new HubRequest.Await(entity, Checks.id(id), untilFinished, replyTo))))
-                .whenComplete((done, failure) -> {
-                    boolean moving = Failures.cause(failure) instanceof WorkflowException known && known.isTransient()
-                            && hub.hubs().needs.clock().nanos() - startNanos >= Retries.PATIENCE.toNanos();
-                    if (failure != null && !moving) {
-                        over.completeExceptionally(failure);
-                    } else if (done != null && done.changed() || !wanted.getAsBoolean()) {
-                        over.complete(null);
-                    } else {
-                        awaitAgain(id, untilFinished, wanted, over);
-                    }
-                });
+        Retries.guarded(round).whenComplete((done, failure) -> {
+            boolean moving = Failures.cause(failure) instanceof WorkflowException known && known.isTransient()
+                    && hub.hubs().needs.clock().nanos() - startNanos >= Retries.PATIENCE.toNanos();
+            if (failure != null && !moving) {
+                over.completeExceptionally(failure);
+            } else if (done != null && done.last()) {
+                over.complete(done.found());
+            } else if (wanted.getAsBoolean()) {
+                awaitAgain(round, wanted, over);
+            } else {
+                over.complete(Optional.empty());
+            }
+        });
+    }
+
+    /** The hub has confirmed its answer, so the read behind it needs no barrier. */
+    private CompletionStage<Round> awaitOnce(String id, boolean untilFinished, boolean withPayloads) {
+        return hub.atPlace(place -> hub.ask(place, HubReply.class, AWAIT_TIMEOUT,
+                        (entity, replyTo) -> new HubRequest.Await(entity, Checks.id(id), untilFinished, replyTo))
+                .thenCompose(reply -> reply instanceof HubReply.Over(long readIndex)
+                        ? Snapshot.read(hub.hubs().rows(place).at(ReadPoint.at(readIndex)), id, withPayloads)
+                                .thenApply(found -> new Round(true, found))
+                        : CompletableFuture.completedStage(new Round(false, Optional.empty()))));
     }
 
     private CompletionStage<Boolean> change(String id, UnaryOperator<Command.Builder> fill) {

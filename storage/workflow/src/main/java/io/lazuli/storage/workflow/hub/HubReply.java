@@ -16,6 +16,9 @@ public sealed interface HubReply extends WireMessage {
     /** @param changed false if there was nothing to do */
     record Done(boolean changed) implements HubReply {}
 
+    /** @param readIndex from this index on, the rows have the change that has ended a wait */
+    record Over(long readIndex) implements HubReply {}
+
     /** The hub has decided against it. */
     record Rejected(Reason reason, String message) implements HubReply {}
 

@@ -25,7 +25,7 @@ public sealed interface HubRequest extends HubCommand, PartitionRequest, WireMes
      */
     record Change(String entityId, long call, byte[] command, ActorRef<HubReply> replyTo) implements Asked {}
 
-    /** Answered when the workflow has started or finished, or does not exist. After a few seconds the answer is "no change". */
+    /** {@code Over} when the workflow has started or finished, or does not exist. After a few seconds it is "no change". */
     record Await(String entityId, String id, boolean untilFinished, ActorRef<HubReply> replyTo) implements Asked {
 
         @Override

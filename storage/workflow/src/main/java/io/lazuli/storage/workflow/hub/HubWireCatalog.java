@@ -25,6 +25,7 @@ public final class HubWireCatalog implements WireCatalog {
                 .message(2015, HubReply.LaneView.class)
                 .message(2016, HubReply.OpenWork.class)
                 .message(2017, HubReply.WorkView.class)
+                .message(2018, HubReply.Over.class)
                 .message(2020, SessionNews.Deliver.class)
                 .message(2021, SessionNews.Obsolete.class)
                 .message(2022, SessionNews.Dismissed.class)

@@ -148,12 +148,17 @@ final class ServingHub {
 
     private void await(HubRequest.Await request, Workflow workflow) {
         if (Waiters.isOver(request, workflow)) {
-            turns.add(request.replyTo()::tell, HubReply.CHANGED, 0);
+            endWait(request);
         } else if (waiters.isFull()) {
             request.replyTo().tell(BUSY);
         } else {
             waiters.add(request);
         }
+    }
+
+    private void endWait(HubRequest.Await request) {
+        turns.add(reply -> request.replyTo().tell(reply instanceof HubReply.Done ? new HubReply.Over(rows.at().index()) : reply),
+                HubReply.CHANGED, 0);
     }
 
     private void sync(HubRequest.Sync sync) {
@@ -213,7 +218,7 @@ final class ServingHub {
 
     private HubReply apply(Workflow workflow, Command command, boolean mailed) {
         HubReply reply = Commands.apply(new Transition(state, workflow, needs.clock().epochMillis()), command, mailed);
-        waiters.takeOver(workflow).forEach(waiter -> turns.add(waiter.replyTo()::tell, HubReply.CHANGED, 0));
+        waiters.takeOver(workflow).forEach(this::endWait);
         return reply;
     }
 
