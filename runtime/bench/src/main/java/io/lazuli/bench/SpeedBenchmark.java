@@ -70,7 +70,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private int seconds;
 
     @Option(names = "--warm-up-seconds", defaultValue = "60",
-            description = "For each node of a cloud with entities, and of the three clouds of TLS.")
+            description = "For each node of a cloud with entities and of the three clouds of TLS. For each load of workflows.")
     private int warmUpSeconds;
 
     @Option(names = "--kills", defaultValue = "3", description = "Of the leader, with and without TLS. 0 leaves them out.")

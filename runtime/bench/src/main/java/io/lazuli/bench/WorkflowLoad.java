@@ -30,6 +30,8 @@ final class WorkflowLoad {
     private static final List<Integer> SLEEPERS = List.of(10_000, 100_000);
     /** Few enough for one request through the gateway. */
     private static final int STARTS_PER_REQUEST = 5_000;
+    /** Less than the gateway waits for an answer. */
+    private static final long MAX_REQUEST_MILLIS = 20_000;
     private static final int SAMPLES = 1_000;
     private static final long NO_LIMIT = Integer.MAX_VALUE;
     private static final double SECOND_NANOS = 1e9;
@@ -54,7 +56,7 @@ final class WorkflowLoad {
     void measure(Rounds rounds, int callers, Map<String, WorkflowPeer> peers) throws IOException, InterruptedException {
         for (int threads : List.of(callers, 1)) {
             Map<String, Rounds.Load> loads = new LinkedHashMap<>();
-            loads.put(OWN, time -> fromRole(false, threads, time.toMillis(), NO_LIMIT));
+            loads.put(OWN, time -> threeSteps(threads, time));
             peers.forEach((name, peer) -> loads.put(name,
                     time -> resultOf(Callers.run(() -> peer.threeSteps(0), threads, time.toMillis(), NO_LIMIT))));
             Duration warmUp = threads == callers ? rounds.warmUp() : rounds.time();
@@ -90,6 +92,15 @@ final class WorkflowLoad {
             }
         }
         cloud.remove();
+    }
+
+    /** Of a long time, as a warm-up is, the last request counts. */
+    private ClosedLoop.Result threeSteps(int threads, Duration time) throws IOException {
+        long requests = Math.ceilDiv(time.toMillis(), MAX_REQUEST_MILLIS);
+        for (long request = 1; request < requests; request++) {
+            fromRole(false, threads, time.toMillis() / requests, NO_LIMIT);
+        }
+        return fromRole(false, threads, time.toMillis() / requests, NO_LIMIT);
     }
 
     /** Workflows get their first episode in the order of their starts. */

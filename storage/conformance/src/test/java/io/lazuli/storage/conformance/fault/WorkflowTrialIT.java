@@ -48,7 +48,7 @@ class WorkflowTrialIT {
     private static final int WORKFLOWS = Integer.getInteger("lazuli.fault.workflows", LongForm.choose(20, 1_000));
     /** One group, so that its leader has the hub. On few cores the better compiler of so many JVMs takes minutes. */
     private static final String ONE_GROUP = "lazuli.store.max-groups=1";
-    private static final String NODE_OPTIONS = 
+    private static final String NODE_OPTIONS =
             "-XX:TieredStopAtLevel=1 -Dlazuli.host.role-host.jvm-options.0=-XX:TieredStopAtLevel=1 -D" + ONE_GROUP;
 
     private final Random random = new Random(LongForm.seed());
