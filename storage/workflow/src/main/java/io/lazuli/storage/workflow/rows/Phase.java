@@ -3,8 +3,6 @@ package io.lazuli.storage.workflow.rows;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.Status;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A workflow's status as people see it, and as workflows are listed and counted. The codes are stored. */
 public enum Phase {
@@ -38,11 +36,6 @@ public enum Phase {
             case CANCELED -> CANCELED;
             case TERMINATED -> TERMINATED;
         };
-    }
-
-    /** In any letter case. */
-    public static Optional<Phase> ofWord(String word) {
-        return Stream.of(values()).filter(phase -> phase.name().equalsIgnoreCase(word)).findAny();
     }
 
     public int code() {

@@ -33,7 +33,6 @@ import java.util.stream.Stream;
 /** What people do with workflows, in the words of a {@link HubClient}. */
 public record WorkflowAdmin(Backing backing, Hooks.RoleKinds roleKinds) implements WorkflowOperations {
 
-    /** The signal that the worker of a role takes as a cancellation. */
     private static final String ROLE_KIND = "workflow";
     private static final List<Phase> FINISHED = Stream.of(Phase.values()).filter(Phase::isFinished).toList();
 
