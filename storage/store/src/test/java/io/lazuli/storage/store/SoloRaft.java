@@ -129,6 +129,11 @@ final class SoloRaft implements RaftGroup {
     }
 
     @Override
+    public boolean startCompaction() {
+        return true;
+    }
+
+    @Override
     public CompletionStage<Void> snapshot() {
         throw new UnsupportedOperationException();
     }

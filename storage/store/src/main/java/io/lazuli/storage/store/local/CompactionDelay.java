@@ -5,9 +5,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when the automatic compaction of rows starts after a replica was opened. On a full disk a pending compaction may
- * take the last free byte, and then the rest of the node cannot open its files. It cannot wait for room without a limit,
- * because only compaction frees the space of single deleted rows. Any thread may use this.
+ * Decides when the automatic compaction of rows and logs starts after a replica was opened. On a disk that is low on room a
+ * pending compaction may take the last free byte, and then the rest of the node cannot open its files. It cannot wait for room
+ * without a limit, because only compaction frees the space of single deleted rows. Any thread may use this.
  */
 final class CompactionDelay {
 
@@ -19,9 +19,9 @@ final class CompactionDelay {
         openedAtNanos = OptionalLong.of(nowNanos);
     }
 
-    /** Returns true once after an opening: as soon as the disk is not full, or the longest delay has passed. */
+    /** Returns true once after an opening: as soon as the disk has ample room, or the longest delay has passed. */
     synchronized boolean ends(Level level, long nowNanos) {
-        if (openedAtNanos.isEmpty() || level == Level.FULL && nowNanos - openedAtNanos.getAsLong() < MAX_DELAY_NANOS) {
+        if (openedAtNanos.isEmpty() || level != Level.AMPLE && nowNanos - openedAtNanos.getAsLong() < MAX_DELAY_NANOS) {
             return false;
         }
         openedAtNanos = OptionalLong.empty();

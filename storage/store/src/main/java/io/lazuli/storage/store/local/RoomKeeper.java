@@ -65,15 +65,15 @@ final class RoomKeeper implements AutoCloseable {
                 () -> logged("looking after the disk", this::mend), MEND_MILLIS, MEND_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Starts the compaction of replicas that have just been opened: at once, or later if the disk is full. */
+    /** Starts the compaction of replicas that have just been opened: at once, or later if the disk is low on room. */
     void opened() {
         compactionDelay.opened(System.nanoTime());
         startCompactionIfDue();
     }
 
     private void startCompactionIfDue() {
-        if (compactionDelay.ends(room.level(), System.nanoTime())) {
-            node.startCompaction();
+        if (compactionDelay.ends(room.level(), System.nanoTime()) && !node.startCompaction()) {
+            compactionDelay.opened(System.nanoTime());
         }
     }
 

@@ -469,8 +469,14 @@ public final class StoreNode implements AutoCloseable {
         leaderships.tellListeners();
     }
 
-    void startCompaction() {
+    /** Starts it for all rows and logs, those of witnesses too. Returns false if a log needs another try. */
+    boolean startCompaction() {
         replicas.values().forEach(Replica::startCompaction);
+        boolean started = true;
+        for (int group : kept()) {
+            started &= raft(group).map(RaftGroup::startCompaction).orElse(true);
+        }
+        return started;
     }
 
     /** Gives back the room of what was deleted, replica by replica; blocks. */

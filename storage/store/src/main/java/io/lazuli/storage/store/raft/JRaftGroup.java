@@ -302,6 +302,11 @@ final class JRaftGroup implements RaftGroup {
         return snapshots.take();
     }
 
+    @Override
+    public boolean startCompaction() {
+        return storage.log().startCompaction();
+    }
+
     /** The process at this address has ended. */
     void ended(Endpoint peer) {
         endedNanosByPeer.put(peer, System.nanoTime());

@@ -72,6 +72,8 @@ final class JRaftProcess {
         // Files of a log hold different entries, so many make no read slow, and compaction, whose threads the rows use, too, need not keep pace.
         family.setLevel0SlowdownWritesTrigger(LOG_FILES_BEFORE_SLOWDOWN);
         family.setLevel0StopWritesTrigger(2 * LOG_FILES_BEFORE_SLOWDOWN);
+        // See LogCompaction.
+        family.setDisableAutoCompactions(true);
         family.setMaxBytesForLevelBase(settings.logLevelBaseBytes());
         family.setTargetFileSizeBase(Math.max(settings.logLevelBaseBytes() / 8, 1 << 20));
         StorageOptionsFactory.registerRocksDBColumnFamilyOptions(RocksDBLogStorage.class, family);

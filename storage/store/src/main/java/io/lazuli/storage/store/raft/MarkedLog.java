@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,8 @@ final class MarkedLog extends RocksDBLogStorage {
     private final Path directory;
     private final MarkFile mark;
     private volatile boolean failedToOpen;
+    /** True while the log is open and its compaction is off. */
+    private boolean uncompacted;
 
     MarkedLog(Path directory, RaftOptions options, MarkFile mark) {
         super(directory.toString(), options);
@@ -53,7 +56,7 @@ final class MarkedLog extends RocksDBLogStorage {
 
     /** RocksDB syncs what it has replayed, so from here on the whole log is durable. */
     @Override
-    public boolean init(LogStorageOptions options) {
+    public synchronized boolean init(LogStorageOptions options) {
         failedToOpen = true;
         if (!super.init(options)) {
             return false;
@@ -63,7 +66,27 @@ final class MarkedLog extends RocksDBLogStorage {
             mark.synced(position(last));
         }
         failedToOpen = false;
+        uncompacted = true;
         return true;
+    }
+
+    /** Returns false if it has failed, and the caller should repeat it. Does nothing to a log that is closed or compacts. */
+    synchronized boolean startCompaction() {
+        try {
+            if (uncompacted) {
+                LogCompaction.start(this);
+                uncompacted = false;
+            }
+        } catch (RocksDBException e) {
+            log.warn("the compaction of {} has not started; trying again later: {}", directory, e.toString());
+        }
+        return !uncompacted;
+    }
+
+    @Override
+    public synchronized void shutdown() {
+        uncompacted = false;
+        super.shutdown();
     }
 
     @Override

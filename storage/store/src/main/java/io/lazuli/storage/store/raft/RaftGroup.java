@@ -65,6 +65,14 @@ public interface RaftGroup extends AutoCloseable {
     /** Takes a snapshot now and purges the log behind the one before. */
     CompletionStage<Void> snapshot();
 
+    /**
+     * Switches the automatic compaction of the log on; blocks. It is off after an opening, and until then the space of purged
+     * entries may not come free. A second call does no harm.
+     *
+     * @return false if it has failed, for example on a full disk; call it again later
+     */
+    boolean startCompaction();
+
     @Override
     void close();
 

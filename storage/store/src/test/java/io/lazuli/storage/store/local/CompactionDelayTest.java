@@ -16,8 +16,9 @@ class CompactionDelayTest {
         assertFalse(delay.ends(Level.AMPLE, 0));
         delay.opened(0);
         assertFalse(delay.ends(Level.FULL, 1));
-        assertTrue(delay.ends(Level.LOW, 2));
-        assertFalse(delay.ends(Level.LOW, 3));
+        assertFalse(delay.ends(Level.LOW, 2));
+        assertTrue(delay.ends(Level.AMPLE, 3));
+        assertFalse(delay.ends(Level.AMPLE, 4));
     }
 
     @Test

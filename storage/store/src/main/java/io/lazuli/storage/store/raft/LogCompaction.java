@@ -1,0 +1,42 @@
+package io.lazuli.storage.store.raft;
+
+import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.List;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Switches the automatic compaction of a Raft log on. Each log opens with it off, because RocksDB starts a pending compaction at
+ * once. A range deletion of the log's head overlaps all its files, so that compaction may copy the whole log and take the last
+ * free byte of the disk. The library has no accessor for its database, so this class reads its fields.
+ */
+final class LogCompaction {
+
+    private static final VarHandle DATABASE = field("db", RocksDB.class);
+    private static final List<VarHandle> FAMILIES =
+            List.of(field("defaultHandle", ColumnFamilyHandle.class), field("confHandle", ColumnFamilyHandle.class));
+
+    private LogCompaction() {}
+
+    /** The caller keeps the log open meanwhile. RocksDB writes its file of options anew, so this blocks. */
+    static void start(RocksDBLogStorage log) throws RocksDBException {
+        RocksDB database = (RocksDB) DATABASE.get(log);
+        MutableColumnFamilyOptions on = MutableColumnFamilyOptions.builder().setDisableAutoCompactions(false).build();
+        for (VarHandle family : FAMILIES) {
+            database.setOptions((ColumnFamilyHandle) family.get(log), on);
+        }
+    }
+
+    private static VarHandle field(String name, Class<?> type) {
+        try {
+            return MethodHandles.privateLookupIn(RocksDBLogStorage.class, MethodHandles.lookup())
+                    .findVarHandle(RocksDBLogStorage.class, name, type);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("the log of this version of JRaft has no field " + name, e);
+        }
+    }
+}
