@@ -36,6 +36,8 @@
     <module>runtime/entity</module>
     <module>runtime/workflow-link</module>
     <module>runtime/certs</module>
+    <module>runtime/vault</module>
+    <module>runtime/audit</module>
     <module>runtime/monitor</module>
     <module>storage/service</module>
     <module>runtime/cli</module>
@@ -98,6 +100,8 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-kernel</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-net</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-vault</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-audit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-certs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId><version>${project.version}</version></dependency>

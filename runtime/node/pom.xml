@@ -30,6 +30,8 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cli</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cluster</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-vault</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-audit</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-certs</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-entity</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-workflow-link</artifactId></dependency>

@@ -6,6 +6,7 @@ import io.lazuli.admin.upload.PackageUploads;
 import io.lazuli.admin.upload.RequestStream;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
+import io.lazuli.api.Caller;
 import io.lazuli.api.RawRequest;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.security.StorageService;
@@ -16,12 +17,28 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** A request of Vert.x as a service's handler sees it. */
 record HttpCall(RoutingContext context, long timeoutMillis, PackageUploads uploads, ConsoleSetup setup)
         implements RawRequest, Call {
+
+    @Override
+    public Caller caller() {
+        return Caller.ADMIN;
+    }
+
+    @Override
+    public Optional<String> project() {
+        return queryValues("project").stream().findFirst();
+    }
+
+    @Override
+    public Optional<String> admittedIn() {
+        return Optional.empty();
+    }
 
     @Override
     public String pathPart(String name) {

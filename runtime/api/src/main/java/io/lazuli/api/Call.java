@@ -3,6 +3,7 @@ package io.lazuli.api;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -11,6 +12,20 @@ public interface Call {
 
     /** After so long the server answers 503, which clients repeat. */
     long timeoutMillis();
+
+    Caller caller();
+
+    /**
+     * The project that the request names by the parameter {@code project}, else the caller's only one. New things go there, or
+     * to {@link Resource#DEFAULT_PROJECT} if it is empty.
+     */
+    Optional<String> project();
+
+    /**
+     * The project in which the request was admitted. Its resource may have changed hands since, so the resource's one writer
+     * compares. It is empty if a grant on the cloud has admitted the request.
+     */
+    Optional<String> admittedIn();
 
     /** Where this client reaches the service {@code blob}, {@code queue} or {@code table} of an account. */
     URI storageEndpoint(String service, String account);

@@ -3,6 +3,7 @@ package io.lazuli.api;
 /** The kinds of names in requests, with their rules. */
 public enum Name {
     DEPLOYMENT("a deployment", Name.LABEL, Name.LABEL_RULE),
+    PROJECT("a project", Name.LABEL, Name.LABEL_RULE),
     ROLE("a role", Name.LABEL, Name.LABEL_RULE),
     ACCOUNT("an account", "[a-z0-9]{3,24}", "3 to 24 characters: a-z and 0-9"),
     QUEUE("a queue", "(?=.{3,63}$)[a-z0-9]+(-[a-z0-9]+)*",

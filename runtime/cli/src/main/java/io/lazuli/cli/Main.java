@@ -3,6 +3,7 @@ package io.lazuli.cli;
 import io.lazuli.cli.account.AccountCommand;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminUrl;
+import io.lazuli.cli.audit.AuditCommands;
 import io.lazuli.cli.backup.BackupCommands;
 import io.lazuli.cli.billing.BillingCommands;
 import io.lazuli.cli.blob.BlobCommand;
@@ -22,14 +23,17 @@ import io.lazuli.cli.entity.EntityCommands;
 import io.lazuli.cli.instance.InstanceCommands;
 import io.lazuli.cli.job.JobCommands;
 import io.lazuli.cli.job.RunCommand;
+import io.lazuli.cli.key.KeyCommands;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.machine.MachineCommands;
 import io.lazuli.cli.node.NodeCommand;
 import io.lazuli.cli.project.ProjectCommands;
 import io.lazuli.cli.queue.QueueCommand;
+import io.lazuli.cli.secret.SecretCommands;
 import io.lazuli.cli.shell.CompletionCommand;
 import io.lazuli.cli.shell.ShellCommands;
 import io.lazuli.cli.status.StatusCommand;
+import io.lazuli.cli.team.TeamCommands;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
@@ -85,6 +89,10 @@ public final class Main implements Runnable, GlobalOptions {
             List.of(WorkflowCommand.class),
             List.of(TopCommand.class),
             ShellCommands.ALL,
+            TeamCommands.ALL,
+            SecretCommands.ALL,
+            KeyCommands.ALL,
+            AuditCommands.ALL,
             BillingCommands.ALL,
             BackupCommands.ALL,
             List.of(CertsCommand.class),

@@ -11,15 +11,26 @@ import java.util.Map;
  * @param stopTimeoutMillis how long stopping may take before the instance is ended
  * @param memoryMib heap of the role-host JVM that instances with isolation {@code service} share
  * @param roleGeneration the same for all instances of a role that have the same code and settings; 0 until an update
+ * @param secrets further settings by their keys, whose values are secrets
  */
 public record InstanceSpec(
         InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,
-        Map<String, String> settings, long stopTimeoutMillis, int memoryMib, RoleOptions options, long roleGeneration)
+        Map<String, String> settings, long stopTimeoutMillis, int memoryMib, RoleOptions options, long roleGeneration,
+        Tenancy tenancy, Map<String, SecretRef> secrets)
         implements WireMessage {
 
     public InstanceSpec {
         settings = Map.copyOf(settings);
         options = RoleOptions.orNone(options);
+        tenancy = Tenancy.orDefault(tenancy);
+        secrets = secrets == null ? Map.of() : Map.copyOf(secrets);
+    }
+
+    public InstanceSpec(
+            InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,
+            Map<String, String> settings, long stopTimeoutMillis, int memoryMib, RoleOptions options, long roleGeneration) {
+        this(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, options,
+                roleGeneration, Tenancy.DEFAULT, Map.of());
     }
 
     public InstanceSpec(
@@ -37,7 +48,18 @@ public record InstanceSpec(
     /** The same code, run once. */
     public InstanceSpec asJob() {
         return new InstanceSpec(
-                key, generation, packageDigest, RoleKind.JOB, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, options);
+                key, generation, packageDigest, RoleKind.JOB, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, options,
+                0, tenancy, secrets);
+    }
+
+    public InstanceSpec withTenancy(Tenancy other) {
+        return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib,
+                options, roleGeneration, other, secrets);
+    }
+
+    public InstanceSpec withSecrets(Map<String, SecretRef> others) {
+        return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib,
+                options, roleGeneration, tenancy, others);
     }
 
     public boolean servesHttp() {

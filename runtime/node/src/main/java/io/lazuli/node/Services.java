@@ -1,6 +1,8 @@
 package io.lazuli.node;
 
 import io.lazuli.admin.NodeAdmin;
+import io.lazuli.admin.tokens.NodeTokens;
+import io.lazuli.audit.NodeAudit;
 import io.lazuli.backup.service.NodeBackups;
 import io.lazuli.certs.NodeCertificates;
 import io.lazuli.certs.acme.NodeAcme;
@@ -8,6 +10,7 @@ import io.lazuli.cluster.NodeCluster;
 import io.lazuli.cluster.NodeMembership;
 import io.lazuli.cluster.voters.NodeReplicas;
 import io.lazuli.entity.NodeEntities;
+import io.lazuli.fabric.project.NodeProjects;
 import io.lazuli.fabric.service.NodeFabric;
 import io.lazuli.fabric.service.NodeRoles;
 import io.lazuli.gateway.service.NodeGateway;
@@ -24,6 +27,8 @@ import io.lazuli.storage.service.NodeStorage;
 import io.lazuli.storage.workflow.service.NodeWorkflowPort;
 import io.lazuli.storage.workflow.service.NodeWorkflowRoutes;
 import io.lazuli.storage.workflow.service.NodeWorkflows;
+import io.lazuli.vault.keys.NodeKeyring;
+import io.lazuli.vault.secrets.NodeSecrets;
 import io.lazuli.workflow.NodeWorkflowLinks;
 import java.util.List;
 
@@ -38,14 +43,19 @@ public final class Services {
                 new NodeReplicas(),
                 new NodeCertificates(),
                 new NodeCluster(),
+                new NodeKeyring(),
                 new NodeStorage(),
                 new NodeMonitoring(),
                 new NodeWorkflows(),
                 new NodeWorkflowLinks(),
+                new NodeSecrets(),
                 new NodeFabric(),
                 new NodeEntities(),
                 new NodeUsage(),
                 new NodeAccounts(),
+                new NodeProjects(),
+                new NodeTokens(),
+                new NodeAudit(),
                 new NodeBilling(),
                 new NodeDiagnosis(),
                 new NodeEvents(),

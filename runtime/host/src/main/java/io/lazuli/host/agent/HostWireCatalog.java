@@ -12,6 +12,8 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
+import io.lazuli.host.SecretRef;
+import io.lazuli.host.Tenancy;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
@@ -53,6 +55,8 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1322, NodeAgentProtocol.Suspend.class)
                 .message(1330, QueueOptions.class)
                 .message(1331, EntityOptions.class)
-                .message(1332, CallableRole.class);
+                .message(1332, CallableRole.class)
+                .message(1333, Tenancy.class)
+                .message(1334, SecretRef.class);
     }
 }

@@ -1,0 +1,44 @@
+package io.lazuli.api;
+
+/** Who has sent a request, with the grants that applied when it came. Immutable. */
+public interface Caller {
+
+    /** The owner of the cloud: whoever has {@code lazuli.admin.token}, or needs none. */
+    Caller ADMIN = new Caller() {
+        @Override
+        public String principal() {
+            return "admin";
+        }
+
+        @Override
+        public boolean may(Permission needed, Resource resource, String project) {
+            return true;
+        }
+
+        @Override
+        public boolean mayAnywhere(Permission needed) {
+            return true;
+        }
+    };
+
+    /** Such as {@code admin} or {@code token/ci}. */
+    String principal();
+
+    /**
+     * Whether a grant on the resource, on its project or on the cloud includes the permission.
+     *
+     * @param project owns the resource; empty for the cloud, and for a name that nobody owns
+     */
+    boolean may(Permission needed, Resource resource, String project);
+
+    /** Whether any grant includes the permission, whatever its scope. */
+    boolean mayAnywhere(Permission needed);
+
+    default boolean mayInCloud(Permission needed) {
+        return may(needed, Resource.CLOUD, "");
+    }
+
+    default boolean mayInProject(Permission needed, String project) {
+        return may(needed, Resource.project(project), project);
+    }
+}

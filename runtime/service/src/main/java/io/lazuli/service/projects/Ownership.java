@@ -1,0 +1,18 @@
+package io.lazuli.service.projects;
+
+import io.lazuli.api.Resource;
+import java.util.Map;
+import java.util.Optional;
+
+/** The project of each deployment and account at one moment. */
+public record Ownership(Map<Resource, String> projects) {
+
+    public Ownership {
+        projects = Map.copyOf(projects);
+    }
+
+    /** As {@link Projects#of}. */
+    public Optional<String> of(Resource resource) {
+        return Optional.ofNullable(resource.kind() == Resource.Kind.PROJECT ? resource.name() : projects.get(resource));
+    }
+}

@@ -1,0 +1,19 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.lazuli</groupId>
+    <artifactId>lazuli</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>lazuli-vault</artifactId>
+  <name>Lazuli vault</name>
+  <description>Keeps the master key and the secrets of projects.</description>
+
+  <dependencies>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fabric</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-store</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+</project>

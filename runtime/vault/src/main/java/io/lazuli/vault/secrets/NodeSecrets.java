@@ -1,0 +1,17 @@
+package io.lazuli.vault.secrets;
+
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+
+/** The secrets of projects. */
+public final class NodeSecrets implements Service {
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("secrets");
+    }
+
+    @Override
+    public void start(ServiceContext node) {}
+}
