@@ -13,10 +13,12 @@ import java.util.stream.Stream;
  * @param request a record whose components are {@link InPath}, {@link InQuery} or {@link InBody}
  * @param reply a record or {@code JsonNode}, which is sent as JSON; or {@code byte[]}
  * @param statuses of the answers that carry a reply, the usual one first; errors have an {@link ErrorReply}
+ * @param target where the caller needs the permission
+ * @param changes whether the audit log records a request as a change
  */
 public record Endpoint<Q extends Record, R>(
         String method, String path, String summary, Permission permission, Reveals reveals, Class<Q> request, Class<R> reply,
-        List<Integer> statuses, Transport transport) {
+        List<Integer> statuses, Transport transport, Target target, boolean changes) {
 
     /** The path below which all endpoints are, except those {@link #atRoot}. */
     public static final String BASE = "/api/v1";
@@ -38,6 +40,7 @@ public record Endpoint<Q extends Record, R>(
     public Endpoint {
         Objects.requireNonNull(permission, "permission");
         Objects.requireNonNull(reveals, "reveals");
+        Objects.requireNonNull(target, "target");
         statuses = List.copyOf(statuses);
     }
 
@@ -61,23 +64,49 @@ public record Endpoint<Q extends Record, R>(
         return of("DELETE", path, permission, request, reply, summary);
     }
 
-    /** An endpoint at {@code path} below {@link #BASE} that answers 200 and reveals nothing. */
+    /** An endpoint at {@code path} below {@link #BASE} that answers 200, reveals nothing and acts on the cloud. */
     public static <Q extends Record, R> Endpoint<Q, R> of(
             String method, String path, Permission permission, Class<Q> request, Class<R> reply, String summary) {
         return new Endpoint<>(
-                method, BASE + path, summary, permission, Reveals.NOTHING, request, reply, List.of(200), Transport.BUFFERED);
+                method, BASE + path, summary, permission, Reveals.NOTHING, request, reply, List.of(200), Transport.BUFFERED,
+                Target.CLOUD, !method.equals("GET") && !method.equals("HEAD"));
     }
 
     public Endpoint<Q, R> answering(Integer... others) {
-        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, List.of(others), transport);
+        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, List.of(others), transport, target,
+                changes);
     }
 
     public Endpoint<Q, R> revealing(Reveals what) {
-        return new Endpoint<>(method, path, summary, permission, what, request, reply, statuses, transport);
+        return new Endpoint<>(method, path, summary, permission, what, request, reply, statuses, transport, target, changes);
     }
 
     public Endpoint<Q, R> by(Transport other) {
-        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, other);
+        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, other, target, changes);
+    }
+
+    public Endpoint<Q, R> on(Target other) {
+        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, transport, other, changes);
+    }
+
+    /** For an endpoint that only looks, although its method is not GET. */
+    public Endpoint<Q, R> changingNothing() {
+        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, transport, target, false);
+    }
+
+    /** Whether the audit log records a request as the reading of a key or a secret. That goes before {@link #changes}. */
+    public boolean discloses() {
+        return reveals == Reveals.SECRETS;
+    }
+
+    /**
+     * What a request acts on, from its path and query. It is empty if a grant of any scope admits the request.
+     *
+     * @param project {@link Call#project}
+     * @throws ApiException 400 if the resource's name breaks its rule, or is given twice
+     */
+    public Optional<Resource> resourceOf(RawRequest raw, Optional<String> project) {
+        return target.of(path, raw, project);
     }
 
     /** The same, not below {@link #BASE}. */
@@ -87,7 +116,7 @@ public record Endpoint<Q extends Record, R>(
 
     /** The same at another path from the root of the server. */
     public Endpoint<Q, R> at(String other) {
-        return new Endpoint<>(method, other, summary, permission, reveals, request, reply, statuses, transport);
+        return new Endpoint<>(method, other, summary, permission, reveals, request, reply, statuses, transport, target, changes);
     }
 
     /** Whether a component of its request is {@link InBody}. */

@@ -1,14 +1,14 @@
 package io.lazuli.api;
 
-/** What a caller must be allowed, to use an endpoint. Each permission includes those before it. */
+/** What a caller must be allowed on the {@link Target} of an endpoint, to use it. Each permission includes those before it. */
 public enum Permission {
     /** The endpoint needs no token. */
     NONE,
-    /** Looks at the cloud, and changes nothing. */
+    /** Of a reader: sees states, logs and bills, but neither keys, secrets nor data. */
     READ,
-    /** Runs what the cloud is for: deploys, scales, starts jobs, sends messages, drains nodes. */
+    /** Of an operator: deploys, scales, starts jobs, reads and writes data. In the cloud's scope it also drains nodes. */
     OPERATE,
-    /** Decides on the cloud itself: accounts and their keys, money, backups, the loss of nodes. */
+    /** Of an owner: deletes, grants, sees keys. In the cloud's scope it also decides on money, backups and the loss of nodes. */
     OWN;
 
     public boolean includes(Permission needed) {

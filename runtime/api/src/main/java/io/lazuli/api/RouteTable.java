@@ -39,6 +39,7 @@ public final class RouteTable implements Routes {
     private final Set<String> taken = ConcurrentHashMap.newKeySet();
     private final List<Source<?>> sources = new CopyOnWriteArrayList<>();
     private final Map<Class<?>, Function<Throwable, ApiException>> explanations = new ConcurrentHashMap<>();
+    private volatile Supplier<CompletionStage<Map<Resource, String>>> owners = () -> CompletableFuture.completedStage(Map.of());
     private volatile boolean sealed;
 
     @Override
@@ -47,7 +48,11 @@ public final class RouteTable implements Routes {
         if (!taken.add(endpoint.toString().replaceAll("\\{\\w+}", "{}"))) {
             throw new IllegalArgumentException(endpoint + " is served twice");
         }
-        routes.add(new Route<>(endpoint, handler));
+        routes.add(new Route<>(endpoint, (request, call) -> handler.apply(request, call).thenCompose(answer ->
+                answer.reply() instanceof Filtered<?> all
+                        ? filtered(all, call.caller(), call.project())
+                                .thenApply(visible -> new Answer<>(answer.status(), endpoint.reply().cast(visible)))
+                        : CompletableFuture.completedStage(answer))));
     }
 
     @Override
@@ -59,6 +64,31 @@ public final class RouteTable implements Routes {
     @Override
     public <X extends Throwable> void explain(Class<X> failure, Function<X, ApiException> error) {
         explanations.put(failure, thrown -> error.apply(failure.cast(thrown)));
+    }
+
+    @Override
+    public void findOwnersBy(Supplier<CompletionStage<Map<Resource, String>>> source) {
+        owners = source;
+    }
+
+    @Override
+    public CompletionStage<View> view(Caller caller, Optional<String> project) {
+        return project.isEmpty() && caller.mayInCloud(Permission.OPERATE)
+                ? CompletableFuture.completedStage(new View(caller, project, Map.of()))
+                : owners.get().thenApply(known -> new View(caller, project, known));
+    }
+
+    /** What a caller may see of a live event. It is empty if that is nothing. */
+    public CompletionStage<Optional<Record>> visible(Record event, Caller caller, Optional<String> project) {
+        return event instanceof Filtered<?> all
+                ? filtered(all, caller, project).thenApply(visible -> Optional.of((Record) visible))
+                : CompletableFuture.completedStage(Optional.of(event).filter(whole -> caller.mayInCloud(Permission.READ)));
+    }
+
+    private <R> CompletionStage<R> filtered(Filtered<R> all, Caller caller, Optional<String> project) {
+        return all.needsOwners()
+                ? view(caller, project).thenApply(all::visibleIn)
+                : CompletableFuture.completedStage(all.visibleIn(new View(caller, project, Map.of())));
     }
 
     /** The server calls this when it reads the table. A route that came later would never be served. */

@@ -1,5 +1,7 @@
 package io.lazuli.api;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -31,6 +33,16 @@ public interface Routes {
 
     /** Adds events to {@code /live}. The server takes samples while a client listens, one at a time. */
     <T extends Record> void publish(Feed<T> feed, Supplier<CompletionStage<T>> sample);
+
+    /** What the caller of a request may see, narrowed to its project. For the cloud's owner it needs no store. */
+    default CompletionStage<View> view(Call call) {
+        return view(call.caller(), call.project());
+    }
+
+    CompletionStage<View> view(Caller caller, Optional<String> project);
+
+    /** Says from where views get the projects of deployments and accounts. Without it, none has a project. */
+    void findOwnersBy(Supplier<CompletionStage<Map<Resource, String>>> owners);
 
     /** Says which error is answered if the handler of any endpoint fails with this exception. Others are answered 500. */
     <X extends Throwable> void explain(Class<X> failure, Function<X, ApiException> error);

@@ -10,20 +10,21 @@ import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
 import java.util.List;
 
 /** Commands to entities and actors. Their JSON travels as text, so that no number is rounded. */
 public final class EntityApi {
 
     public static final Endpoint<ListKeys, Keys> LIST = Endpoint.get(
-            "/deployments/{name}/entities/{role}", Permission.READ, ListKeys.class, Keys.class,
-            "Lists the live keys of an entity role, or shows one with its state").revealing(Reveals.DATA);
+            "/deployments/{name}/entities/{role}", Permission.OPERATE, ListKeys.class, Keys.class,
+            "Lists the live keys of an entity role, or shows one with its state").revealing(Reveals.DATA).on(Target.DEPLOYMENT);
     public static final Endpoint<Ask, Answered> ASK = Endpoint.post(
             "/deployments/{name}/entities/{role}", Permission.OPERATE, Ask.class, Answered.class,
-            "Sends a command to an entity or an actor, once").revealing(Reveals.DATA);
+            "Sends a command to an entity or an actor, once").revealing(Reveals.DATA).on(Target.DEPLOYMENT);
     public static final Endpoint<ReadStored, Stored> STORED = Endpoint.get(
-            "/deployments/{name}/entities/{role}/stored", Permission.READ, ReadStored.class, Stored.class,
-            "Shows the reminders and the last events of a key, without waking it").revealing(Reveals.DATA);
+            "/deployments/{name}/entities/{role}/stored", Permission.OPERATE, ReadStored.class, Stored.class,
+            "Shows the reminders and the last events of a key, without waking it").revealing(Reveals.DATA).on(Target.DEPLOYMENT);
 
     /** Of one answer. */
     public static final int MAX_EVENTS = 100;

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
+import io.lazuli.api.Filtered;
 import io.lazuli.api.InBody;
 import io.lazuli.api.InPath;
 import io.lazuli.api.InQuery;
@@ -15,7 +16,10 @@ import io.lazuli.api.Nullable;
 import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
+import io.lazuli.api.Resource;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
+import io.lazuli.api.View;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,31 +28,41 @@ import java.util.Map;
 public final class DeploymentApi {
 
     public static final Endpoint<Empty, Deployments> LIST = Endpoint.get(
-            "/deployments", Permission.READ, Empty.class, Deployments.class, "Lists the deployments");
+            "/deployments", Permission.READ, Empty.class, Deployments.class, "Lists the deployments").on(Target.ANY);
     public static final Endpoint<OfDeployment, Deployment> SHOW = Endpoint.get(
-            "/deployments/{name}", Permission.READ, OfDeployment.class, Deployment.class, "Shows a deployment");
+            "/deployments/{name}", Permission.READ, OfDeployment.class, Deployment.class, "Shows a deployment")
+            .on(Target.DEPLOYMENT);
     public static final Endpoint<Remove, Removal> REMOVE = Endpoint.delete(
-            "/deployments/{name}", Permission.OPERATE, Remove.class, Removal.class, "Removes a deployment").answering(202);
+            "/deployments/{name}", Permission.OWN, Remove.class, Removal.class, "Removes a deployment").answering(202)
+            .on(Target.DEPLOYMENT);
     public static final Endpoint<OfDeployment, Empty> START = Endpoint.post(
             "/deployments/{name}/start", Permission.OPERATE, OfDeployment.class, Empty.class,
-            "Starts a stopped deployment").answering(202);
+            "Starts a stopped deployment").answering(202).on(Target.DEPLOYMENT);
     public static final Endpoint<OfDeployment, Empty> STOP = Endpoint.post(
             "/deployments/{name}/stop", Permission.OPERATE, OfDeployment.class, Empty.class,
-            "Stops all instances of a deployment, and keeps it").answering(202);
+            "Stops all instances of a deployment, and keeps it").answering(202).on(Target.DEPLOYMENT);
     public static final Endpoint<Scale, Deployment> SCALE = Endpoint.post(
-            "/deployments/{name}/scale", Permission.OPERATE, Scale.class, Deployment.class, "Sets the numbers of instances");
+            "/deployments/{name}/scale", Permission.OPERATE, Scale.class, Deployment.class, "Sets the numbers of instances")
+            .on(Target.DEPLOYMENT);
     public static final Endpoint<OfInstance, Empty> RESTART = Endpoint.post(
             "/deployments/{name}/instances/{role}/{index}/restart", Permission.OPERATE, OfInstance.class, Empty.class,
-            "Restarts an instance").answering(202);
+            "Restarts an instance").answering(202).on(Target.DEPLOYMENT);
     public static final Endpoint<ReadLog, Log> LOG = Endpoint.get(
             "/deployments/{name}/logs", Permission.READ, ReadLog.class, Log.class,
-            "Reads a part of an instance's log").revealing(Reveals.DATA);
+            "Reads a part of an instance's log").revealing(Reveals.DATA).on(Target.DEPLOYMENT);
     public static final Endpoint<ListInstances, Instances> INSTANCES = Endpoint.get(
-            "/instances", Permission.READ, ListInstances.class, Instances.class, "Lists instances");
+            "/instances", Permission.READ, ListInstances.class, Instances.class, "Lists instances")
+            .on(Target.DEPLOYMENT.in("deployment").orAny());
 
     private DeploymentApi() {}
 
-    public record Deployments(List<Deployment> deployments) {}
+    public record Deployments(List<Deployment> deployments) implements Filtered<Deployments> {
+
+        @Override
+        public Deployments visibleIn(View view) {
+            return new Deployments(view.seen(deployments, each -> Resource.deployment(each.name())));
+        }
+    }
 
     public record Remove(
             @InPath @Named(Name.DEPLOYMENT) String name,
@@ -102,7 +116,13 @@ public final class DeploymentApi {
         }
     }
 
-    public record Instances(List<Instance> instances) {}
+    public record Instances(List<Instance> instances) implements Filtered<Instances> {
+
+        @Override
+        public Instances visibleIn(View view) {
+            return new Instances(view.seen(instances, each -> Resource.deployment(each.deployment())));
+        }
+    }
 
     /**
      * @param version null for an instance that only stops

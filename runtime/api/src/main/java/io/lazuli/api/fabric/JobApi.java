@@ -14,6 +14,7 @@ import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
 import java.util.List;
 import java.util.Set;
 
@@ -22,15 +23,16 @@ public final class JobApi {
 
     public static final Endpoint<OfDeployment, Jobs> LIST = Endpoint.get(
             "/deployments/{name}/jobs", Permission.READ, OfDeployment.class, Jobs.class,
-            "Lists the jobs of a deployment and their latest runs");
+            "Lists the jobs of a deployment and their latest runs").on(Target.DEPLOYMENT);
     public static final Endpoint<StartRun, Run> START = Endpoint.post(
             "/deployments/{name}/jobs/{role}/runs", Permission.OPERATE, StartRun.class, Run.class,
-            "Starts a run").answering(201);
+            "Starts a run").answering(201).on(Target.DEPLOYMENT);
     public static final Endpoint<ReadRun, Run> READ = Endpoint.get(
             "/deployments/{name}/jobs/{role}/runs/{number}", Permission.READ, ReadRun.class, Run.class,
-            "Shows a run with a part of its log").revealing(Reveals.DATA);
+            "Shows a run with a part of its log").revealing(Reveals.DATA).on(Target.DEPLOYMENT);
     public static final Endpoint<OfRun, Run> STOP = Endpoint.post(
-            "/deployments/{name}/jobs/{role}/runs/{number}/stop", Permission.OPERATE, OfRun.class, Run.class, "Stops a run");
+            "/deployments/{name}/jobs/{role}/runs/{number}/stop", Permission.OPERATE, OfRun.class, Run.class, "Stops a run")
+            .on(Target.DEPLOYMENT);
 
     private JobApi() {}
 

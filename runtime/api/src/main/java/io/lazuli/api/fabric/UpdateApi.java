@@ -10,6 +10,7 @@ import io.lazuli.api.Nullable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
 import java.util.List;
 
 /** The versions of deployments. A change answers 200 if nothing changes, 201 if it creates, and 202 if an update begins. */
@@ -18,28 +19,28 @@ public final class UpdateApi {
     public static final Endpoint<Deploy, Deployed> DEPLOY = Endpoint.put(
             "/deployments/{name}", Permission.OPERATE, Deploy.class, Deployed.class,
             "Creates, updates or stages a deployment, from a stored package or from the one in the body")
-            .answering(201, 200, 202).by(Endpoint.Transport.UPLOAD);
+            .answering(201, 200, 202).by(Endpoint.Transport.UPLOAD).on(Target.DEPLOYMENT.creating());
     public static final Endpoint<ChangeOf, Accepted> SET = Endpoint.post(
             "/deployments/{name}/set", Permission.OPERATE, ChangeOf.class, Accepted.class,
-            "Changes settings by a rolling update").answering(202, 200);
+            "Changes settings by a rolling update").answering(202, 200).on(Target.DEPLOYMENT);
     public static final Endpoint<RollBack, Accepted> ROLL_BACK = Endpoint.post(
             "/deployments/{name}/rollback", Permission.OPERATE, RollBack.class, Accepted.class,
-            "Goes back to an earlier version, or cancels the update under way").answering(202, 200);
+            "Goes back to an earlier version, or cancels the update under way").answering(202, 200).on(Target.DEPLOYMENT);
     public static final Endpoint<ChangeOf, Accepted> SWAP = Endpoint.post(
             "/deployments/{name}/swap", Permission.OPERATE, ChangeOf.class, Accepted.class,
-            "Makes the staged version the live one").answering(202, 200);
+            "Makes the staged version the live one").answering(202, 200).on(Target.DEPLOYMENT);
     public static final Endpoint<OfDeployment, Accepted> RESUME = Endpoint.post(
             "/deployments/{name}/resume", Permission.OPERATE, OfDeployment.class, Accepted.class,
-            "Lets a paused update go on").answering(202, 200);
+            "Lets a paused update go on").answering(202, 200).on(Target.DEPLOYMENT);
     public static final Endpoint<OfDeployment, Empty> DISCARD_STAGED = Endpoint.delete(
             "/deployments/{name}/staged", Permission.OPERATE, OfDeployment.class, Empty.class,
-            "Discards the staged version").answering(202);
+            "Discards the staged version").answering(202).on(Target.DEPLOYMENT);
     public static final Endpoint<OfDeployment, History> HISTORY = Endpoint.get(
             "/deployments/{name}/history", Permission.READ, OfDeployment.class, History.class,
-            "Shows the versions and the update under way");
+            "Shows the versions and the update under way").on(Target.DEPLOYMENT);
     public static final Endpoint<Diff, Differences> DIFF = Endpoint.get(
             "/deployments/{name}/diff", Permission.OPERATE, Diff.class, Differences.class,
-            "Shows what an update to a stored package would change").revealing(Reveals.SECRETS);
+            "Shows what an update to a stored package would change").revealing(Reveals.SECRETS).on(Target.DEPLOYMENT);
 
     private UpdateApi() {}
 

@@ -9,6 +9,7 @@ import io.lazuli.api.Named;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
 import io.lazuli.api.monitor.StatusApi.Readiness;
 import java.util.List;
 
@@ -24,7 +25,7 @@ public final class GatewayApi {
             "Tells a load balancer the same by the status alone").answering(200, 503).atRoot();
     public static final Endpoint<ListRequests, Requests> REQUESTS = Endpoint.get(
             "/deployments/{name}/requests", Permission.READ, ListRequests.class, Requests.class,
-            "Lists the latest web requests of a deployment").revealing(Reveals.DATA);
+            "Lists the latest web requests of a deployment").revealing(Reveals.DATA).on(Target.DEPLOYMENT);
 
     private GatewayApi() {}
 

@@ -7,13 +7,15 @@ import io.lazuli.api.Name;
 import io.lazuli.api.Named;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
+import io.lazuli.api.Target;
 import io.lazuli.api.storage.OfAccount;
 
 /** The quotas of storage accounts. A limit of 0 is none. */
 public final class QuotaApi {
 
     public static final Endpoint<OfAccount, Quota> SHOW = Endpoint.get(
-            "/accounts/{account}/quota", Permission.READ, OfAccount.class, Quota.class, "Shows the limits of an account");
+            "/accounts/{account}/quota", Permission.READ, OfAccount.class, Quota.class, "Shows the limits of an account")
+            .on(Target.ACCOUNT);
     public static final Endpoint<SetQuota, Quota> SET = Endpoint.put(
             "/accounts/{account}/quota", Permission.OWN, SetQuota.class, Quota.class,
             "Changes the limits that the query names; 0 removes one");

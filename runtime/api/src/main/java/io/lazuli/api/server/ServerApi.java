@@ -11,6 +11,7 @@ import io.lazuli.api.Name;
 import io.lazuli.api.Named;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
 
 /** The endpoints of the server itself: sign-in, the console, and what it passes on. */
 public final class ServerApi {
@@ -23,13 +24,14 @@ public final class ServerApi {
             "/session", Permission.NONE, Empty.class, Session.class, "Removes the cookie of a session");
     public static final Endpoint<Empty, byte[]> LIVE = Endpoint.get(
             "/live", Permission.READ, Empty.class, byte[].class,
-            "Sends the state of the cloud every two seconds, as server-sent events").by(Endpoint.Transport.EVENTS);
+            "Sends the state of the cloud every two seconds, as server-sent events").by(Endpoint.Transport.EVENTS)
+            .on(Target.ANY);
     public static final Endpoint<Empty, JsonNode> OPENAPI = Endpoint.get(
-            "/openapi.json", Permission.READ, Empty.class, JsonNode.class, "Describes this API in OpenAPI 3.1");
+            "/openapi.json", Permission.READ, Empty.class, JsonNode.class, "Describes this API in OpenAPI 3.1").on(Target.ANY);
     /** {@code lazuli.metrics.token} opens it too, and nothing else. */
     public static final Endpoint<Empty, byte[]> METRICS = Endpoint.get(
             "/metrics", Permission.READ, Empty.class, byte[].class,
-            "Shows this node's metrics in the text format of Prometheus").by(Endpoint.Transport.OPAQUE).atRoot();
+            "Shows this node's metrics in the text format of Prometheus").by(Endpoint.Transport.OPAQUE).atRoot().on(Target.ANY);
     public static final Endpoint<Empty, byte[]> HOME = Endpoint.get(
             "/", Permission.NONE, Empty.class, byte[].class, "Serves the page of the console")
             .by(Endpoint.Transport.OPAQUE).atRoot();
@@ -37,7 +39,7 @@ public final class ServerApi {
             "/console/{file}", Permission.NONE, OfFile.class, byte[].class, "Serves a file of the console or the manual")
             .by(Endpoint.Transport.OPAQUE).atRoot();
     public static final Endpoint<OfStorage, byte[]> READ_STORAGE = storage(
-            "GET", Permission.READ, "Signs a request of Azure Storage with the account's key, and passes it on; so also HEAD");
+            "GET", Permission.OPERATE, "Signs a request of Azure Storage with the account's key, and passes it on; so also HEAD");
     public static final Endpoint<OfStorage, byte[]> WRITE_STORAGE = storage(
             "PUT", Permission.OPERATE, "Does the same for a request that changes something, by any other method too");
 
@@ -48,7 +50,7 @@ public final class ServerApi {
 
     private static Endpoint<OfStorage, byte[]> storage(String method, Permission permission, String summary) {
         return Endpoint.of(method, "/storage/{account}/{service}/{rest}", permission, OfStorage.class, byte[].class, summary)
-                .revealing(Reveals.DATA).by(Endpoint.Transport.OPAQUE);
+                .revealing(Reveals.DATA).by(Endpoint.Transport.OPAQUE).on(Target.ACCOUNT);
     }
 
     public record Session(boolean signInRequired, boolean signedIn) {}

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Endpoint;
+import io.lazuli.api.Filtered;
 import io.lazuli.api.InBody;
 import io.lazuli.api.InPath;
 import io.lazuli.api.InQuery;
@@ -13,44 +14,51 @@ import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.RequestReader;
+import io.lazuli.api.Resource;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
+import io.lazuli.api.View;
 import java.util.List;
 
 /** Storage accounts, their keys, and what they set for their blobs. */
 public final class AccountApi {
 
     public static final Endpoint<ListAccounts, Accounts> LIST = Endpoint.get(
-            "/accounts", Permission.READ, ListAccounts.class, Accounts.class, "Lists accounts in the order of their names");
+            "/accounts", Permission.READ, ListAccounts.class, Accounts.class, "Lists accounts in the order of their names")
+            .on(Target.ANY);
     public static final Endpoint<OfAccount, Changed> CREATE = Endpoint.put(
             "/accounts/{account}", Permission.OWN, OfAccount.class, Changed.class,
-            "Creates an account with two new keys").answering(201);
+            "Creates an account with two new keys").answering(201).on(Target.ACCOUNT.creating());
     public static final Endpoint<OfAccount, Changed> DELETE = Endpoint.delete(
             "/accounts/{account}", Permission.OWN, OfAccount.class, Changed.class,
-            "Makes an account's keys void, and then deletes its data").answering(202);
+            "Makes an account's keys void, and then deletes its data").answering(202).on(Target.ACCOUNT);
     public static final Endpoint<OfAccount, Keys> KEYS = Endpoint.get(
             "/accounts/{account}/keys", Permission.OWN, OfAccount.class, Keys.class,
-            "Shows the keys").revealing(Reveals.SECRETS);
+            "Shows the keys").revealing(Reveals.SECRETS).on(Target.ACCOUNT);
     public static final Endpoint<RollKey, Changed> ROLL_KEY = Endpoint.post(
-            "/accounts/{account}/keys/{key}/roll", Permission.OWN, RollKey.class, Changed.class, "Replaces a key");
+            "/accounts/{account}/keys/{key}/roll", Permission.OWN, RollKey.class, Changed.class, "Replaces a key")
+            .on(Target.ACCOUNT);
     public static final Endpoint<OfAccount, Connection> CONNECTION_STRING = Endpoint.get(
             "/accounts/{account}/connection-string", Permission.OWN, OfAccount.class, Connection.class,
-            "Shows the connection string with key 1").revealing(Reveals.SECRETS);
+            "Shows the connection string with key 1").revealing(Reveals.SECRETS).on(Target.ACCOUNT);
     public static final Endpoint<MakeLink, Link> LINK = Endpoint.post(
             "/accounts/{account}/links", Permission.OPERATE, MakeLink.class, Link.class,
-            "Makes a link by which everybody reads one blob for a time").revealing(Reveals.SECRETS);
+            "Makes a link by which everybody reads one blob for a time").revealing(Reveals.SECRETS).on(Target.ACCOUNT);
     public static final Endpoint<OfAccount, BlobSettings> BLOB_SETTINGS = Endpoint.get(
             "/accounts/{account}/blob-settings", Permission.READ, OfAccount.class, BlobSettings.class,
-            "Shows whether versions and deleted containers are kept");
+            "Shows whether versions and deleted containers are kept").on(Target.ACCOUNT);
     public static final Endpoint<SetBlobSettings, BlobSettings> SET_BLOB_SETTINGS = Endpoint.put(
             "/accounts/{account}/blob-settings", Permission.OWN, SetBlobSettings.class, BlobSettings.class,
-            "Changes the blob settings that the query names");
+            "Changes the blob settings that the query names").on(Target.ACCOUNT);
     public static final Endpoint<OfAccount, JsonNode> LIFECYCLE = Endpoint.get(
             "/accounts/{account}/lifecycle", Permission.READ, OfAccount.class, JsonNode.class,
-            "Shows the lifecycle rules as a management policy");
+            "Shows the lifecycle rules as a management policy").on(Target.ACCOUNT);
     public static final Endpoint<SetLifecycle, JsonNode> SET_LIFECYCLE = Endpoint.put(
-            "/accounts/{account}/lifecycle", Permission.OWN, SetLifecycle.class, JsonNode.class, "Replaces the lifecycle rules");
+            "/accounts/{account}/lifecycle", Permission.OWN, SetLifecycle.class, JsonNode.class, "Replaces the lifecycle rules")
+            .on(Target.ACCOUNT);
     public static final Endpoint<OfAccount, JsonNode> CLEAR_LIFECYCLE = Endpoint.delete(
-            "/accounts/{account}/lifecycle", Permission.OWN, OfAccount.class, JsonNode.class, "Removes the lifecycle rules");
+            "/accounts/{account}/lifecycle", Permission.OWN, OfAccount.class, JsonNode.class, "Removes the lifecycle rules")
+            .on(Target.ACCOUNT);
 
     /** The longest time for which deleted containers can be kept. */
     public static final int MAX_CONTAINER_RETENTION_DAYS = 365;
@@ -61,7 +69,13 @@ public final class AccountApi {
             @InQuery(fallback = "1000") @Range(min = 1, max = 5_000) Integer maxResults,
             @InQuery(value = "The nextMarker of the page before", fallback = "") String marker) {}
 
-    public record Accounts(List<Account> accounts, @Omittable String nextMarker) {}
+    public record Accounts(List<Account> accounts, @Omittable String nextMarker) implements Filtered<Accounts> {
+
+        @Override
+        public Accounts visibleIn(View view) {
+            return new Accounts(view.seen(accounts, each -> Resource.account(each.name())), nextMarker);
+        }
+    }
 
     /**
      * @param createdAtMillis 0 if it is in the nodes' configuration

@@ -14,6 +14,7 @@ import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -24,26 +25,29 @@ import java.util.List;
 public final class QueueApi {
 
     public static final Endpoint<Empty, OwnAccount> OWN_ACCOUNT = Endpoint.get(
-            "/own-account", Permission.READ, Empty.class, OwnAccount.class, "Tells the name of the cloud's own account");
+            "/own-account", Permission.READ, Empty.class, OwnAccount.class, "Tells the account that a project's roles get")
+            .on(Target.CALLS_PROJECT);
     public static final Endpoint<ListQueues, Queues> LIST = Endpoint.get(
-            "/queues", Permission.READ, ListQueues.class, Queues.class, "Lists queues in the order of their names");
+            "/queues", Permission.READ, ListQueues.class, Queues.class, "Lists queues in the order of their names")
+            .on(Target.DEFAULT_PROJECT);
     public static final Endpoint<OfQueue, Empty> CREATE = Endpoint.put(
             "/queues/{queue}", Permission.OPERATE, OfQueue.class, Empty.class,
-            "Creates a queue, unless it exists").answering(201, 200);
+            "Creates a queue, unless it exists").answering(201, 200).on(Target.DEFAULT_PROJECT);
     public static final Endpoint<OfQueue, Empty> DELETE = Endpoint.delete(
-            "/queues/{queue}", Permission.OPERATE, OfQueue.class, Empty.class, "Deletes a queue with its messages");
+            "/queues/{queue}", Permission.OPERATE, OfQueue.class, Empty.class, "Deletes a queue with its messages")
+            .on(Target.DEFAULT_PROJECT);
     public static final Endpoint<Put, MessageId> PUT = Endpoint.post(
             "/queues/{queue}/messages", Permission.OPERATE, Put.class, MessageId.class,
-            "Adds a message, which is kept for 7 days").answering(201);
+            "Adds a message, which is kept for 7 days").answering(201).on(Target.DEFAULT_PROJECT);
     public static final Endpoint<Receive, Messages> RECEIVE = Endpoint.post(
             "/queues/{queue}/receive", Permission.OPERATE, Receive.class, Messages.class,
-            "Takes the next messages, and hides or deletes them").revealing(Reveals.DATA);
+            "Takes the next messages, and hides or deletes them").revealing(Reveals.DATA).on(Target.DEFAULT_PROJECT);
     public static final Endpoint<Oldest, Messages> PEEK = Endpoint.get(
-            "/queues/{queue}/peek", Permission.READ, Oldest.class, Messages.class,
-            "Shows the next messages, and leaves them as they are").revealing(Reveals.DATA);
+            "/queues/{queue}/peek", Permission.OPERATE, Oldest.class, Messages.class,
+            "Shows the next messages, and leaves them as they are").revealing(Reveals.DATA).on(Target.DEFAULT_PROJECT);
     public static final Endpoint<Oldest, Requeued> REQUEUE = Endpoint.post(
             "/queues/{queue}/requeue", Permission.OPERATE, Oldest.class, Requeued.class,
-            "Moves the oldest messages of a queue's poison queue back");
+            "Moves the oldest messages of a queue's poison queue back").on(Target.DEFAULT_PROJECT);
 
     public static final int MAX_MESSAGES = 32;
     public static final int MAX_MESSAGE_BYTES = 64 << 10;
@@ -52,7 +56,7 @@ public final class QueueApi {
 
     /** The same endpoint below {@code /accounts/{account}}. */
     public static <Q extends Record, R> Endpoint<Q, R> inAccount(Endpoint<Q, R> own) {
-        return own.at(Endpoint.BASE + "/accounts/{account}" + own.atRoot().path());
+        return own.at(Endpoint.BASE + "/accounts/{account}" + own.atRoot().path()).on(Target.ACCOUNT);
     }
 
     /** A request that may name an account. */

@@ -10,6 +10,7 @@ import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
 import java.util.List;
 import java.util.Map;
 
@@ -26,24 +27,25 @@ public final class HubApi {
 
     public static final Endpoint<ListHubs, HubPage> LIST = Endpoint.get(
             "/accounts/{account}/hubs", Permission.READ, ListHubs.class, HubPage.class,
-            "Lists hubs in the order of their names").revealing(Reveals.DATA);
+            "Lists hubs in the order of their names").revealing(Reveals.DATA).on(Target.ACCOUNT);
     public static final Endpoint<ListNames, Names> NAMES = Endpoint.get(
             "/accounts/{account}/hub-names", Permission.READ, ListNames.class, Names.class,
-            "Lists the names of all hubs in their order, and wakes none of them").revealing(Reveals.DATA);
+            "Lists the names of all hubs in their order, and wakes none of them").revealing(Reveals.DATA).on(Target.ACCOUNT);
     public static final Endpoint<OfHub, Hub> SHOW = Endpoint.get(
             HUB, Permission.READ, OfHub.class, Hub.class,
-            "Shows a hub's counts, its workers, and the names that none of them serves").revealing(Reveals.DATA);
+            "Shows a hub's counts, its workers, and the names that none of them serves").revealing(Reveals.DATA)
+            .on(Target.ACCOUNT);
     public static final Endpoint<CreateHub, Created> CREATE = Endpoint.put(
             HUB, Permission.OPERATE, CreateHub.class, Created.class,
-            "Creates a hub, or changes the retention of one that exists").answering(201, 200);
+            "Creates a hub, or changes the retention of one that exists").answering(201, 200).on(Target.ACCOUNT);
     public static final Endpoint<OfHub, Empty> DELETE = Endpoint.delete(
-            HUB, Permission.OPERATE, OfHub.class, Empty.class, "Deletes a hub with all its workflows");
+            HUB, Permission.OWN, OfHub.class, Empty.class, "Deletes a hub with all its workflows").on(Target.ACCOUNT);
     public static final Endpoint<OfHub, Changed> RESUME = Endpoint.post(
             HUB + "/resume", Permission.OPERATE, OfHub.class, Changed.class,
-            "Lets a restored hub hand out work and fire timers");
+            "Lets a restored hub hand out work and fire timers").on(Target.ACCOUNT);
     public static final Endpoint<MakeToken, Token> TOKEN = Endpoint.post(
             "/accounts/{account}/workflow-tokens", Permission.OWN, MakeToken.class, Token.class,
-            "Signs a token for the workflow port with an account key").revealing(Reveals.SECRETS);
+            "Signs a token for the workflow port with an account key").revealing(Reveals.SECRETS).on(Target.ACCOUNT);
 
     private HubApi() {}
 

@@ -10,6 +10,7 @@ import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
 import java.util.List;
 import java.util.Map;
 
@@ -27,33 +28,38 @@ public final class WorkflowApi {
     private static final String ONE = HubApi.HUB + "/workflow";
 
     public static final Endpoint<ListWorkflows, WorkflowPage> LIST = Endpoint.get(
-            ALL, Permission.READ, ListWorkflows.class, WorkflowPage.class,
-            "Lists workflows: the newest first, or by id if a prefix is given").revealing(Reveals.DATA);
+            ALL, Permission.OPERATE, ListWorkflows.class, WorkflowPage.class,
+            "Lists workflows: the newest first, or by id if a prefix is given").revealing(Reveals.DATA).on(Target.ACCOUNT);
     public static final Endpoint<StartWorkflow, WorkflowId> START = Endpoint.post(
             ALL, Permission.OPERATE, StartWorkflow.class, WorkflowId.class, "Starts a workflow, unless its id is taken")
-            .answering(201);
+            .answering(201).on(Target.ACCOUNT);
     public static final Endpoint<PurgeFinished, Purged> PURGE_FINISHED = Endpoint.delete(
-            ALL, Permission.OPERATE, PurgeFinished.class, Purged.class, "Deletes a page of finished workflows");
+            ALL, Permission.OPERATE, PurgeFinished.class, Purged.class, "Deletes a page of finished workflows")
+            .on(Target.ACCOUNT);
     public static final Endpoint<ShowWorkflow, WorkflowDetail> SHOW = Endpoint.get(
-            ONE, Permission.READ, ShowWorkflow.class, WorkflowDetail.class,
-            "Shows a workflow, what it waits for, and a part of its timeline").revealing(Reveals.DATA);
+            ONE, Permission.OPERATE, ShowWorkflow.class, WorkflowDetail.class,
+            "Shows a workflow, what it waits for, and a part of its timeline").revealing(Reveals.DATA).on(Target.ACCOUNT);
     public static final Endpoint<PurgeWorkflow, Purged> PURGE = Endpoint.delete(
-            ONE, Permission.OPERATE, PurgeWorkflow.class, Purged.class, "Deletes a workflow that has finished");
+            ONE, Permission.OPERATE, PurgeWorkflow.class, Purged.class, "Deletes a workflow that has finished")
+            .on(Target.ACCOUNT);
     public static final Endpoint<ReadHistory, HistoryPage> HISTORY = Endpoint.get(
-            ONE + "/history", Permission.READ, ReadHistory.class, HistoryPage.class,
-            "Lists the events of a workflow's present execution").revealing(Reveals.DATA);
+            ONE + "/history", Permission.OPERATE, ReadHistory.class, HistoryPage.class,
+            "Lists the events of a workflow's present execution").revealing(Reveals.DATA).on(Target.ACCOUNT);
     public static final Endpoint<SendSignal, Changed> SIGNAL = Endpoint.post(
-            ONE + "/signal", Permission.OPERATE, SendSignal.class, Changed.class, "Sends a signal to an open workflow");
+            ONE + "/signal", Permission.OPERATE, SendSignal.class, Changed.class, "Sends a signal to an open workflow")
+            .on(Target.ACCOUNT);
     public static final Endpoint<WithReason, Changed> CANCEL = Endpoint.post(
             ONE + "/cancel", Permission.OPERATE, WithReason.class, Changed.class,
-            "Asks the workflow of a role to compensate its steps and end");
+            "Asks the workflow of a role to compensate its steps and end").on(Target.ACCOUNT);
     public static final Endpoint<Terminate, Changed> TERMINATE = Endpoint.post(
             ONE + "/terminate", Permission.OPERATE, Terminate.class, Changed.class,
-            "Ends a workflow at once, without its code");
+            "Ends a workflow at once, without its code").on(Target.ACCOUNT);
     public static final Endpoint<WithReason, Changed> SUSPEND = Endpoint.post(
-            ONE + "/suspend", Permission.OPERATE, WithReason.class, Changed.class, "Keeps new events from a workflow");
+            ONE + "/suspend", Permission.OPERATE, WithReason.class, Changed.class, "Keeps new events from a workflow")
+            .on(Target.ACCOUNT);
     public static final Endpoint<WithReason, Changed> RESUME = Endpoint.post(
-            ONE + "/resume", Permission.OPERATE, WithReason.class, Changed.class, "Lets a suspended or held workflow go on");
+            ONE + "/resume", Permission.OPERATE, WithReason.class, Changed.class, "Lets a suspended or held workflow go on")
+            .on(Target.ACCOUNT);
 
     private WorkflowApi() {}
 
