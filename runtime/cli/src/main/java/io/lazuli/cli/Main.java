@@ -120,7 +120,7 @@ public final class Main implements Runnable, GlobalOptions {
     private List<String> endpoints = List.of();
 
     @Option(names = "--token", paramLabel = "TOKEN", scope = ScopeType.INHERIT,
-            description = "The lazuli.admin.token of the nodes behind --endpoint (default: $LAZULI_ADMIN_TOKEN).")
+            description = "A token of the cloud (default: the context's, or $LAZULI_ADMIN_TOKEN with --endpoint).")
     private String token;
 
     @Option(names = "--ca", paramLabel = "FILE", scope = ScopeType.INHERIT,
@@ -130,6 +130,10 @@ public final class Main implements Runnable, GlobalOptions {
     @Option(names = "--context", paramLabel = "NAME", scope = ScopeType.INHERIT,
             description = "A cloud that 'lazuli context' knows, or 'local' (default: the current context).")
     private String contextName;
+
+    @Option(names = "--project", paramLabel = "PROJECT", scope = ScopeType.INHERIT,
+            description = "The project to work in (default: the context's, or the token's only one).")
+    private String projectName;
 
     Main(Console console, Map<String, String> environment) {
         this.console = console;
@@ -233,6 +237,16 @@ public final class Main implements Runnable, GlobalOptions {
     }
 
     @Override
+    public Optional<String> project() {
+        return givenProject().or(() -> context().flatMap(choice -> choice.context().project()));
+    }
+
+    @Override
+    public Optional<String> givenProject() {
+        return Optional.ofNullable(projectName).map(Contexts::checkedProject);
+    }
+
+    @Override
     public Optional<Path> givenCa() {
         Optional<Path> file = Optional.ofNullable(ca).or(() -> variable("LAZULI_CA").map(Path::of));
         try {
@@ -288,7 +302,8 @@ public final class Main implements Runnable, GlobalOptions {
         line.add(context().map(choice -> "--context=" + choice.name()).orElse("--data=" + data()));
         endpoints.forEach(endpoint -> line.add("--endpoint=" + endpoint));
         givenCa().ifPresent(file -> line.add("--ca=" + file));
-        token().ifPresent(given -> line.add("--token=" + given));
+        givenToken().ifPresent(given -> line.add("--token=" + given));
+        givenProject().ifPresent(given -> line.add("--project=" + given));
         return run(console, environment, line.toArray(String[]::new));
     }
 

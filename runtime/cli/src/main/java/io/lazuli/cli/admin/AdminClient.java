@@ -6,6 +6,7 @@ import io.lazuli.api.ApiJson;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.ErrorReply;
+import io.lazuli.api.Resource;
 import io.lazuli.api.backup.TransferApi;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.AccountApi;
@@ -30,14 +31,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
@@ -54,6 +58,9 @@ public final class AdminClient {
     private static final Duration QUICK_TIMEOUT = Duration.ofSeconds(15);
     /** For the largest package on a slow line. {@link FileBody} ends an upload that stands still. */
     private static final Duration UPLOAD_TIMEOUT = Duration.ofHours(2);
+    private static final Pattern NAMES_PROJECT = Pattern.compile("[?&]project=");
+    private static final int NOT_FOUND = 404;
+    private static final int NOT_IMPLEMENTED = 501;
     private static final int SERVICE_UNAVAILABLE = 503;
     private static final String TIMED_OUT = "OperationTimedOut";
     private static final String JSON = "application/json";
@@ -66,6 +73,9 @@ public final class AdminClient {
     private final Trust trust;
     private final String whoseCloud;
     private final Duration quickTimeout;
+    private final Optional<String> project;
+    /** The endpoints whose nodes have shown that they know projects. */
+    private final Set<String> withProjects = ConcurrentHashMap.newKeySet();
 
     /**
      * @param endpoints base URLs, e.g. {@code http://127.0.0.1:10080}
@@ -78,15 +88,17 @@ public final class AdminClient {
 
     /** The same for a cloud that may have a CA of its own. */
     public AdminClient(List<String> endpoints, Optional<String> token, Trust trust, String whoseCloud) {
-        this(endpoints, token, trust, whoseCloud, QUICK_TIMEOUT, HttpClients.blocking(endpoints, trust).connectTimeout(
-                endpoints.stream().anyMatch(url -> url.startsWith("https:")) ? HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT).build());
+        this(endpoints, token, trust, whoseCloud, QUICK_TIMEOUT, Optional.empty(),
+                HttpClients.blocking(endpoints, trust).connectTimeout(
+                        endpoints.stream().anyMatch(url -> url.startsWith("https:")) ? HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT).build());
         synchronized (OPEN) {
             OPEN.add(http);
         }
     }
 
     private AdminClient(List<String> endpoints, Optional<String> token, Trust trust, String whoseCloud, Duration quickTimeout,
-            HttpClient http) {
+            Optional<String> project, HttpClient http) {
+        this.project = project;
         this.trust = trust;
         this.http = http;
         this.endpoints = List.copyOf(endpoints);
@@ -97,7 +109,17 @@ public final class AdminClient {
 
     /** The same client, which waits only so long for each answer (uploads excepted). */
     public AdminClient impatient(Duration timeout) {
-        return new AdminClient(endpoints, token, trust, whoseCloud, timeout, http);
+        return new AdminClient(endpoints, token, trust, whoseCloud, timeout, project, http);
+    }
+
+    /** The same client with another token. */
+    public AdminClient withToken(String other) {
+        return new AdminClient(endpoints, Optional.of(other), trust, whoseCloud, quickTimeout, project, http);
+    }
+
+    /** The same client, whose requests name that project, or none. */
+    public AdminClient inProject(Optional<String> other) {
+        return new AdminClient(endpoints, token, trust, whoseCloud, quickTimeout, other, http);
     }
 
     /** Before the process exits. The JVM would wait 300 ms for the threads that watch the connections. */
@@ -225,7 +247,7 @@ public final class AdminClient {
 
     /** The metrics of the node at that endpoint, in the text format of Prometheus; empty if it does not give them in time. */
     public CompletableFuture<Optional<String>> metrics(String endpoint) {
-        return http.sendAsync(request(endpoint, "/metrics", quickTimeout).build(), BodyHandlers.ofString())
+        return http.sendAsync(request(endpoint, naming("/metrics"), quickTimeout).build(), BodyHandlers.ofString())
                 .orTimeout(quickTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((response, failure) -> Optional.ofNullable(response)
                         .filter(answer -> answer.statusCode() == 200).map(HttpResponse::body));
@@ -238,11 +260,16 @@ public final class AdminClient {
         List<String> failures = new ArrayList<>();
         AdminException unavailable = null;
         for (String endpoint : endpoints) {
-            HttpRequest.Builder request = request(endpoint, path, timeout).method(method, body);
+            HttpRequest.Builder request = request(endpoint, naming(path), timeout).method(method, body);
             if (!contentType.isEmpty()) {
                 request.header("Content-Type", contentType);
             }
             try {
+                if (!understandsProject(endpoint)) {
+                    unavailable = Objects.requireNonNullElseGet(unavailable, () -> new AdminException(NOT_IMPLEMENTED, "NoProjects",
+                            "nothing was done: " + endpoint + " runs a version of Lazuli without projects; upgrade it first"));
+                    continue;
+                }
                 return result(body instanceof FileBody file
                         ? file.await(http.sendAsync(request.build(), BodyHandlers.ofString()))
                         : http.send(request.build(), BodyHandlers.ofString()));
@@ -271,6 +298,34 @@ public final class AdminClient {
         }
         throw new CliException("no node of the cloud at " + whoseCloud + " answers (" + String.join(", ", failures)
                 + "); 'lazuli up' starts the nodes of this machine; for others, check --endpoint");
+    }
+
+    /** Adds the project to the query, unless the request has named one itself. */
+    private String naming(String path) {
+        return project.filter(name -> !NAMES_PROJECT.matcher(path).find())
+                .map(name -> path + (path.contains("?") ? "&" : "?") + "project=" + name).orElse(path);
+    }
+
+    /** A node of an earlier release would ignore the parameter, and act in {@code default}. */
+    private boolean understandsProject(String endpoint) throws IOException, InterruptedException {
+        if (project.filter(name -> !name.equals(Resource.DEFAULT_PROJECT)).isEmpty() || withProjects.contains(endpoint)) {
+            return true;
+        }
+        HttpResponse<String> response;
+        try {
+            response = http.send(request(endpoint, Endpoint.BASE + "/whoami", quickTimeout).build(), BodyHandlers.ofString());
+        } catch (SSLHandshakeException e) {
+            throw e;
+        } catch (IOException e) {
+            // The request itself has not begun, so another node may get it.
+            throw (ConnectException) new ConnectException(reason(e)).initCause(e);
+        }
+        if (response.statusCode() == NOT_FOUND) {
+            return false;
+        }
+        result(response);
+        withProjects.add(endpoint);
+        return true;
     }
 
     private HttpRequest.Builder request(String endpoint, String path, Duration timeout) {

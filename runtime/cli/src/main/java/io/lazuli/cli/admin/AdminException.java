@@ -1,5 +1,7 @@
 package io.lazuli.cli.admin;
 
+import java.net.HttpURLConnection;
+
 /** The admin API refused a request: {@code {"error":{"code","message"}}} with an HTTP status. */
 public final class AdminException extends RuntimeException {
 
@@ -14,6 +16,11 @@ public final class AdminException extends RuntimeException {
 
     public int status() {
         return status;
+    }
+
+    /** Whether the token is not valid, or its grants do not allow the request. */
+    public boolean isDenial() {
+        return status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
     }
 
     public String code() {

@@ -50,8 +50,16 @@ public abstract class CloudCommand implements Callable<Integer> {
         return directory;
     }
 
-    /** Talks to the endpoints of the command line or the context, or else to any node of the cloud's directory. */
+    /**
+     * Talks to the endpoints of the command line or the context, or else to any node of the cloud's directory. Its requests name
+     * the project of {@link GlobalOptions#project()}.
+     */
     public final AdminClient admin() {
+        return adminOfCloud().inProject(options().project());
+    }
+
+    /** The same, whose requests name no project. */
+    public final AdminClient adminOfCloud() {
         List<String> given = options().endpoints();
         if (!given.isEmpty()) {
             return new AdminClient(given, options().token(), options().trust(), String.join(", ", given));
@@ -59,7 +67,8 @@ public abstract class CloudCommand implements Callable<Integer> {
         CloudDirectory directory = directory();
         List<LocalNode> nodes = directory.nodes();
         CloudDirectory.requireOwnPorts(nodes);
-        return CloudDirectory.admin(nodes, directory.root().toString());
+        AdminClient admin = CloudDirectory.admin(nodes, directory.root().toString());
+        return options().givenToken().map(admin::withToken).orElse(admin);
     }
 
     /** It escapes all control characters. JSON demands that only of those below U+0020. */

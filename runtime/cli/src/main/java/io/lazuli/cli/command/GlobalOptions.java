@@ -26,7 +26,13 @@ public interface GlobalOptions {
     /** What goes with {@link #endpoints()}; a local cloud's token is in its own configuration. */
     Optional<String> token();
 
+    /** That of the command line. It goes before the token of a local cloud, too. */
     Optional<String> givenToken();
+
+    /** That of the command line, or else of the context. If it is empty, a node takes the token's only one. */
+    Optional<String> project();
+
+    Optional<String> givenProject();
 
     /** The file that the command line names with the certificates of the cloud's CA. */
     Optional<Path> givenCa();

@@ -59,7 +59,8 @@ public record ContextFile(Path path) {
             throw new CliException("the context '" + entry.getKey() + "' in " + path + " has no list of 'endpoints'");
         }
         return new Context(endpoints, Optional.ofNullable(entry.getValue().path("token").textValue()),
-                Optional.ofNullable(entry.getValue().path("ca").textValue()).map(Path::of));
+                Optional.ofNullable(entry.getValue().path("ca").textValue()).map(Path::of),
+                Optional.ofNullable(entry.getValue().path("project").textValue()).map(Contexts::checkedProject));
     }
 
     /** Replaces the file as a whole. Changes of several processes wait for each other. */
@@ -91,6 +92,7 @@ public record ContextFile(Path path) {
             context.endpoints().forEach(one.putArray("endpoints")::add);
             context.token().ifPresent(token -> one.put("token", token));
             context.ca().ifPresent(file -> one.put("ca", file.toString()));
+            context.project().ifPresent(project -> one.put("project", project));
         });
         return json;
     }

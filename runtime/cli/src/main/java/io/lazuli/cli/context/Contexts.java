@@ -1,5 +1,7 @@
 package io.lazuli.cli.context;
 
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Name;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.config.Spelling;
 import java.nio.file.Path;
@@ -25,21 +27,35 @@ public record Contexts(String current, Map<String, Context> byName) {
      * A cloud's management API.
      *
      * @param ca the file of the cloud's own roots. It is read at each use, so it follows a replacement of the CA
+     * @param project that of commands which name none
      */
-    public record Context(List<String> endpoints, Optional<String> token, Optional<Path> ca) {
+    public record Context(List<String> endpoints, Optional<String> token, Optional<Path> ca, Optional<String> project) {
 
         public Context {
             endpoints = List.copyOf(endpoints);
         }
 
+        public Context inProject(String other) {
+            return new Context(endpoints, token, ca, Optional.of(other));
+        }
+
         @Override
         public String toString() {
-            return String.join(", ", endpoints);
+            return String.join(", ", endpoints) + project.map(name -> ", project " + name).orElse("");
         }
     }
 
     public Contexts {
         byName = Map.copyOf(byName);
+    }
+
+    /** An empty name, as from a variable that is not set, must not mean {@code default}. */
+    public static String checkedProject(String name) {
+        try {
+            return Name.PROJECT.checked(name);
+        } catch (ApiException e) {
+            throw new CliException(e.getMessage());
+        }
     }
 
     /** Empty for {@link #LOCAL}. Throws a {@link CliException} if there is no such context. */
@@ -59,6 +75,12 @@ public record Contexts(String current, Map<String, Context> byName) {
         Map<String, Context> more = new TreeMap<>(byName);
         more.put(name, context);
         return new Contexts(current, more);
+    }
+
+    public Contexts withProject(String name, String project) {
+        return with(name, find(name).orElseThrow(() -> new CliException("'" + LOCAL + "' stores no project; give --project to each "
+                + "command, or name this cloud: lazuli context add NAME --endpoint 127.0.0.1 --project " + project))
+                .inProject(project));
     }
 
     public Contexts using(String name) {

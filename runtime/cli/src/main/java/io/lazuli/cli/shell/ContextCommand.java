@@ -55,15 +55,18 @@ public final class ContextCommand extends CloudCommand {
             Contexts contexts = options().contextFile().read();
             ObjectNode printed = JsonNodeFactory.instance.objectNode().put("current", contexts.current());
             ArrayNode all = printed.putArray("contexts");
-            new TreeMap<>(contexts.byName()).forEach((name, context) -> context.endpoints().forEach(
-                    all.addObject().put("name", name).put("hasToken", context.token().isPresent()).putArray("endpoints")::add));
+            new TreeMap<>(contexts.byName()).forEach((name, context) -> {
+                ObjectNode one = all.addObject().put("name", name).put("hasToken", context.token().isPresent());
+                context.endpoints().forEach(one.putArray("endpoints")::add);
+                context.project().ifPresent(project -> one.put("project", project));
+            });
             printJson(printed);
             return 0;
         }
     }
 
     @Command(name = "add", description = {
-        "Stores --endpoint, --token and the place of --ca under a name, or replaces what that name stands for.",
+        "Stores --endpoint, --token, --project and the place of --ca under a name, or replaces what that name stands for.",
         "'--token -' reads the token from standard input."})
     static final class Add extends CloudCommand {
 
@@ -79,7 +82,8 @@ public final class ContextCommand extends CloudCommand {
                 throw new CliException("a context needs at least one --endpoint, for example http://host:10080");
             }
             Optional<String> token = options().givenToken().map(given -> given.equals("-") ? standardInput() : given);
-            options().contextFile().change(contexts -> contexts.with(name, new Context(endpoints, token, options().givenCa())));
+            Context context = new Context(endpoints, token, options().givenCa(), options().givenProject());
+            options().contextFile().change(contexts -> contexts.with(name, context));
             console().print("Stored " + name + " in " + options().contextFile().path() + ". Use it with '--context " + name
                     + "' or 'lazuli context use " + name + "'.");
             return 0;
@@ -95,7 +99,9 @@ public final class ContextCommand extends CloudCommand {
         }
     }
 
-    @Command(name = "use", description = "Makes a context the current one. 'local' is the cloud of this machine.")
+    @Command(name = "use", description = {
+        "Makes a context the current one. 'local' is the cloud of this machine.",
+        "With --project, that becomes the context's project."})
     static final class Use extends CloudCommand {
 
         @Parameters(paramLabel = "NAME", description = "The context.")
@@ -103,8 +109,11 @@ public final class ContextCommand extends CloudCommand {
 
         @Override
         public Integer call() {
-            options().contextFile().change(contexts -> contexts.using(name));
-            console().print("The current context is " + name + ". --data, --endpoint and $LAZULI_DATA go before it.");
+            Optional<String> project = options().givenProject();
+            options().contextFile().change(contexts -> project.map(chosen -> contexts.withProject(name, chosen))
+                    .orElse(contexts).using(name));
+            console().print("The current context is " + name + project.map(chosen -> ", with the project " + chosen).orElse("")
+                    + ". --data, --endpoint and $LAZULI_DATA go before it.");
             return 0;
         }
     }

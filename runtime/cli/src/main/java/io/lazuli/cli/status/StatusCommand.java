@@ -77,7 +77,8 @@ public final class StatusCommand extends CloudCommand {
         try {
             return Optional.of(admin().ask(StatusApi.STATUS));
         } catch (CliException | AdminException e) {
-            if (mayBeDown) {
+            boolean refused = e instanceof AdminException answer && answer.isDenial();
+            if (mayBeDown && !(refused && options().givenToken().isPresent())) {
                 return Optional.empty();
             }
             throw e;
