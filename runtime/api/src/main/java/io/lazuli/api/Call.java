@@ -27,6 +27,15 @@ public interface Call {
      */
     Optional<String> admittedIn();
 
+    /**
+     * Adds a few words to the request's entry in the audit log, such as {@code role web to 3}. They must hold no key, secret or
+     * value of a setting. Any thread, until the handler's stage completes.
+     */
+    default void note(String detail) {}
+
+    /** Has the request recorded as the reading of a key or secret. Any thread, until the handler's stage completes. */
+    default void disclose() {}
+
     /** Where this client reaches the service {@code blob}, {@code queue} or {@code table} of an account. */
     URI storageEndpoint(String service, String account);
 

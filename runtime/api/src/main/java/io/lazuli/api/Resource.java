@@ -26,6 +26,23 @@ public record Resource(Kind kind, String name) {
         return new Resource(Kind.ACCOUNT, name);
     }
 
+    /**
+     * Reads the text form.
+     *
+     * @throws ApiException 400 if it is none
+     */
+    public static Resource parse(String text) {
+        int slash = text.indexOf('/');
+        String name = text.substring(slash + 1);
+        return switch (slash < 0 ? text : text.substring(0, slash + 1)) {
+            case "cloud" -> CLOUD;
+            case "project/" -> project(Name.PROJECT.checked(name));
+            case "deployment/" -> deployment(Name.DEPLOYMENT.checked(name));
+            case "account/" -> account(Name.ACCOUNT.checked(name));
+            default -> throw ApiException.invalid("a scope is cloud, project/NAME, deployment/NAME or account/NAME");
+        };
+    }
+
     @Override
     public String toString() {
         return kind == Kind.CLOUD ? "cloud" : ApiJson.word(kind) + "/" + name;
