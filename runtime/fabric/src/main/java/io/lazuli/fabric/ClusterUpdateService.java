@@ -33,6 +33,7 @@ import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.keys.SecretValues;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +54,14 @@ final class ClusterUpdateService implements UpdateService {
     private final FabricActors actors;
     private final FabricSettings settings;
     private final PackageSource packages;
+    private final SecretValues secrets;
 
     ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages) {
+        this(actors, settings, packages, SecretValues.NONE);
+    }
+
+    ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages, SecretValues secrets) {
+        this.secrets = secrets;
         this.actors = actors;
         this.settings = settings;
         this.packages = packages;

@@ -1,18 +1,22 @@
 package io.lazuli.fabric.api;
 
 import io.lazuli.host.Route;
+import io.lazuli.host.SecretRef;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * What people have set instead of a package's values. The keys are paths as in {@code service.conf}: {@code web.instances},
- * {@code web.memory} (MiB), {@code web.routes} (separated by commas) and {@code web.settings.KEY}.
+ * {@code web.memory} (MiB), {@code web.routes} (separated by commas) and {@code web.settings.KEY}. A setting that refers to a
+ * secret is {@code web.secrets.KEY}, with the value {@code name@version}. Those of the whole deployment have the role {@code *}.
  *
  * @param complete false for a deployment of an earlier release, which stored its values merged with those of the package
  */
@@ -22,6 +26,10 @@ public record Overrides(Map<String, String> values, boolean complete) {
     public static final String MEMORY = "memory";
     public static final String ROUTES = "routes";
     public static final String SETTINGS = "settings.";
+    public static final String SECRETS = "secrets.";
+    public static final String ALL_ROLES = "*";
+    /** In a {@link SecretRef} of a change. No stored version has it. */
+    public static final int UNPINNED = 0;
 
     public static final Overrides NONE = new Overrides(Map.of(), true);
     public static final Overrides UNKNOWN = new Overrides(Map.of(), false);
@@ -47,13 +55,38 @@ public record Overrides(Map<String, String> values, boolean complete) {
         return of(counts, Map.of(), Map.of(), Map.of());
     }
 
+    /** The map is by role, then by key. */
+    public static Overrides ofSecrets(Map<String, Map<String, SecretRef>> secrets) {
+        Map<String, String> values = new HashMap<>();
+        secrets.forEach((role, own) -> own.forEach((name, secret) ->
+                values.put(key(role, SECRETS + name), secret.name() + "@" + secret.version())));
+        return new Overrides(values, true);
+    }
+
+    /** The key by which a setting is known, whether its value is plain or a secret. Other keys stay as they are. */
+    public static String slot(String key) {
+        return property(key).startsWith(SECRETS) ? key(role(key), SETTINGS + property(key).substring(SECRETS.length())) : key;
+    }
+
+    public Set<String> slots() {
+        return values.keySet().stream().map(Overrides::slot).collect(Collectors.toSet());
+    }
+
+    /** Whether there is a value for the key: its own, or for a setting also a secret or one of the whole deployment. */
+    public boolean gives(String key) {
+        Set<String> slots = slots();
+        return slots.contains(slot(key)) || slots.contains(slot(key(ALL_ROLES, property(key))));
+    }
+
     public static String key(String role, String property) {
         return role + "." + property;
     }
 
-    /** These, with the newer ones in the place of those with the same keys. */
+    /** These, with the newer ones in the place of those with the same {@link #slot}. */
     public Overrides and(Overrides newer) {
         Map<String, String> merged = new HashMap<>(values);
+        Set<String> replaced = newer.slots();
+        merged.keySet().removeIf(key -> replaced.contains(slot(key)));
         merged.putAll(newer.values);
         return new Overrides(merged, complete);
     }
@@ -78,10 +111,31 @@ public record Overrides(Map<String, String> values, boolean complete) {
     }
 
     public Map<String, Map<String, String>> settings() {
-        Map<String, Map<String, String>> settings = new TreeMap<>();
-        filter((role, property) -> property.startsWith(SETTINGS)).values.forEach((key, value) -> settings
-                .computeIfAbsent(role(key), role -> new TreeMap<>()).put(property(key).substring(SETTINGS.length()), value));
-        return settings;
+        return byRoleAndName(SETTINGS, text -> text);
+    }
+
+    public Map<String, Map<String, SecretRef>> secrets() {
+        return byRoleAndName(SECRETS, text -> new SecretRef(
+                text.substring(0, text.indexOf('@')), Integer.parseInt(text.substring(text.indexOf('@') + 1))));
+    }
+
+    public Set<SecretRef> secretRefs() {
+        return secrets().values().stream().flatMap(own -> own.values().stream()).collect(Collectors.toSet());
+    }
+
+    /** The same settings, with other versions of their secrets. */
+    public Overrides pinned(UnaryOperator<SecretRef> pin) {
+        Map<String, Map<String, SecretRef>> secrets = secrets();
+        secrets.values().forEach(own -> own.replaceAll((name, secret) -> pin.apply(secret)));
+        return and(ofSecrets(secrets));
+    }
+
+    private <T> Map<String, Map<String, T>> byRoleAndName(String prefix, Function<String, T> parse) {
+        Map<String, Map<String, T>> found = new TreeMap<>();
+        filter((role, property) -> property.startsWith(prefix)).values.forEach((key, value) -> found
+                .computeIfAbsent(role(key), role -> new TreeMap<>())
+                .put(property(key).substring(prefix.length()), parse.apply(value)));
+        return found;
     }
 
     private <T> Map<String, T> byRole(String wanted, Function<String, T> parse) {
@@ -92,7 +146,7 @@ public record Overrides(Map<String, String> values, boolean complete) {
     }
 
     private static String role(String key) {
-        return key.substring(0, key.indexOf('.'));
+        return key.substring(0, Math.max(0, key.indexOf('.')));
     }
 
     private static String property(String key) {

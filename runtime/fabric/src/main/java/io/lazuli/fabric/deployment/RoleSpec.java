@@ -3,6 +3,8 @@ package io.lazuli.fabric.deployment;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.host.SecretRef;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -13,14 +15,23 @@ import java.util.Map;
  * @param stopTimeoutMillis how long stopping an instance may take before it is ended
  * @param settings those of the package, overridden by those given when deploying
  * @param instances how many there shall be
+ * @param secrets further settings by their keys, whose values are secrets
  */
 public record RoleSpec(
         String name, RoleKind kind, String roleClass, Isolation isolation, int memoryMib, long stopTimeoutMillis,
-        Map<String, String> settings, int instances, RoleOptions options) {
+        Map<String, String> settings, int instances, RoleOptions options, Map<String, SecretRef> secrets) {
 
     public RoleSpec {
         settings = Map.copyOf(settings);
         options = RoleOptions.orNone(options);
+        // A node of an earlier version sends none.
+        secrets = secrets == null ? Map.of() : Map.copyOf(secrets);
+    }
+
+    public RoleSpec(
+            String name, RoleKind kind, String roleClass, Isolation isolation, int memoryMib, long stopTimeoutMillis,
+            Map<String, String> settings, int instances, RoleOptions options) {
+        this(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, instances, options, Map.of());
     }
 
     public RoleSpec(
@@ -35,10 +46,20 @@ public record RoleSpec(
     }
 
     private RoleSpec withoutCountAndRoutes() {
-        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, 0, options.withRoutes(List.of()));
+        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, 0,
+                options.withRoutes(List.of()), secrets);
     }
 
     public RoleSpec withInstances(int count) {
-        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, count, options);
+        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, count, options, secrets);
+    }
+
+    /** With these secrets too. They take the place of settings with the same keys. */
+    public RoleSpec withSecrets(Map<String, SecretRef> more) {
+        Map<String, String> plain = new HashMap<>(settings);
+        plain.keySet().removeAll(more.keySet());
+        Map<String, SecretRef> all = new HashMap<>(secrets);
+        all.putAll(more);
+        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, plain, instances, options, all);
     }
 }

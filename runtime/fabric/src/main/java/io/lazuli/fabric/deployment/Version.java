@@ -59,7 +59,7 @@ public record Version(
                 InstanceSpec spec = new InstanceSpec(
                         new InstanceKey(deployment, role.name(), index), generation(role.name(), index), packageDigest,
                         role.kind(), role.roleClass(), role.isolation(), role.settings(), role.stopTimeoutMillis(),
-                        role.memoryMib(), role.options(), roleGeneration(role.name()));
+                        role.memoryMib(), role.options(), roleGeneration(role.name())).withSecrets(role.secrets());
                 copies.add(new DesiredCopy(spec, number, DesiredCopy.Use.PRIMARY, false, endedNodes(role.name(), index)));
             }
         }

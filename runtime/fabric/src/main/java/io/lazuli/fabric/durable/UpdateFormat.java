@@ -22,6 +22,7 @@ import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.Versions;
+import io.lazuli.host.SecretRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,19 @@ final class UpdateFormat {
         Map<String, String> values = new TreeMap<>();
         json.path("values").properties().forEach(value -> values.put(value.getKey(), value.getValue().asText()));
         return new Overrides(values, json.path("complete").asBoolean());
+    }
+
+    /** Nothing for a role without secrets. */
+    static void writeSecrets(ObjectNode role, Map<String, SecretRef> secrets) {
+        new TreeMap<>(secrets).forEach((key, secret) -> role.withObjectProperty("secrets").putObject(key)
+                .put("name", secret.name()).put("version", secret.version()));
+    }
+
+    static Map<String, SecretRef> secrets(JsonNode role) {
+        Map<String, SecretRef> secrets = new TreeMap<>();
+        role.path("secrets").properties().forEach(secret -> secrets.put(
+                secret.getKey(), new SecretRef(text(secret.getValue(), "name"), (int) number(secret.getValue(), "version"))));
+        return secrets;
     }
 
     /** Nothing for a deployment that is as an earlier release left it. */

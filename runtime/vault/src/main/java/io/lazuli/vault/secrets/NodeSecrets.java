@@ -3,6 +3,7 @@ package io.lazuli.vault.secrets;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.keys.SecretValues;
 
 /** The secrets of projects. */
 public final class NodeSecrets implements Service {
@@ -13,5 +14,7 @@ public final class NodeSecrets implements Service {
     }
 
     @Override
-    public void start(ServiceContext node) {}
+    public void start(ServiceContext node) {
+        node.provide(SecretValues.class, SecretValues.NONE);
+    }
 }

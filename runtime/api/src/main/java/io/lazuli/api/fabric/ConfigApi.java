@@ -1,0 +1,95 @@
+package io.lazuli.api.fabric;
+
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.InBody;
+import io.lazuli.api.InPath;
+import io.lazuli.api.InQuery;
+import io.lazuli.api.Name;
+import io.lazuli.api.Named;
+import io.lazuli.api.Nullable;
+import io.lazuli.api.Omittable;
+import io.lazuli.api.Permission;
+import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
+import io.lazuli.api.fabric.UpdateApi.Change;
+import io.lazuli.api.fabric.UpdateApi.Differences;
+import java.util.List;
+
+/**
+ * The settings of deployments. The changes are those of {@link UpdateApi} with their settings in the body, because proxies log
+ * URLs. They have paths of their own, so an earlier release refuses them instead of ignoring the body.
+ */
+public final class ConfigApi {
+
+    public static final Endpoint<OfDeployment, Config> SHOW = Endpoint.get(
+            "/deployments/{name}/config", Permission.OPERATE, OfDeployment.class, Config.class,
+            "Lists the settings that apply to each role; those that look like secrets are masked").on(Target.DEPLOYMENT);
+    public static final Endpoint<OfDeployment, Config> REVEAL = Endpoint.get(
+            "/deployments/{name}/config/unmasked", Permission.OPERATE, OfDeployment.class, Config.class,
+            "Lists the settings with all plain values; those of secrets are not shown")
+            .revealing(Reveals.SECRETS).on(Target.DEPLOYMENT);
+    public static final Endpoint<Configure, Accepted> SET = Endpoint.post(
+            "/deployments/{name}/config", Permission.OPERATE, Configure.class, Accepted.class,
+            "Changes settings by a rolling update; the body has them").answering(202, 200).on(Target.DEPLOYMENT);
+    public static final Endpoint<DeployStored, Accepted> DEPLOY = Endpoint.put(
+            "/deployments/{name}/version", Permission.OPERATE, DeployStored.class, Accepted.class,
+            "Creates, updates or stages a deployment from a stored package; the body has settings")
+            .answering(201, 200, 202).on(Target.DEPLOYMENT.creating());
+    public static final Endpoint<Compare, Differences> DIFF = Endpoint.post(
+            "/deployments/{name}/changes", Permission.OPERATE, Compare.class, Differences.class,
+            "Shows what an update with the settings in the body would change; those that look like secrets are masked")
+            .changingNothing().on(Target.DEPLOYMENT);
+    public static final Endpoint<Compare, Differences> REVEAL_DIFF = Endpoint.post(
+            "/deployments/{name}/changes/unmasked", Permission.OPERATE, Compare.class, Differences.class,
+            "Shows what an update would change, with all plain values")
+            .changingNothing().revealing(Reveals.SECRETS).on(Target.DEPLOYMENT);
+
+    private ConfigApi() {}
+
+    /**
+     * The role {@code *} stands for the whole deployment. Of two entries for one key the later one counts, and a secret goes
+     * before a plain value.
+     *
+     * @param settings each {@code role.key=value}
+     * @param secrets each {@code role.key=name of a secret}
+     */
+    public record Settings(List<String> settings, List<String> secrets) {
+
+        public static final Settings NONE = new Settings(List.of(), List.of());
+
+        @Override
+        public String toString() {
+            return settings.size() + " settings and " + secrets.size() + " secrets";
+        }
+    }
+
+    public record Configure(
+            @InPath @Named(Name.DEPLOYMENT) String name, @InQuery Change change, @InBody(optional = true) Settings body) {}
+
+    public record DeployStored(
+            @InPath @Named(Name.DEPLOYMENT) String name,
+            @InQuery Change change,
+            @InQuery("Whether the new version is staged, if the deployment exists") Boolean staged,
+            @InQuery("Whether the deployment is updated, if it exists") Boolean update,
+            @InQuery(value = "The SHA-256 of a stored package", name = "package", fallback = "") String digest,
+            @InBody(optional = true) Settings body) {}
+
+    public record Compare(
+            @InPath @Named(Name.DEPLOYMENT) String name,
+            @InQuery(value = "The SHA-256 of a stored package", name = "package", fallback = "") String digest,
+            @InQuery Change change,
+            @InBody(optional = true) Settings body) {}
+
+    /** Of the live version, in the order of role and key. */
+    public record Config(int version, List<Setting> settings) {}
+
+    /**
+     * @param source {@code package}, {@code deployment} or {@code role}; each overrides those before it
+     * @param value null if it is masked or comes from a secret
+     */
+    public record Setting(
+            String role, String key, String source, @Nullable String value, boolean masked, @Omittable SecretUse secret) {}
+
+    /** @param newest 0 if the secret has no value any more */
+    public record SecretUse(String name, int version, int newest) {}
+}
