@@ -60,16 +60,23 @@ public final class DeploymentApi {
 
         @Override
         public Deployments visibleIn(View view) {
-            return new Deployments(view.seen(deployments, each -> Resource.deployment(each.name())));
+            return new Deployments(deployments.stream()
+                    .filter(each -> view.sees(Resource.deployment(each.name()), each.projectOrDefault())).toList());
+        }
+
+        @Override
+        public boolean needsOwners() {
+            return false;
         }
     }
 
     public record Remove(
             @InPath @Named(Name.DEPLOYMENT) String name,
-            @InQuery(value = "What becomes of the stored state of its actors: keep, delete or delete-all", fallback = "keep")
+            @InQuery(value = "What becomes of the stored state of its actors: keep, delete or delete-all. With purge, its logs "
+                    + "go too and the name leaves its project; that also works after a removal", fallback = "keep")
             String state) {}
 
-    /** @param state {@code kept}, {@code deleted} or {@code adopted-kept}; null if the deployment has stored none */
+    /** @param state {@code kept}, {@code deleted}, {@code adopted-kept} or {@code purged}; null if none was stored */
     public record Removal(@Omittable String state) {}
 
     public record Scale(@InPath @Named(Name.DEPLOYMENT) String name, @InBody("Numbers by role") Counts counts) {}

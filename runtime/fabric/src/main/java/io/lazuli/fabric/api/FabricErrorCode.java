@@ -31,5 +31,19 @@ public enum FabricErrorCode {
     VERSION_NOT_FOUND,
     RUN_NOT_FOUND,
     /** The role is of a kind that cannot be run, or other runs are in the way. */
-    RUN_REFUSED
+    RUN_REFUSED,
+    PROJECT_NOT_FOUND,
+    PROJECT_ALREADY_EXISTS,
+    PROJECT_NOT_EMPTY,
+    TOO_MANY_PROJECTS,
+    /** The name belongs to another project than the request's. */
+    OTHER_PROJECT,
+    QUOTA_EXCEEDED,
+    /** Code that must run in a sandbox cannot. */
+    SANDBOX_IMPOSSIBLE,
+    /** The caller lacks a grant that the router could not know to be needed. */
+    FORBIDDEN,
+    MOVE_REFUSED,
+    SECRET_NOT_FOUND,
+    SECRET_IN_USE
 }

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.api;
 
+import io.lazuli.api.Resource;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.FilledDisk;
 import io.lazuli.host.InstanceKey;
@@ -96,11 +97,18 @@ public interface FabricService {
      */
     record DeploymentInfo(
             String name, String packageDigest, long createdAtMillis, boolean removing, List<RoleInfo> roles, boolean stopped,
-            List<String> missingSettings) {
+            List<String> missingSettings, String project) {
         public DeploymentInfo {
             roles = List.copyOf(roles);
             // A node of an earlier version sends none.
             missingSettings = missingSettings == null ? List.of() : List.copyOf(missingSettings);
+            project = project == null ? Resource.DEFAULT_PROJECT : project;
+        }
+
+        public DeploymentInfo(
+                String name, String packageDigest, long createdAtMillis, boolean removing, List<RoleInfo> roles, boolean stopped,
+                List<String> missingSettings) {
+            this(name, packageDigest, createdAtMillis, removing, roles, stopped, missingSettings, Resource.DEFAULT_PROJECT);
         }
 
         public DeploymentInfo(String name, String packageDigest, long createdAtMillis, boolean removing, List<RoleInfo> roles) {

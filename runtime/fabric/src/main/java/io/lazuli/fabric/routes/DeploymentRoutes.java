@@ -5,6 +5,7 @@ import io.lazuli.api.ApiJson;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Name;
 import io.lazuli.api.RequestReader;
+import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
@@ -73,7 +74,8 @@ public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<
         List<Deployment.Role> roles = info.roles().stream().map(role -> new Deployment.Role(
                 role.name(), ApiJson.word(role.kind()), role.instances(), role.ready(), urlsOf(info.name(), role))).toList();
         return new Deployment(info.name(), info.packageDigest(), info.createdAtMillis(), info.removing(), roles,
-                info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null);
+                info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null,
+                info.project().equals(Resource.DEFAULT_PROJECT) ? null : info.project());
     }
 
     private List<String> urlsOf(String deployment, RoleInfo role) {

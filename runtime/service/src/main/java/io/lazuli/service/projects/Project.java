@@ -5,5 +5,11 @@ package io.lazuli.service.projects;
  *
  * @param account the storage account that its roles get
  * @param sandbox whether its code runs in a sandbox
+ * @param createdAtMillis tells it from an earlier project of its name; 0 for the default project
  */
-public record Project(String name, String account, boolean sandbox) {}
+public record Project(String name, String account, boolean sandbox, long createdAtMillis) {
+
+    public Project(String name, String account, boolean sandbox) {
+        this(name, account, sandbox, 0);
+    }
+}

@@ -1,6 +1,7 @@
 package io.lazuli.service.projects;
 
 import io.lazuli.api.Resource;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** What a service keeps for projects, or for what they own: secrets, grants, budgets. Several services provide it. */
@@ -11,4 +12,12 @@ public interface ProjectData {
      * whoever has the name next inherits nothing. It is called again after a failure, and after a crash.
      */
     CompletionStage<?> forget(Resource resource);
+
+    /**
+     * A deployment or account has come to a project: it is new, or was moved. {@link Projects#of} tells that already. A failure
+     * is only logged, and a crash may leave the call out.
+     */
+    default CompletionStage<?> arrived(Resource resource, boolean moved) {
+        return CompletableFuture.completedStage(null);
+    }
 }
