@@ -12,11 +12,12 @@ import java.util.Map;
  * @param memoryMib heap of the role-host JVM that instances with isolation {@code service} share
  * @param roleGeneration the same for all instances of a role that have the same code and settings; 0 until an update
  * @param secrets further settings by their keys, whose values are secrets
+ * @param tenure changes when the deployment's name is freed for another owner, and then grows; 0 if it never was
  */
 public record InstanceSpec(
         InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,
         Map<String, String> settings, long stopTimeoutMillis, int memoryMib, RoleOptions options, long roleGeneration,
-        Tenancy tenancy, Map<String, SecretRef> secrets)
+        Tenancy tenancy, Map<String, SecretRef> secrets, long tenure)
         implements WireMessage {
 
     public InstanceSpec {
@@ -30,7 +31,7 @@ public record InstanceSpec(
             InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,
             Map<String, String> settings, long stopTimeoutMillis, int memoryMib, RoleOptions options, long roleGeneration) {
         this(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, options,
-                roleGeneration, Tenancy.DEFAULT, Map.of());
+                roleGeneration, Tenancy.DEFAULT, Map.of(), 0);
     }
 
     public InstanceSpec(
@@ -49,17 +50,22 @@ public record InstanceSpec(
     public InstanceSpec asJob() {
         return new InstanceSpec(
                 key, generation, packageDigest, RoleKind.JOB, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, options,
-                0, tenancy, secrets);
+                0, tenancy, secrets, tenure);
     }
 
     public InstanceSpec withTenancy(Tenancy other) {
         return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib,
-                options, roleGeneration, other, secrets);
+                options, roleGeneration, other, secrets, tenure);
     }
 
     public InstanceSpec withSecrets(Map<String, SecretRef> others) {
         return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib,
-                options, roleGeneration, tenancy, others);
+                options, roleGeneration, tenancy, others, tenure);
+    }
+
+    public InstanceSpec withTenure(long other) {
+        return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis,
+                memoryMib, options, roleGeneration, tenancy, secrets, other);
     }
 
     public boolean servesHttp() {

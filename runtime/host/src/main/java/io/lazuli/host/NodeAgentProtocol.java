@@ -12,7 +12,8 @@ public final class NodeAgentProtocol {
 
     public static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "node-agent");
 
-    public sealed interface Command extends WireMessage permits Assign, Report, ReadLog, Suspend, JobProtocol.Request, LocalCommand {}
+    public sealed interface Command extends WireMessage
+            permits Assign, Report, ReadLog, Suspend, TrySandbox, Purge, JobProtocol.Request, LocalCommand {}
 
     /**
      * The whole list of what this node shall run from now on: what is missing is started, what is not listed is stopped.
@@ -39,7 +40,20 @@ public final class NodeAgentProtocol {
     public record Report(ActorRef<NodeReport> subscriber) implements Command {}
 
     /** Reads an instance's log from {@code offset} (negative: that many bytes before its end), at most {@code maxBytes} (1 to 1 MiB). */
-    public record ReadLog(InstanceKey key, long offset, int maxBytes, ActorRef<LogPage> replyTo) implements Command {}
+    public record ReadLog(InstanceKey key, long offset, int maxBytes, ActorRef<LogPage> replyTo, long tenure)
+            implements Command {
+
+        /** For a deployment whose {@link InstanceSpec#tenure} is 0. The logs of another tenure are never read. */
+        public ReadLog(InstanceKey key, long offset, int maxBytes, ActorRef<LogPage> replyTo) {
+            this(key, offset, maxBytes, replyTo, 0);
+        }
+    }
+
+    /** Makes the node start a sandbox, and is answered with a report that has the result. From format level 11 on. */
+    public record TrySandbox(ActorRef<NodeReport> replyTo) implements Command {}
+
+    /** Deletes the logs and files that a name has from before this tenure. Answered on success. From format level 11 on. */
+    public record Purge(String deployment, long tenure, ActorRef<Done> replyTo) implements Command {}
 
     /** @param nextOffset where the next page starts; @param text whole UTF-8 lines where possible */
     public record LogPage(InstanceKey key, long nextOffset, String text) implements WireMessage {}

@@ -10,13 +10,22 @@ import java.util.List;
  * @param controllerEpoch of the newest assignment it has obeyed, 0 if none
  * @param drained whether that assignment said that the node is drained
  * @param leaving whether the node is about to stop; it starts no instance any more
+ * @param sandboxProblem why the node cannot run a sandbox; empty if it can, or has not needed one yet
  */
 public record NodeReport(
         NodeId node, String faultDomain, long controllerEpoch, int maxInstances, List<InstanceStatus> instances,
-        boolean drained, boolean leaving) implements WireMessage {
+        boolean drained, boolean leaving, String sandboxProblem) implements WireMessage {
 
     public NodeReport {
         instances = List.copyOf(instances);
+        // A node of an earlier version sends none.
+        sandboxProblem = sandboxProblem == null ? "it runs a version of Lazuli without sandboxes" : sandboxProblem;
+    }
+
+    public NodeReport(
+            NodeId node, String faultDomain, long controllerEpoch, int maxInstances, List<InstanceStatus> instances,
+            boolean drained, boolean leaving) {
+        this(node, faultDomain, controllerEpoch, maxInstances, instances, drained, leaving, "");
     }
 
     public NodeReport(NodeId node, String faultDomain, long controllerEpoch, int maxInstances, List<InstanceStatus> instances) {

@@ -2,8 +2,17 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.kernel.NodeId;
 
-/** A node that can run instances, as placement sees it. @param maxInstances 0 until its agent has reported */
-public record ComputeNode(NodeId node, String faultDomain, Presence presence, int maxInstances) {
+/**
+ * A node that can run instances, as placement sees it.
+ *
+ * @param maxInstances 0 until its agent has reported
+ * @param sandboxProblem why it cannot run a sandbox; empty unless it has reported that
+ */
+public record ComputeNode(NodeId node, String faultDomain, Presence presence, int maxInstances, String sandboxProblem) {
+
+    public ComputeNode(NodeId node, String faultDomain, Presence presence, int maxInstances) {
+        this(node, faultDomain, presence, maxInstances, "");
+    }
 
     public enum Presence {
         /** Up, and its agent answers. */

@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * Decides where instances run. What has a node stays there; each of the others goes, in the order of keys, where the
@@ -30,6 +32,14 @@ public final class Placement {
 
     /** @param kept where desired instances stay; keys that are not desired are left out */
     public static Result place(SortedSet<InstanceKey> desired, Map<InstanceKey, NodeId> kept, Collection<ComputeNode> nodes) {
+        return place(desired, Set.of(), kept, nodes);
+    }
+
+    /** @param sandboxed those of the desired that neither go to nor stay on a node that cannot run a sandbox */
+    public static Result place(
+            SortedSet<InstanceKey> desired, Set<InstanceKey> sandboxed, Map<InstanceKey, NodeId> kept,
+            Collection<ComputeNode> nodes) {
+        BiPredicate<InstanceKey, ComputeNode> suits = (key, node) -> node.sandboxProblem().isEmpty() || !sandboxed.contains(key);
         Load load = new Load();
         Map<InstanceKey, NodeId> placed = new TreeMap<>();
         Map<InstanceKey, String> unplaced = new TreeMap<>();
@@ -37,7 +47,7 @@ public final class Placement {
         nodes.forEach(node -> byId.put(node.node(), node));
         for (InstanceKey key : desired) {
             NodeId node = kept.get(key);
-            if (node != null && byId.containsKey(node)) {
+            if (node != null && byId.containsKey(node) && suits.test(key, byId.get(node))) {
                 placed.put(key, node);
                 load.add(key, byId.get(node));
             }
@@ -48,7 +58,8 @@ public final class Placement {
                 .toList();
         for (InstanceKey key : desired) {
             if (!placed.containsKey(key)) {
-                Optional<ComputeNode> best = candidates.stream()
+                List<ComputeNode> suitable = candidates.stream().filter(node -> suits.test(key, node)).toList();
+                Optional<ComputeNode> best = suitable.stream()
                         .filter(node -> load.onNode(node) < node.maxInstances())
                         .min(Comparator.<ComputeNode>comparingInt(node -> load.ofRoleInFaultDomain(key, node))
                                 .thenComparingInt(node -> load.ofRoleOnNode(key, node))
@@ -58,11 +69,19 @@ public final class Placement {
                     placed.put(key, best.get().node());
                     load.add(key, best.get());
                 } else {
-                    unplaced.put(key, reason(candidates, nodes));
+                    unplaced.put(key, suitable.size() == candidates.size()
+                            ? reason(candidates, nodes) : withoutSandbox(candidates, suitable.isEmpty()));
                 }
             }
         }
         return new Result(placed, unplaced);
+    }
+
+    /** Names one node, because {@code ps} has little room. */
+    private static String withoutSandbox(List<ComputeNode> candidates, boolean none) {
+        ComputeNode first = candidates.stream().filter(node -> !node.sandboxProblem().isEmpty()).findFirst().orElseThrow();
+        return (none ? "no node can run a sandbox; " : "the nodes that can run a sandbox are full; ") + first.node().value()
+                + ": " + first.sandboxProblem();
     }
 
     private static String reason(List<ComputeNode> candidates, Collection<ComputeNode> nodes) {

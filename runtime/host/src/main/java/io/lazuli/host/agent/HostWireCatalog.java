@@ -57,6 +57,8 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1331, EntityOptions.class)
                 .message(1332, CallableRole.class)
                 .message(1333, Tenancy.class)
-                .message(1334, SecretRef.class);
+                .message(1334, SecretRef.class)
+                .message(1335, NodeAgentProtocol.TrySandbox.class)
+                .message(1336, NodeAgentProtocol.Purge.class);
     }
 }
