@@ -4,20 +4,25 @@ import io.lazuli.api.Answer;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Feed;
+import io.lazuli.api.Filtered;
 import io.lazuli.api.Nullable;
 import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
+import io.lazuli.api.Target;
+import io.lazuli.api.View;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /** The state of the cloud as a whole. */
 public final class StatusApi {
 
     public static final Endpoint<Empty, Readiness> READY = Endpoint.get(
             "/ready", Permission.READ, Empty.class, Readiness.class,
-            "Tells whether storage, fabric and front ends can serve").answering(200, 503);
+            "Tells whether storage, fabric and front ends can serve").answering(200, 503).on(Target.ANY);
     public static final Endpoint<Empty, Status> STATUS = Endpoint.get(
-            "/status", Permission.READ, Empty.class, Status.class, "Shows the nodes and the Raft groups");
+            "/status", Permission.READ, Empty.class, Status.class, "Shows the nodes and the Raft groups").on(Target.ANY);
 
     public static final Feed<Status> STATUS_FEED = new Feed<>("status", Status.class, true);
     public static final Feed<Load> LOAD_FEED = new Feed<>("load", Load.class, false);
@@ -28,7 +33,8 @@ public final class StatusApi {
      * @param serves true where only copies of the data are missing
      * @param reasons what is missing, one line each; null if ready
      */
-    public record Readiness(boolean ready, @Omittable Boolean serves, @Omittable List<String> reasons) {
+    public record Readiness(boolean ready, @Omittable Boolean serves, @Omittable List<String> reasons)
+            implements Filtered<Readiness> {
 
         public static Readiness of(boolean ready, boolean serves, List<String> reasons) {
             return ready ? new Readiness(true, null, null) : new Readiness(false, serves ? true : null, reasons);
@@ -37,13 +43,38 @@ public final class StatusApi {
         public Answer<Readiness> answer() {
             return new Answer<>(ready ? 200 : 503, this);
         }
+
+        @Override
+        public Readiness visibleIn(View view) {
+            return view.seesCloud() || ready ? this : new Readiness(false, serves, List.of("a reader of the cloud can see why"));
+        }
+
+        @Override
+        public boolean needsOwners() {
+            return false;
+        }
     }
 
     /**
      * @param mode {@code development} or {@code production}
      * @param problems what is wrong with the copies of the data and what to do, a sentence each
      */
-    public record Status(String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems) {}
+    public record Status(String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems)
+            implements Filtered<Status> {
+
+        /** A team learns where its clients can connect, and nothing else of the machines. */
+        @Override
+        public Status visibleIn(View view) {
+            return view.seesCloud() ? this : new Status(cloud, mode, ready,
+                    nodes.stream().filter(node -> node.roles().contains(Node.EDGE)).map(Node::forClients).toList(),
+                    List.of(), List.of());
+        }
+
+        @Override
+        public boolean needsOwners() {
+            return false;
+        }
+    }
 
     /**
      * @param pid 0 if unknown, so also {@code startedAtMillis}
@@ -52,7 +83,18 @@ public final class StatusApi {
      */
     public record Node(
             String id, long pid, String state, List<String> roles, String faultDomain, long startedAtMillis,
-            Map<String, String> endpoints, List<String> warnings) {}
+            Map<String, String> endpoints, List<String> warnings) {
+
+        private static final String EDGE = "edge";
+        private static final Set<String> FOR_CLIENTS =
+                Set.of("blob", "queue", "table", "workflow", "admin", "console", "gateway");
+
+        private Node forClients() {
+            Map<String, String> open = new TreeMap<>(endpoints);
+            open.keySet().retainAll(FOR_CLIENTS);
+            return new Node(id, 0, state, List.of(EDGE), "", 0, open, List.of());
+        }
+    }
 
     /** One Raft group of the store. */
     public record Group(int group, @Nullable String leader, long term, long appliedIndex, List<Replica> replicas) {}
@@ -67,7 +109,19 @@ public final class StatusApi {
      */
     public record Load(
             List<NodeLoad> nodes, @Omittable Traffic storage, @Omittable Traffic web,
-            @Omittable Map<String, Integer> instances) {}
+            @Omittable Map<String, Integer> instances) implements Filtered<Load> {
+
+        /** All its figures add up several projects. */
+        @Override
+        public Load visibleIn(View view) {
+            return view.seesCloud() ? this : new Load(List.of(), null, null, null);
+        }
+
+        @Override
+        public boolean needsOwners() {
+            return false;
+        }
+    }
 
     /** @param cpu the share of all cores, from 0 to 1 */
     public record NodeLoad(

@@ -13,6 +13,9 @@ public final class VisibleMetrics {
     /** One label behind the brace or the label before. So a value that looks like a label is never taken for one. */
     private static final Pattern LABEL = Pattern.compile("\\G,?(\\w+)=\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
+    /** Adds up the names that get no series of their own, whoever owns them. */
+    private static final String REST = "other";
+
     private VisibleMetrics() {}
 
     /** Keeps the series whose labels name only deployments and accounts that the view has. One without any is the cloud's. */
@@ -51,6 +54,7 @@ public final class VisibleMetrics {
                 named.add(Resource.account(label.group(2)));
             }
         }
+        named.removeIf(resource -> resource.name().equals(REST));
         return named.isEmpty() ? view.project().isEmpty() && view.seesCloud() : named.stream().allMatch(view::sees);
     }
 }

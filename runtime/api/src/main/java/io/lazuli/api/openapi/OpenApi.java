@@ -11,8 +11,10 @@ import io.lazuli.api.Feed;
 import io.lazuli.api.InBody;
 import io.lazuli.api.InPath;
 import io.lazuli.api.InQuery;
+import io.lazuli.api.Name;
 import io.lazuli.api.Permission;
 import io.lazuli.api.RequestReader;
+import io.lazuli.api.Target;
 import java.lang.reflect.RecordComponent;
 import java.util.Comparator;
 import java.util.List;
@@ -38,7 +40,8 @@ public final class OpenApi {
     }
 
     /**
-     * The document. An operation has {@code x-permission} and {@code x-reveals}, and a stream of events has {@code x-events}.
+     * The document. An operation has {@code x-permission}, {@code x-scope}, {@code x-reveals} and {@code x-audited}. A stream
+     * of events has {@code x-events}.
      *
      * @throws IllegalArgumentException if a record has a type that the API cannot carry
      */
@@ -54,7 +57,8 @@ public final class OpenApi {
                         .set(endpoint.method().toLowerCase(Locale.ROOT), api.operation(endpoint)));
         ObjectNode components = document.putObject("components");
         components.putObject("securitySchemes").putObject("token").put("type", "http").put("scheme", "bearer")
-                .put("description", "The value of lazuli.admin.token. A cloud without one answers only its own machine.");
+                .put("description", "A token of 'lazuli token create', or the value of lazuli.admin.token. It needs a grant"
+                        + " with the operation's x-permission on its x-scope, or on what contains that.");
         components.putObject("responses").putObject("error").put("description", "An error")
                 .putObject("content").putObject(JSON).set("schema", api.schemas.of(ErrorReply.class));
         components.set("schemas", api.schemas.named());
@@ -63,12 +67,15 @@ public final class OpenApi {
 
     private ObjectNode operation(Endpoint<?, ?> endpoint) {
         ObjectNode operation = ApiJson.object().put("operationId", id(endpoint)).put("summary", endpoint.summary())
-                .put("x-permission", ApiJson.word(endpoint.permission())).put("x-reveals", ApiJson.word(endpoint.reveals()));
+                .put("x-permission", ApiJson.word(endpoint.permission())).put("x-scope", scope(endpoint))
+                .put("x-reveals", ApiJson.word(endpoint.reveals()))
+                .put("x-audited", endpoint.discloses() ? "disclosure" : endpoint.changes() ? "change" : "no");
         operation.putArray("tags").add(area(endpoint));
         if (endpoint.permission() == Permission.NONE) {
             operation.putArray("security");
         }
         addRequest(operation, endpoint.path(), endpoint.request());
+        addProject(operation, endpoint);
         if (endpoint.transport() == Transport.UPLOAD || endpoint.transport() == Transport.STREAM) {
             operation.putObject("requestBody").putObject("content")
                     .putObject(endpoint.transport() == Transport.UPLOAD ? "application/java-archive" : BYTES);
@@ -81,6 +88,25 @@ public final class OpenApi {
             responses.putObject("default").put("$ref", "#/components/responses/error");
         }
         return operation;
+    }
+
+    private static String scope(Endpoint<?, ?> endpoint) {
+        return endpoint.permission() == Permission.NONE ? "any" : switch (endpoint.target().kind()) {
+            case CALLS_PROJECT, DEFAULT_PROJECT, PROJECT -> "project";
+            case CLOUD, ANY, DEPLOYMENT, ACCOUNT, RESOURCE -> ApiJson.word(endpoint.target().kind());
+        };
+    }
+
+    /** The server reads this parameter itself, so most records lack it. */
+    private static void addProject(ObjectNode operation, Endpoint<?, ?> endpoint) {
+        Target target = endpoint.target();
+        boolean lists = (target.kind() == Target.Kind.ANY || target.optional()) && endpoint.permission() == Permission.READ;
+        if ((lists || target.creates() || target.kind() == Target.Kind.CALLS_PROJECT)
+                && operation.path("parameters").valueStream().noneMatch(known -> known.path("name").asText().equals("project"))) {
+            addParameter(operation, "project", "query",
+                    lists ? "Narrows lists to this project" : "The caller's only project if it is not given, else default")
+                    .putObject("schema").put("type", "string").put("pattern", "^" + Name.PROJECT.pattern() + "$");
+        }
     }
 
     private void addRequest(ObjectNode operation, String path, Class<?> request) {

@@ -2,12 +2,16 @@ package io.lazuli.api.storage;
 
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
+import io.lazuli.api.Filtered;
 import io.lazuli.api.InQuery;
 import io.lazuli.api.Nullable;
 import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
+import io.lazuli.api.Resource;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
+import io.lazuli.api.View;
 import java.util.List;
 
 /** Where the data are: ranges of rows, and the bytes of blobs. */
@@ -15,7 +19,7 @@ public final class PartitionApi {
 
     public static final Endpoint<ListRanges, Ranges> RANGES = Endpoint.get(
             "/partitions", Permission.READ, ListRanges.class, Ranges.class,
-            "Lists the ranges of tables, containers or queues").revealing(Reveals.DATA);
+            "Lists the ranges of tables, containers or queues").revealing(Reveals.DATA).on(Target.ANY);
     public static final Endpoint<Empty, Chunks> CHUNKS = Endpoint.get(
             "/chunks", Permission.READ, Empty.class, Chunks.class, "Shows the bytes of blobs on each storage node");
 
@@ -29,7 +33,16 @@ public final class PartitionApi {
             @InQuery(fallback = "tables") Kind kind,
             @InQuery(value = "The nextMarker of the page before", fallback = "") String marker) {}
 
-    public record Ranges(List<KeyRange> ranges, @Omittable String nextMarker) {}
+    public record Ranges(List<KeyRange> ranges, @Omittable String nextMarker) implements Filtered<Ranges> {
+
+        /** The bounds of a range are keys of rows, which a reader does not see. */
+        @Override
+        public Ranges visibleIn(View view) {
+            return new Ranges(view.seen(ranges, range -> Resource.account(range.account())).stream()
+                    .map(range -> view.may(Permission.OPERATE, Resource.account(range.account())) ? range : range.withoutKeys())
+                    .toList(), nextMarker);
+        }
+    }
 
     /**
      * @param low partition key of the range's first entity as far as it is readable, empty for the table's start
@@ -38,7 +51,15 @@ public final class PartitionApi {
      */
     public record KeyRange(
             String account, String table, String partition, String low, String high, int group, @Nullable String node,
-            String state, long entities, long bytes, double writesPerSecond, double readsPerSecond) {}
+            String state, long entities, long bytes, double writesPerSecond, double readsPerSecond) {
+
+        private static final String HIDDEN = "…";
+
+        private KeyRange withoutKeys() {
+            return new KeyRange(account, table, partition, low.isEmpty() ? "" : HIDDEN, high.isEmpty() ? "" : HIDDEN, group, node,
+                    state, entities, bytes, writesPerSecond, readsPerSecond);
+        }
+    }
 
     public record Chunks(List<NodeChunks> nodes) {}
 

@@ -14,7 +14,7 @@ import io.lazuli.api.Target;
 import java.util.List;
 import java.util.Map;
 
-/** The hubs of workflows, and the tokens for their port. The hub of a deployment is in the cloud's own account. */
+/** The hubs of workflows, and the tokens for their port. The hub of a deployment is in the account of its project. */
 public final class HubApi {
 
     public static final String DEFAULT_HUB = "default";

@@ -17,6 +17,7 @@ import io.lazuli.storage.partition.range.RangeRows;
 import io.lazuli.storage.partition.range.RangeSize;
 import io.lazuli.storage.partition.table.TableService.RangeInfo;
 import io.lazuli.storage.partition.table.TableService.TableListing;
+import io.lazuli.storage.service.manage.AccountOperations.AccountInfo;
 import io.lazuli.storage.service.manage.AccountOperations.AccountPage;
 import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.ReadPoint;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * The ranges of all accounts' tables, containers and queues, asked of the accounts' directories one after the other. Keeps
@@ -48,14 +50,26 @@ public final class CloudPartitions implements PartitionView {
     private final Clock clock;
     private final AccountOperations accounts;
     private final LeaderBoard leaders;
+    private final Predicate<String> shown;
 
     public CloudPartitions(Partitions.Services services, RowStore rows, AccountOperations accounts, LeaderBoard leaders,
             Clock clock) {
+        this(services, rows, accounts, leaders, clock, account -> true);
+    }
+
+    private CloudPartitions(Partitions.Services services, RowStore rows, AccountOperations accounts, LeaderBoard leaders,
+            Clock clock, Predicate<String> shown) {
         this.services = services;
         this.rows = rows;
         this.clock = clock;
         this.accounts = accounts;
         this.leaders = leaders;
+        this.shown = shown;
+    }
+
+    @Override
+    public PartitionView only(Predicate<String> wanted) {
+        return new CloudPartitions(services, rows, accounts, leaders, clock, shown.and(wanted));
     }
 
     /** @param marker {@code account/table}, the lower-case name of the table that the page starts with, or empty */
@@ -67,12 +81,24 @@ public final class CloudPartitions implements PartitionView {
                     new ApiException(400, "InvalidRequest", "'marker' is none that this API has given"));
         }
         String account = slash < 0 ? "" : marker.substring(0, slash);
-        return accounts.list(account, MAX_ACCOUNTS).thenCompose(page -> {
+        return shownAccounts(account, new ArrayList<>()).thenCompose(page -> {
             String table = !page.accounts().isEmpty() && page.accounts().getFirst().name().equals(account)
                     ? marker.substring(slash + 1) : "";
             return new Walk(kind, page, maxTables).from(0, table);
         }).thenCompose(this::withStoredSizes)
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(StorageFailures.forAdmin(failure)));
+    }
+
+    private CompletionStage<AccountPage> shownAccounts(String from, List<AccountInfo> found) {
+        return accounts.list(from, MAX_ACCOUNTS + 1).thenCompose(page -> {
+            page.accounts().stream().filter(account -> shown.test(account.name())).forEach(found::add);
+            if (found.size() > MAX_ACCOUNTS) {
+                return CompletableFuture.completedStage(
+                        new AccountPage(found.subList(0, MAX_ACCOUNTS), Optional.of(found.get(MAX_ACCOUNTS).name())));
+            }
+            return page.nextMarker().map(next -> shownAccounts(next, found))
+                    .orElseGet(() -> CompletableFuture.completedStage(new AccountPage(found, Optional.empty())));
+        });
     }
 
     /** A directory knows no size of a range that has not been in use lately. Its row does, and reading that wakes nobody. */

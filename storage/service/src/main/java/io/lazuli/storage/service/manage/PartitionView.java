@@ -5,6 +5,7 @@ import io.lazuli.api.storage.PartitionApi.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** The partitions of the cloud's data. Stages fail with {@link ApiException}. */
 public interface PartitionView {
@@ -16,6 +17,9 @@ public interface PartitionView {
      * @param maxTables at least 1
      */
     CompletionStage<PartitionPage> ranges(Kind kind, String marker, int maxTables);
+
+    /** The same for these accounts alone. No marker names another. */
+    PartitionView only(Predicate<String> accounts);
 
     /** @param nextMarker where the next page starts */
     record PartitionPage(List<RangeStatus> ranges, Optional<String> nextMarker) {

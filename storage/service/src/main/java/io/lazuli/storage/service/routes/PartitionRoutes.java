@@ -1,5 +1,6 @@
 package io.lazuli.storage.service.routes;
 
+import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.storage.service.manage.ChunkView;
@@ -10,7 +11,9 @@ import io.lazuli.storage.service.manage.PartitionView.RangeStatus;
 public record PartitionRoutes(PartitionView partitions, ChunkView chunks) {
 
     public void addTo(Routes routes) {
-        routes.serve(PartitionApi.RANGES, request -> partitions.ranges(request.kind(), request.marker(), request.maxTables())
+        routes.serve(PartitionApi.RANGES, (request, call) -> routes.view(call)
+                .thenApply(view -> view.seesAll() ? partitions : partitions.only(name -> view.sees(Resource.account(name))))
+                .thenCompose(seen -> seen.ranges(request.kind(), request.marker(), request.maxTables()))
                 .thenApply(page -> new PartitionApi.Ranges(
                         page.ranges().stream().map(PartitionRoutes::range).toList(), page.nextMarker().orElse(null))));
         routes.serve(PartitionApi.CHUNKS, request -> chunks.chunks()
