@@ -23,6 +23,9 @@ final class Script {
         Object to(Object[] arguments) throws Exception;
     }
 
+    /** These only carry or check the caller's rights, which {@link RightsTest} looks at. */
+    private static final Set<String> UNTOLD = Set.of("on", "checkPackage");
+
     private final List<String> calls = new CopyOnWriteArrayList<>();
 
     /** A value of {@code replies} is a {@link Reply} or the result itself. Methods that it does not name give null. */
@@ -30,7 +33,8 @@ final class Script {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, given) -> {
             Object[] arguments = given == null ? new Object[0] : given;
             boolean staged = method.getReturnType() == CompletionStage.class;
-            if (staged || method.getReturnType() == void.class || method.getReturnType() == type) {
+            if (!UNTOLD.contains(method.getName())
+                    && (staged || method.getReturnType() == void.class || method.getReturnType() == type)) {
                 calls.add(method.getName() + " " + text(Arrays.asList(arguments)));
             }
             try {
