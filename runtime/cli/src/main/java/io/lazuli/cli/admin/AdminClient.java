@@ -7,17 +7,21 @@ import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.ErrorReply;
 import io.lazuli.api.Resource;
+import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.backup.TransferApi;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.AccountApi;
+import io.lazuli.api.storage.QueueApi;
 import io.lazuli.backup.remote.RemoteCloud;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.net.client.HttpClients;
 import io.lazuli.net.client.Trust;
+import io.lazuli.storage.client.Credential;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
@@ -30,7 +34,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -236,6 +242,32 @@ public final class AdminClient {
         return http.sendAsync(request.method(TransferApi.CALL.method(), body).build(), BodyHandlers.ofByteArray());
     }
 
+    /** False if a request that names no deployment or account surely acts in {@code default}. */
+    public boolean mayBeInOtherProject() {
+        return project.map(name -> !name.equals(Resource.DEFAULT_PROJECT))
+                .orElseGet(() -> token.filter(text -> text.strip().startsWith(AccessApi.TOKEN_PREFIX)).isPresent());
+    }
+
+    /** The name of the project's account. */
+    public String ownAccount() {
+        try {
+            return call(QueueApi.OWN_ACCOUNT).name();
+        } catch (AdminException e) {
+            throw e.status() != HttpURLConnection.HTTP_FORBIDDEN ? e
+                    : new AdminException(e.status(), e.code(), e.getMessage() + "; name a project with --project, or an account "
+                            + "with --account");
+        }
+    }
+
+    /** For requests to the storage proxy of the management API. */
+    public Credential credential() {
+        return (method, uri, headers) -> {
+            Map<String, String> more = new HashMap<>(headers);
+            token.ifPresent(value -> more.put("Authorization", "Bearer " + value.strip()));
+            return new Credential.Signed(uri, more);
+        };
+    }
+
     /** Also for the cloud's other ports. */
     public Trust trust() {
         return trust;
@@ -313,7 +345,7 @@ public final class AdminClient {
         }
         HttpResponse<String> response;
         try {
-            response = http.send(request(endpoint, Endpoint.BASE + "/whoami", quickTimeout).build(), BodyHandlers.ofString());
+            response = http.send(request(endpoint, AccessApi.WHOAMI.path(), quickTimeout).build(), BodyHandlers.ofString());
         } catch (SSLHandshakeException e) {
             throw e;
         } catch (IOException e) {

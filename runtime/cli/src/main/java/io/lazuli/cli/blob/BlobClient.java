@@ -1,5 +1,10 @@
 package io.lazuli.cli.blob;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.ErrorReply;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.pacing.Backoff;
@@ -13,6 +18,7 @@ import io.lazuli.storage.client.StorageAnswer;
 import io.lazuli.storage.client.StorageClient;
 import io.lazuli.storage.client.StorageRequest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -44,16 +50,31 @@ final class BlobClient {
 
     private final StorageClient service;
     private final String firstEndpoint;
-    private final AccountSignature signature;
-    private final String token;
+    private final Optional<AccountSignature> signature;
+    private final String queryOfSource;
     private final AtomicInteger givenUpRequests = new AtomicInteger();
 
     /** Each endpoint has the account, as in {@code http://127.0.0.1:10000/devstoreaccount1}. */
     BlobClient(List<String> endpoints, AccountSignature signature, Trust trust) {
+        this(endpoints, signature, signature.ofEverything(), trust);
+    }
+
+    private BlobClient(List<String> endpoints, AccountSignature signature, String query, Trust trust) {
+        this(endpoints, Optional.of(signature), "?" + query, Credential.signature(() -> query), trust);
+    }
+
+    /** For a caller that may use the account's data, but not read its keys. The management API signs the requests. */
+    static BlobClient byProxy(AdminClient admin, String account) {
+        return new BlobClient(admin.endpoints().stream().map(node -> node + Endpoint.BASE + "/storage/" + account + "/blob").toList(),
+                Optional.empty(), "", admin.credential(), admin.trust());
+    }
+
+    private BlobClient(
+            List<String> endpoints, Optional<AccountSignature> signature, String queryOfSource, Credential credential, Trust trust) {
         this.firstEndpoint = endpoints.getFirst();
         this.signature = signature;
-        this.token = signature.ofEverything();
-        this.service = new StorageClient(endpoints, Credential.signature(() -> token),
+        this.queryOfSource = queryOfSource;
+        this.service = new StorageClient(endpoints, credential,
                 firstEndpoint.startsWith("https:") ? AdminClient.HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT, MAX_ANSWER_BYTES)
                 .trusting(trust);
     }
@@ -65,7 +86,8 @@ final class BlobClient {
         T parse(byte[] body) throws IOException;
     }
 
-    AccountSignature signature() {
+    /** Empty if the key is not at hand. */
+    Optional<AccountSignature> signature() {
         return signature;
     }
 
@@ -133,7 +155,7 @@ final class BlobClient {
     /** Begins a copy within the service; its state: {@code success} or {@code pending}. */
     String copy(BlobAddress from, BlobAddress to) {
         // A node takes a source at another node's address for a foreign one, which it may refuse.
-        return stateOfCopy(require(send(to, endpoint -> BlobCalls.copy(endpoint + from.path() + "?" + token, to.path())), to));
+        return stateOfCopy(require(send(to, endpoint -> BlobCalls.copy(endpoint + from.path() + queryOfSource, to.path())), to));
     }
 
     String copyState(BlobAddress blob) {
@@ -187,6 +209,11 @@ final class BlobClient {
 
     private static String refusal(StorageAnswer answer) {
         boolean hasMessage = answer.header("Content-Type").orElse("").contains("xml") && answer.body().length > 0;
+        if (answer.header("Content-Type").orElse("").contains("json") && answer.body().length > 0) {
+            // The management API has refused to pass the request on.
+            ErrorReply.Problem problem = parse(answer, body -> ApiJson.read(new String(body, UTF_8), ErrorReply.class)).error();
+            return problem == null ? answer.cause() : problem.message() + " (" + problem.code() + ")";
+        }
         return switch (answer.code()) {
             case "BlobNotFound" -> NO_BLOB;
             case "ContainerNotFound" -> "there is no such container (ContainerNotFound)";
@@ -197,7 +224,7 @@ final class BlobClient {
     private static <T> T parse(StorageAnswer answer, Parser<T> parser) {
         try {
             return parser.parse(answer.body());
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw new CliException("the cloud sent an answer that this program cannot read: " + e.getMessage());
         }
     }

@@ -57,7 +57,7 @@ final class PoisonCommands {
 
         @Override
         public Integer call() {
-            AdminClient admin = admin();
+            AdminClient admin = account.in(admin());
             Found found = Found.of(admin, account, queue);
             List<Reply<QueueApi.Message>> messages = found.poisoned() == 0 ? List.of()
                     : account.peek(admin, found.queue() + SUFFIX, QueueApi.MAX_MESSAGES)
@@ -103,7 +103,7 @@ final class PoisonCommands {
             if (count < 1) {
                 throw new CliException("--count must be at least 1, not " + count);
             }
-            AdminClient admin = admin();
+            AdminClient admin = account.in(admin());
             Found found = Found.of(admin, account, queue);
             // Counted first, because messages that fail again would keep this going for ever.
             long wanted = Math.min(count, found.poisoned());

@@ -10,8 +10,16 @@ import picocli.CommandLine.Option;
 /** The account whose queues a command means. It is a part of the path, so a node that knows no such path changes nothing. */
 final class QueueAccount {
 
-    @Option(names = "--account", paramLabel = "ACCOUNT", description = "The storage account (default: the cloud's own).")
+    @Option(names = "--account", paramLabel = "ACCOUNT", description = "The storage account (default: the project's own).")
     private String account;
+
+    /** Settles the account, and returns the client. The paths without an account are those of the project {@code default}. */
+    AdminClient in(AdminClient admin) {
+        if (account == null && admin.mayBeInOtherProject()) {
+            account = admin.ownAccount();
+        }
+        return admin;
+    }
 
     /** Null for the cloud's own. */
     String name() {

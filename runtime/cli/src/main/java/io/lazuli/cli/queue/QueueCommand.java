@@ -52,7 +52,7 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            List<Reply<QueueApi.Queue>> queues = account.queues(admin());
+            List<Reply<QueueApi.Queue>> queues = account.queues(account.in(admin()));
             if (json) {
                 printJson(Map.of("queues", queues));
                 return 0;
@@ -75,7 +75,7 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            admin().call(account.at(QueueApi.CREATE), new QueueApi.OfQueue(account.name(), queue));
+            account.in(admin()).call(account.at(QueueApi.CREATE), new QueueApi.OfQueue(account.name(), queue));
             return 0;
         }
     }
@@ -92,7 +92,7 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            admin().call(account.at(QueueApi.DELETE), new QueueApi.OfQueue(account.name(), queue));
+            account.in(admin()).call(account.at(QueueApi.DELETE), new QueueApi.OfQueue(account.name(), queue));
             return 0;
         }
     }
@@ -114,7 +114,7 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            Reply<QueueApi.MessageId> answer = admin().ask(account.at(QueueApi.PUT),
+            Reply<QueueApi.MessageId> answer = account.in(admin()).ask(account.at(QueueApi.PUT),
                     new QueueApi.Put(account.name(), queue, new QueueApi.NewMessage(text.equals("-") ? standardInput() : text)));
             if (json) {
                 printJson(answer);
@@ -169,7 +169,7 @@ public final class QueueCommand implements Runnable {
         public Integer call() {
             QueueApi.Receive request =
                     new QueueApi.Receive(account.name(), queue, count, (long) visibilityTimeoutSeconds, delete);
-            printMessages(this, admin().ask(account.at(QueueApi.RECEIVE), request), json);
+            printMessages(this, account.in(admin()).ask(account.at(QueueApi.RECEIVE), request), json);
             return 0;
         }
     }
@@ -192,7 +192,7 @@ public final class QueueCommand implements Runnable {
 
         @Override
         public Integer call() {
-            printMessages(this, account.peek(admin(), queue, count), json);
+            printMessages(this, account.peek(account.in(admin()), queue, count), json);
             return 0;
         }
     }

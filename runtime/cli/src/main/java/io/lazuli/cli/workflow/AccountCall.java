@@ -1,6 +1,5 @@
 package io.lazuli.cli.workflow;
 
-import io.lazuli.api.storage.QueueApi;
 import io.lazuli.api.workflow.HubApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
@@ -21,7 +20,7 @@ abstract class AccountCall extends CloudCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final int MAX_NAMED_HUBS = 8;
 
-    @Option(names = "--account", paramLabel = "ACCOUNT", description = "The storage account (default: the cloud's own).")
+    @Option(names = "--account", paramLabel = "ACCOUNT", description = "The storage account (default: the project's own).")
     String givenAccount;
 
     @Option(names = "--json", description = "Print JSON.")
@@ -54,9 +53,13 @@ abstract class AccountCall extends CloudCommand {
 
     final String account() {
         if (givenAccount == null && ownAccount == null) {
-            ownAccount = cloud().call(QueueApi.OWN_ACCOUNT).name();
+            ownAccount = inProjectOfHub().ownAccount();
         }
         return givenAccount == null ? ownAccount : givenAccount;
+    }
+
+    AdminClient inProjectOfHub() {
+        return cloud();
     }
 
     /** Prints the reply, or else one line that may have users' text. */

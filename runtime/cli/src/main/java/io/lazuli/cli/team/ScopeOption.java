@@ -1,0 +1,23 @@
+package io.lazuli.cli.team;
+
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Resource;
+import io.lazuli.cli.terminal.CliException;
+import picocli.CommandLine.Option;
+
+/** Where a grant applies. */
+final class ScopeOption {
+
+    @Option(names = "--scope", paramLabel = "SCOPE",
+            description = "cloud, project/NAME, deployment/NAME or account/NAME (default: the project).")
+    private String scope;
+
+    /** Null if the option is not given. */
+    String text() {
+        try {
+            return scope == null ? null : Resource.parse(scope).toString();
+        } catch (ApiException e) {
+            throw new CliException("--scope cannot be '" + scope + "': " + e.getMessage());
+        }
+    }
+}

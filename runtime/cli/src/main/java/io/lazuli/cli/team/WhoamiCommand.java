@@ -1,0 +1,28 @@
+package io.lazuli.cli.team;
+
+import io.lazuli.api.access.AccessApi;
+import io.lazuli.cli.terminal.Table;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+
+@Command(name = "whoami", description = "Shows who the cloud takes you for, and what you may do.")
+final class WhoamiCommand extends TeamCall {
+
+    @Override
+    void run() {
+        print(adminOfCloud().ask(AccessApi.WHOAMI), json, this::text);
+    }
+
+    private String text(AccessApi.Identity identity) {
+        String who = identity.principal() + (identity.by().equals("loopback") ? ", as everybody on the node's machine" : "")
+                + (identity.expiresAtMillis() == null ? "" : ", until " + time(identity.expiresAtMillis()));
+        String project = options().project().or(() -> Optional.ofNullable(identity.project()).filter(name -> !name.isEmpty()))
+                .map(name -> "Commands work in the project " + name + ".")
+                .orElse("No project is chosen: lists show all that you may see, and new things go to default.");
+        Table grants = new Table("ROLE", "SCOPE");
+        identity.grants().forEach(grant -> grants.row(grant.role(), grant.scope()));
+        return "You are " + who + ".\n" + (identity.grants().isEmpty()
+                ? "You have no grant. An owner gives one with 'lazuli grant " + identity.principal() + " ROLE'."
+                : project + "\n\n" + grants);
+    }
+}
