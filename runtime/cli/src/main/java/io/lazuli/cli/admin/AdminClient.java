@@ -64,7 +64,7 @@ public final class AdminClient {
     private static final Duration QUICK_TIMEOUT = Duration.ofSeconds(15);
     /** For the largest package on a slow line. {@link FileBody} ends an upload that stands still. */
     private static final Duration UPLOAD_TIMEOUT = Duration.ofHours(2);
-    private static final Pattern NAMES_PROJECT = Pattern.compile("[?&]project=");
+    private static final Pattern NAMES_PROJECT = Pattern.compile("[?&](project|deployment)=");
     private static final int NOT_FOUND = 404;
     private static final int NOT_IMPLEMENTED = 501;
     private static final int SERVICE_UNAVAILABLE = 503;
@@ -244,8 +244,12 @@ public final class AdminClient {
 
     /** False if a request that names no deployment or account surely acts in {@code default}. */
     public boolean mayBeInOtherProject() {
-        return project.map(name -> !name.equals(Resource.DEFAULT_PROJECT))
-                .orElseGet(() -> token.filter(text -> text.strip().startsWith(AccessApi.TOKEN_PREFIX)).isPresent());
+        return project.map(name -> !name.equals(Resource.DEFAULT_PROJECT)).orElseGet(this::hasNamedToken);
+    }
+
+    /** Whether the token looks like one that {@code lazuli token create} has made. */
+    public boolean hasNamedToken() {
+        return token.filter(text -> text.strip().startsWith(AccessApi.TOKEN_PREFIX)).isPresent();
     }
 
     /** The name of the project's account. */
@@ -332,7 +336,7 @@ public final class AdminClient {
                 + "); 'lazuli up' starts the nodes of this machine; for others, check --endpoint");
     }
 
-    /** Adds the project to the query, unless the request has named one itself. */
+    /** Adds the project to the query, unless that names one, or a deployment, which is in one. */
     private String naming(String path) {
         return project.filter(name -> !NAMES_PROJECT.matcher(path).find())
                 .map(name -> path + (path.contains("?") ? "&" : "?") + "project=" + name).orElse(path);

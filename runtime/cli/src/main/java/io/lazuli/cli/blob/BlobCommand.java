@@ -3,10 +3,10 @@ package io.lazuli.cli.blob;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.AccountApi;
 import io.lazuli.api.storage.OfAccount;
-import io.lazuli.api.storage.QueueApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
@@ -65,10 +65,11 @@ public final class BlobCommand implements Runnable {
     abstract static class InAccount extends CloudCommand {
 
         private static final int MAX_PARALLEL = 64;
+        private static final int FORBIDDEN = 403;
         private static final int NOT_FOUND = 404;
 
-        @Option(names = "--account", paramLabel = "ACCOUNT", description = "The storage account (default: the cloud's own).")
-        private String account;
+        @Option(names = "--account", paramLabel = "ACCOUNT", description = "The storage account (default: the project's own).")
+        String account;
 
         @Override
         public final Integer call() {
@@ -95,7 +96,20 @@ public final class BlobCommand implements Runnable {
             if (account == null) {
                 account = ownAccount(admin);
             }
-            String key = admin.call(AccountApi.KEYS, new OfAccount(account)).key1();
+            // A named token may be an operator's, and to ask for keys in vain would fill the audit log with refusals.
+            if (admin.hasNamedToken() && admin.call(AccessApi.WHOAMI).grants().stream()
+                    .noneMatch(grant -> grant.role().equals("owner"))) {
+                return BlobClient.byProxy(admin, account);
+            }
+            String key;
+            try {
+                key = admin.call(AccountApi.KEYS, new OfAccount(account)).key1();
+            } catch (AdminException e) {
+                if (admin.hasNamedToken() && e.status() == FORBIDDEN) {
+                    return BlobClient.byProxy(admin, account);
+                }
+                throw e;
+            }
             List<String> endpoints = new ArrayList<>();
             for (StatusApi.Node node : admin.call(StatusApi.STATUS).nodes()) {
                 String endpoint = node.endpoints().getOrDefault("blob", "");
@@ -112,9 +126,9 @@ public final class BlobCommand implements Runnable {
         /** Nodes of earlier releases do not tell it. */
         private static String ownAccount(AdminClient admin) {
             try {
-                return admin.call(QueueApi.OWN_ACCOUNT).name();
+                return admin.ownAccount();
             } catch (AdminException e) {
-                if (e.status() != NOT_FOUND) {
+                if (e.status() != NOT_FOUND || admin.mayBeInOtherProject()) {
                     throw e;
                 }
                 return ConnectionString.ACCOUNT;
@@ -400,7 +414,16 @@ public final class BlobCommand implements Runnable {
                 throw new CliException("--hours must be at least 1");
             }
             String letters = permissions != null ? permissions : ofContainer ? "rl" : "r";
-            console().print(client.url(blob) + "?" + client.signature().of(
+            if (client.signature().isEmpty()) {
+                if (!letters.equals("r") || ofContainer) {
+                    throw new CliException("this URL needs the key of " + account + ", which only an owner may read; "
+                            + "an operator can make one that reads a single blob");
+                }
+                console().print(admin().call(AccountApi.LINK, new AccountApi.MakeLink(account,
+                        new AccountApi.LinkTarget(blob.container(), blob.name(), Duration.ofHours(hours).toSeconds()))).url());
+                return 0;
+            }
+            console().print(client.url(blob) + "?" + client.signature().get().of(
                     blob.container(), ofContainer ? null : blob.name(), letters, Instant.now().plus(Duration.ofHours(hours))));
             return 0;
         }

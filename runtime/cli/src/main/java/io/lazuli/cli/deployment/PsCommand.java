@@ -1,5 +1,7 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.Resource;
+import io.lazuli.api.project.ProjectApi;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
@@ -10,7 +12,9 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.Age;
+import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
+import io.lazuli.kernel.config.Spelling;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,7 +42,8 @@ public final class PsCommand extends CloudCommand {
     @Override
     public Integer call() {
         AdminClient admin = admin();
-        List<String> stopped = deployments(admin).filter(deployment -> Boolean.TRUE.equals(deployment.stopped()))
+        List<Deployment> deployments = deployments(admin).toList();
+        List<String> stopped = deployments.stream().filter(deployment -> Boolean.TRUE.equals(deployment.stopped()))
                 .map(StartCommand::textOfStopped).toList();
         Reply<DeploymentApi.Instances> answer = admin.ask(DeploymentApi.INSTANCES, new ListInstances(name, staged ? true : null));
         if (json) {
@@ -46,14 +51,25 @@ public final class PsCommand extends CloudCommand {
             return 0;
         }
         if (!answer.value().instances().isEmpty()) {
-            console().print(table(answer.value().instances()));
+            console().print(table(answer.value().instances(), deployments));
         } else if (stopped.isEmpty()) {
+            options().project().filter(project -> deployments.isEmpty() && admin.mayBeInOtherProject()).ifPresent(this::require);
             console().print(staged ? "Nothing is staged." : name == null
                     ? "There are no instances. 'lazuli deploy word-count' deploys a sample."
                     : name + " has no instances. 'lazuli scale " + name + " ROLE=N' starts some.");
         }
         stopped.forEach(console()::print);
         return 0;
+    }
+
+    /** A list of a project that does not exist is merely empty. */
+    private void require(String project) {
+        List<String> seen = adminOfCloud().call(ProjectApi.LIST).projects().stream().map(ProjectApi.Project::name).toList();
+        if (!seen.contains(project)) {
+            String hint = Spelling.hint(Spelling.nearest(project, seen));
+            throw new CliException("you see no project '" + project + "'"
+                    + (hint.isEmpty() ? "; 'lazuli project list' shows yours" : hint));
+        }
     }
 
     /** Fails for an unknown name. The instances are shown even if the list of all deployments is refused. */
@@ -69,11 +85,19 @@ public final class PsCommand extends CloudCommand {
     }
 
     static String table(List<Instance> instances) {
+        return table(instances, List.of());
+    }
+
+    /** It has a column for the project only if one of the deployments is not in {@code default}. */
+    private static String table(List<Instance> instances, List<Deployment> deployments) {
+        Map<String, String> projects = deployments.stream().filter(deployment -> deployment.project() != null)
+                .collect(Collectors.toMap(Deployment::name, Deployment::project));
         // Versions are shown only while a deployment runs two.
         Map<String, Set<Integer>> versions = instances.stream().filter(instance -> instance.version() != null)
                 .collect(Collectors.groupingBy(Instance::deployment, Collectors.mapping(Instance::version, Collectors.toSet())));
         long nowMillis = System.currentTimeMillis();
-        Table table = new Table("INSTANCE", "STATE", "NODE", "PID", "RESTARTS", "SINCE", "LAST ERROR");
+        Table table = new Table("INSTANCE", "STATE", "NODE", "PID", "RESTARTS", "SINCE",
+                projects.isEmpty() ? "LAST ERROR" : "PROJECT", projects.isEmpty() ? "" : "LAST ERROR");
         for (Instance instance : instances) {
             boolean mixed = instance.version() != null && versions.get(instance.deployment()).size() > 1;
             table.row(
@@ -81,7 +105,9 @@ public final class PsCommand extends CloudCommand {
                     instance.state() + (mixed ? "(v" + instance.version() + ")" : ""),
                     Objects.requireNonNullElse(instance.node(), "-"),
                     instance.pid() == null || instance.pid() == 0 ? "-" : instance.pid(), instance.restartCount(),
-                    instance.sinceMillis() == 0 ? "-" : Age.of(nowMillis - instance.sinceMillis()), lastError(instance));
+                    instance.sinceMillis() == 0 ? "-" : Age.of(nowMillis - instance.sinceMillis()),
+                    projects.isEmpty() ? lastError(instance) : projects.getOrDefault(instance.deployment(), Resource.DEFAULT_PROJECT),
+                    projects.isEmpty() ? "" : lastError(instance));
         }
         return table.toString();
     }

@@ -8,6 +8,7 @@ import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
+import java.net.HttpURLConnection;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,13 +35,20 @@ public final class RemoveCommand extends CloudCommand {
     @Option(names = "--delete-state", description = "Also delete the events that it stored under an earlier release of Lazuli.")
     private boolean deleteState;
 
+    @Option(names = "--purge", description = "Delete all its state and logs, and free its name for other projects. "
+            + "This works on a deployment that was removed before, too.")
+    private boolean purge;
+
     @Override
     public Integer call() {
         if (keepState && deleteState) {
             throw new CliException("give either --keep-state or --delete-state");
         }
+        if (keepState && purge) {
+            throw new CliException("give either --keep-state or --purge");
+        }
         AdminClient admin = admin();
-        String disposal = keepState ? "keep" : deleteState ? "delete-all" : "delete";
+        String disposal = purge ? "purge" : keepState ? "keep" : deleteState ? "delete-all" : "delete";
         String fate = admin.call(DeploymentApi.REMOVE, new DeploymentApi.Remove(name, disposal)).state();
         long deadline = System.nanoTime() + STOP_TIMEOUT_MILLIS * 1_000_000;
         while (!noWait && isThere(admin)) {
@@ -55,6 +63,8 @@ public final class RemoveCommand extends CloudCommand {
             case "deleted" -> " What its actors, entities and workflows stored is deleted.";
             case "kept" -> " What its actors, entities and workflows stored is kept for the next deployment of this name.";
             case "adopted-kept" -> " Its events from an earlier release of Lazuli are kept; any others are deleted.";
+            case "purged" -> noWait ? " Its name is free when its state and logs are deleted."
+                    : " Its state and logs are deleted, and its name is free.";
             case null, default -> "";
         });
         return 0;
@@ -65,7 +75,8 @@ public final class RemoveCommand extends CloudCommand {
             admin.call(DeploymentApi.SHOW, new OfDeployment(name));
             return true;
         } catch (AdminException e) {
-            if (e.status() == NOT_FOUND) {
+            // A purge ends the grants on the deployment, which may be the caller's only ones.
+            if (e.status() == NOT_FOUND || (purge && e.status() == HttpURLConnection.HTTP_FORBIDDEN)) {
                 return false;
             }
             throw e;

@@ -1,0 +1,41 @@
+package io.lazuli.cli.team;
+
+import io.lazuli.cli.terminal.ByteCount;
+import io.lazuli.cli.terminal.CliException;
+import picocli.CommandLine.Option;
+
+/** The quotas of a project. */
+final class QuotaOptions {
+
+    private static final String NONE = "none";
+    private static final long MIB = 1 << 20;
+
+    @Option(names = "--max-instances", paramLabel = "N|none", description = "The most instances of all its deployments.")
+    private String instances;
+
+    @Option(names = "--max-memory", paramLabel = "SIZE|none", description = "The most memory of all its instances, such as 8G.")
+    private String memory;
+
+    /** Null if the option is not given, and 0 for none. */
+    Integer maxInstances() {
+        if (instances == null) {
+            return null;
+        }
+        if (!instances.matches("(?i)[1-9]\\d{0,8}|" + NONE)) {
+            throw new CliException("--max-instances must be a whole number from 1 on, or 'none'; not '" + instances + "'");
+        }
+        return instances.equalsIgnoreCase(NONE) ? 0 : Integer.parseInt(instances);
+    }
+
+    /** The same. As in the memory of a role, 1G is 1024M. */
+    Long maxMemoryMib() {
+        if (memory == null) {
+            return null;
+        }
+        long mib = ByteCount.parse(memory.strip().replaceFirst("(?i)(?<=[\\d ])([mgt])$", "$1i")).orElse(0) / MIB;
+        if (mib == 0 && !memory.equalsIgnoreCase(NONE)) {
+            throw new CliException("--max-memory must be a size from 1M on, such as 8G, or 'none'; not '" + memory + "'");
+        }
+        return mib;
+    }
+}
