@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 
 /**
  * What an {@link Item} is. A service may define a kind of its own. The name is part of the backup format, and says all that a
- * backup needs to know of the kind. A restore goes through the kinds in their natural order: the {@link #BUILT_IN} ones, then the
- * others by name.
+ * backup needs to know of the kind. A restore goes through the kinds in their natural order, in which an item follows what it
+ * needs: projects, accounts with their data, secrets, deployments, the billing, other kinds by name, access and the audit log.
  *
  * @param name 1 to 40 of A-Z, 0-9 and _, with a letter first. It begins with {@code ACCOUNT_} if the items lie in accounts
  */
@@ -27,9 +27,19 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     public static final ItemKind BILLING = new ItemKind("BILLING");
     /** A hub of workflows. */
     public static final ItemKind HUB = new ItemKind("ACCOUNT_HUB");
+    public static final ItemKind PROJECT = new ItemKind("PROJECT");
+    /** One secret with its versions. Its name is {@code PROJECT/NAME}. */
+    public static final ItemKind SECRET = new ItemKind("SECRET");
+    /** Tokens and grants. */
+    public static final ItemKind ACCESS = new ItemKind("ACCESS");
+    public static final ItemKind AUDIT = new ItemKind("AUDIT");
 
     /** The kinds of a cloud that names none. */
     public static final List<ItemKind> BUILT_IN = List.of(ACCOUNT, QUEUE, TABLE, CONTAINER, DEPLOYMENT, BILLING);
+
+    private static final List<ItemKind> OF_ACCOUNTS = List.of(ACCOUNT, QUEUE, TABLE, CONTAINER);
+    private static final List<ItemKind> FIRST = List.of(PROJECT, ACCOUNT, QUEUE, TABLE, CONTAINER, SECRET, DEPLOYMENT, BILLING);
+    private static final List<ItemKind> LAST = List.of(ACCESS, AUDIT);
 
     /** @throws IllegalArgumentException if that is no name of a kind */
     public ItemKind {
@@ -46,7 +56,7 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
 
     /** Whether items of this kind are an account or lie in one. */
     public boolean hasAccount() {
-        return rank() <= CONTAINER.rank() || name.startsWith(IN_ACCOUNT);
+        return OF_ACCOUNTS.contains(this) || name.startsWith(IN_ACCOUNT);
     }
 
     /** For people, such as {@code queue} or {@code hub}. */
@@ -60,7 +70,7 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     }
 
     private int rank() {
-        return BUILT_IN.contains(this) ? BUILT_IN.indexOf(this) : BUILT_IN.size();
+        return FIRST.contains(this) ? FIRST.indexOf(this) : FIRST.size() + 1 + LAST.indexOf(this);
     }
 
     @Override
