@@ -28,7 +28,7 @@ public final class AccountApi {
             .on(Target.ANY);
     public static final Endpoint<OfAccount, Changed> CREATE = Endpoint.put(
             "/accounts/{account}", Permission.OWN, OfAccount.class, Changed.class,
-            "Creates an account with two new keys").answering(201).on(Target.ACCOUNT.creating());
+            "Creates an account with two new keys, in the request's project").answering(201).on(Target.ACCOUNT.creating());
     public static final Endpoint<OfAccount, Changed> DELETE = Endpoint.delete(
             "/accounts/{account}", Permission.OWN, OfAccount.class, Changed.class,
             "Makes an account's keys void, and then deletes its data").answering(202).on(Target.ACCOUNT);
@@ -81,10 +81,10 @@ public final class AccountApi {
      * @param createdAtMillis 0 if it is in the nodes' configuration
      * @param state {@code active}, {@code deleting} or {@code configured}
      */
-    public record Account(String name, long createdAtMillis, String state) {}
+    public record Account(String name, long createdAtMillis, String state, String project) {}
 
     /** @param unconfirmedNodes edge nodes that could not be reached, and may go by what was before for up to the lease */
-    public record Changed(String name, long createdAtMillis, String state, List<String> unconfirmedNodes) {}
+    public record Changed(String name, long createdAtMillis, String state, List<String> unconfirmedNodes, String project) {}
 
     /** @param key2 a configured account may lack it */
     public record Keys(String name, String key1, @Omittable String key2) {

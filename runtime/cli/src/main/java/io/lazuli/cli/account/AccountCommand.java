@@ -1,5 +1,6 @@
 package io.lazuli.cli.account;
 
+import io.lazuli.api.Resource;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.AccountApi;
@@ -100,11 +101,18 @@ public final class AccountCommand implements Runnable {
                 printJson(Map.of("accounts", accounts));
                 return 0;
             }
-            Table table = new Table("ACCOUNT", "STATE", "CREATED");
+            // Older nodes name no project.
+            boolean projects = Reply.values(accounts).stream()
+                    .anyMatch(account -> account.project() != null && !account.project().equals(Resource.DEFAULT_PROJECT));
+            Table table = projects ? new Table("ACCOUNT", "STATE", "CREATED", "PROJECT") : new Table("ACCOUNT", "STATE", "CREATED");
             for (AccountApi.Account account : Reply.values(accounts)) {
                 long created = account.createdAtMillis();
-                table.row(account.name(), account.state(),
-                        created == 0 ? "-" : Instant.ofEpochMilli(created).truncatedTo(ChronoUnit.SECONDS));
+                Object when = created == 0 ? "-" : Instant.ofEpochMilli(created).truncatedTo(ChronoUnit.SECONDS);
+                if (projects) {
+                    table.row(account.name(), account.state(), when, account.project());
+                } else {
+                    table.row(account.name(), account.state(), when);
+                }
             }
             console().print(table.toString());
             return 0;
@@ -244,7 +252,7 @@ public final class AccountCommand implements Runnable {
 
         /** Empty if there is no such account. */
         private Optional<String> state(AdminClient admin) {
-            return Reply.values(all(admin)).stream().filter(listed -> listed.name().equals(account())).findFirst()
+            return Reply.values(all(admin.inProject(Optional.empty()))).stream().filter(listed -> listed.name().equals(account())).findFirst()
                     .map(AccountApi.Account::state);
         }
     }

@@ -1,5 +1,7 @@
 package io.lazuli.fabric.account;
 
+import io.lazuli.api.Resource;
+
 /**
  * A storage account that was created at run time.
  *
@@ -9,8 +11,19 @@ package io.lazuli.fabric.account;
  * </pre>
  *
  * @param changedAtVersion version of the book at which it became what it is
+ * @param project that owns it
  */
-public record Account(String name, long createdAtMillis, Phase phase, AccountKey key1, AccountKey key2, long changedAtVersion) {
+public record Account(
+        String name, long createdAtMillis, Phase phase, AccountKey key1, AccountKey key2, long changedAtVersion, String project) {
+
+    /** Older nodes send no project. */
+    public Account {
+        project = project == null ? Resource.DEFAULT_PROJECT : project;
+    }
+
+    public Account(String name, long createdAtMillis, Phase phase, AccountKey key1, AccountKey key2, long changedAtVersion) {
+        this(name, createdAtMillis, phase, key1, key2, changedAtVersion, Resource.DEFAULT_PROJECT);
+    }
 
     public enum Phase {
         ACTIVE,
@@ -24,14 +37,18 @@ public record Account(String name, long createdAtMillis, Phase phase, AccountKey
     }
 
     Account withKey(int number, AccountKey key, long version) {
-        return new Account(name, createdAtMillis, phase, number == 1 ? key : key1, number == 2 ? key : key2, version);
+        return new Account(name, createdAtMillis, phase, number == 1 ? key : key1, number == 2 ? key : key2, version, project);
+    }
+
+    Account in(String other, long version) {
+        return new Account(name, createdAtMillis, phase, key1, key2, version, other);
     }
 
     Account active(long version) {
-        return new Account(name, createdAtMillis, Phase.ACTIVE, key1, key2, version);
+        return new Account(name, createdAtMillis, Phase.ACTIVE, key1, key2, version, project);
     }
 
     Account deleting(long version) {
-        return new Account(name, createdAtMillis, Phase.DELETING, key1, key2, version);
+        return new Account(name, createdAtMillis, Phase.DELETING, key1, key2, version, project);
     }
 }

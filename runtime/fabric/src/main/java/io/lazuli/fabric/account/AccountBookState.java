@@ -55,7 +55,15 @@ public record AccountBookState(long epoch, long version, long completeSince, Sor
 
     public Decision decide(AccountRequest request, int maxAccounts, long nowMillis) {
         Account account = accounts.get(request.name());
+        if (request instanceof AccountRequest.Move move && account != null && account.project().equals(move.project())) {
+            return Decision.nothing();
+        }
+        if (account != null && request.admittedIn().filter(project -> !project.equals(account.project())).isPresent()) {
+            return notFound(request.name());
+        }
         return switch (request) {
+            case AccountRequest.Move move -> account == null || account.phase() == Phase.DELETING ? notFound(move.name())
+                    : Decision.persist(new AccountEvent.Moved(move.name(), move.project(), nowMillis));
             case AccountRequest.Create create -> create(create, account, maxAccounts, nowMillis);
             case AccountRequest.RollKey roll -> roll(roll, account, nowMillis);
             case AccountRequest.Delete delete -> account == null ? notFound(delete.name())
@@ -73,7 +81,8 @@ public record AccountBookState(long epoch, long version, long completeSince, Sor
             return Decision.refuse(FabricErrorCode.INVALID_NAME, "'" + name + "' is reserved: every cloud in development mode has this account");
         }
         if (account == null) {
-            return accounts.size() < maxAccounts ? Decision.persist(new Created(name, create.key1(), create.key2(), nowMillis))
+            return accounts.size() < maxAccounts
+                    ? Decision.persist(new Created(name, create.key1(), create.key2(), nowMillis, create.project()))
                     : Decision.refuse(FabricErrorCode.TOO_MANY_ACCOUNTS,
                             "there are " + maxAccounts + " accounts already, which is the limit; delete one first");
         }
@@ -81,7 +90,8 @@ public record AccountBookState(long epoch, long version, long completeSince, Sor
             return Decision.refuse(FabricErrorCode.ACCOUNT_BEING_DELETED,
                     "the data of account '" + name + "' are still being deleted; try again later");
         }
-        boolean sameRequest = account.key1().equals(create.key1()) && account.key2().equals(create.key2());
+        boolean sameRequest = account.key1().equals(create.key1()) && account.key2().equals(create.key2())
+                && account.project().equals(create.project());
         return sameRequest ? Decision.nothing()
                 : Decision.refuse(FabricErrorCode.ACCOUNT_ALREADY_EXISTS, "an account named '" + name + "' exists already");
     }
@@ -90,7 +100,8 @@ public record AccountBookState(long epoch, long version, long completeSince, Sor
         if (account == null || account.phase() == Phase.DELETING) {
             return notFound(roll.name());
         }
-        return account.key(roll.number()).equals(roll.key()) ? Decision.nothing()
+        AccountKey present = account.key(roll.number());
+        return present.equals(roll.key()) || !roll.expected().orElse(present).equals(present) ? Decision.nothing()
                 : Decision.persist(new KeyRolled(roll.name(), roll.number(), roll.key(), nowMillis));
     }
 
@@ -104,8 +115,12 @@ public record AccountBookState(long epoch, long version, long completeSince, Sor
         return switch (event) {
             case EpochRaised raised -> new AccountBookState(raised.epoch(), version, completeSince, accounts);
             case Created created -> {
-                changed.put(created.name(),
-                        new Account(created.name(), created.atMillis(), Phase.ACTIVE, created.key1(), created.key2(), next));
+                changed.put(created.name(), new Account(
+                        created.name(), created.atMillis(), Phase.ACTIVE, created.key1(), created.key2(), next, created.project()));
+                yield new AccountBookState(epoch, next, completeSince, changed);
+            }
+            case AccountEvent.Moved moved -> {
+                changed.computeIfPresent(moved.name(), (name, account) -> account.in(moved.project(), next));
                 yield new AccountBookState(epoch, next, completeSince, changed);
             }
             case KeyRolled rolled -> {

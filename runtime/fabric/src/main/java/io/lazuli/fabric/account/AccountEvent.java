@@ -1,11 +1,19 @@
 package io.lazuli.fabric.account;
 
+import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.DurableRecord;
 
 /** What happened to the cloud's accounts; kept in the journal for as long as the cloud lives. */
 public sealed interface AccountEvent extends DurableRecord {
 
-    record Created(String name, AccountKey key1, AccountKey key2, long atMillis) implements AccountEvent {}
+    record Created(String name, AccountKey key1, AccountKey key2, long atMillis, String project) implements AccountEvent {
+
+        public Created(String name, AccountKey key1, AccountKey key2, long atMillis) {
+            this(name, key1, key2, atMillis, Resource.DEFAULT_PROJECT);
+        }
+    }
+
+    record Moved(String name, String project, long atMillis) implements AccountEvent {}
 
     /** @param number of the key that was replaced, 1 or 2 */
     record KeyRolled(String name, int number, AccountKey key, long atMillis) implements AccountEvent {}

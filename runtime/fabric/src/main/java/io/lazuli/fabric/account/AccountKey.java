@@ -1,15 +1,26 @@
 package io.lazuli.fabric.account;
 
+import io.lazuli.service.keys.Keyring;
 import java.util.Base64;
 import java.util.random.RandomGenerator;
 
-/** A secret that signs for a storage account: {@value #BYTES} random bytes. A type of its own, so that no log shows it. */
+/**
+ * A secret that signs for a storage account: {@value #BYTES} random bytes. A type of its own, so that no log shows it.
+ *
+ * @param base64 of the bytes; or what the cloud's {@link Keyring} has made of that
+ */
 public record AccountKey(String base64) {
 
     public static final int BYTES = 64;
 
     /** @throws IllegalArgumentException if the text is not Base64 of {@value #BYTES} bytes; the message does not repeat it */
     public AccountKey {
+        if (!Keyring.isSealed(base64)) {
+            requireClear(base64);
+        }
+    }
+
+    private static void requireClear(String base64) {
         int length;
         try {
             length = Base64.getDecoder().decode(base64).length;
@@ -26,6 +37,10 @@ public record AccountKey(String base64) {
         byte[] bytes = new byte[BYTES];
         random.nextBytes(bytes);
         return new AccountKey(Base64.getEncoder().encodeToString(bytes));
+    }
+
+    public boolean isSealed() {
+        return Keyring.isSealed(base64);
     }
 
     /** Without the key. */

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The keys of all accounts, in the memory of an edge node: read by event loops, written by the {@link AccountKeyFeed}. Knows
@@ -48,16 +49,21 @@ public final class AccountKeyCache implements AccountKeys {
         Map<String, Entry> after = HashMap.newHashMap(accounts.size());
         accounts.forEach((name, account) -> {
             Entry known = before.get(name);
-            after.put(name, known != null && known.account().equals(account) ? known : new Entry(account, List.of(
-                    signingKey(known, account, 1), signingKey(known, account, 2))));
+            after.put(name, known != null && known.account().equals(account) ? known : new Entry(account,
+                    usableKeys(account).stream().map(key -> signingKey(known, key)).toList()));
         });
         entries = after;
     }
 
     /** The one that is known, if the key is the same: whoever remembers which key signed compares by identity. */
-    private static SigningKey signingKey(Entry known, Account account, int number) {
-        AccountKey key = account.key(number);
-        return known != null && known.account().key(number).equals(key) ? known.keys().get(number - 1) : SigningKey.ofBase64(key.base64());
+    private static SigningKey signingKey(Entry known, AccountKey key) {
+        int index = known == null ? -1 : usableKeys(known.account()).indexOf(key);
+        return index < 0 ? SigningKey.ofBase64(key.base64()) : known.keys().get(index);
+    }
+
+    /** A key that is still sealed was lost with its master key. */
+    private static List<AccountKey> usableKeys(Account account) {
+        return Stream.of(account.key1(), account.key2()).filter(key -> !key.isSealed()).toList();
     }
 
     /** From one thread at a time. What is honoured was all there was at this time of the clock. */

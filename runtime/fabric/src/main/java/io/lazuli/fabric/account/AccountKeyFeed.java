@@ -3,6 +3,7 @@ package io.lazuli.fabric.account;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.service.keys.Keyring;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -18,6 +19,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  */
 public final class AccountKeyFeed extends AbstractBehavior<AccountKeyFeed.Command> {
 
+    /** Further pages are dropped. The next report brings their news again. */
+    private static final int MAX_OPENING = 16;
+
     public sealed interface Command {}
 
     /**
@@ -30,27 +34,39 @@ public final class AccountKeyFeed extends AbstractBehavior<AccountKeyFeed.Comman
         static final long UNASKED = Long.MIN_VALUE;
     }
 
+    private record Opened(Page page, AccountChanges changes, Throwable failure) implements Command {}
+
     private enum Tick implements Command { REPORT }
 
     private final NodeId node;
     private final RecipientRef<? super AccountKeeper.Report> keeper;
     private final AccountKeyCache cache;
+    private final KeySeal seal;
     private final Clock clock;
     private final ActorRef<Page> self;
     private final AccountCopy copy = new AccountCopy();
     private long epoch;
+    /** Pages whose keys are being opened. */
+    private int opening;
 
     public static Behavior<Command> create(
             NodeId node, RecipientRef<? super AccountKeeper.Report> keeper, AccountKeyCache cache, Duration reportInterval, Clock clock) {
+        return create(node, keeper, cache, Keyring.NONE, reportInterval, clock);
+    }
+
+    static Behavior<Command> create(NodeId node, RecipientRef<? super AccountKeeper.Report> keeper, AccountKeyCache cache,
+            Keyring keyring, Duration reportInterval, Clock clock) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.REPORT, Duration.ZERO, reportInterval);
-            return new AccountKeyFeed(context, node, keeper, cache, clock);
+            return new AccountKeyFeed(context, node, keeper, cache, new KeySeal(keyring), clock);
         }));
     }
 
     private AccountKeyFeed(
-            ActorContext<Command> context, NodeId node, RecipientRef<? super AccountKeeper.Report> keeper, AccountKeyCache cache, Clock clock) {
+            ActorContext<Command> context, NodeId node, RecipientRef<? super AccountKeeper.Report> keeper, AccountKeyCache cache,
+            KeySeal seal, Clock clock) {
         super(context);
+        this.seal = seal;
         this.node = node;
         this.keeper = keeper;
         this.cache = cache;
@@ -62,11 +78,33 @@ public final class AccountKeyFeed extends AbstractBehavior<AccountKeyFeed.Comman
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Page.class, this::onPage)
+                .onMessage(Opened.class, this::onOpened)
                 .onMessageEquals(Tick.REPORT, this::onReport)
                 .build();
     }
 
     private Behavior<Command> onPage(Page page) {
+        if (page.changes().accounts().stream().noneMatch(account -> account.key1().isSealed() || account.key2().isSealed())) {
+            return heed(page);
+        }
+        if (opening < MAX_OPENING) {
+            opening++;
+            getContext().pipeToSelf(seal.open(page.changes()), (changes, failure) -> new Opened(page, changes, failure));
+        }
+        return this;
+    }
+
+    /** The keyring itself warns of a missing master key. */
+    private Behavior<Command> onOpened(Opened opened) {
+        opening--;
+        if (opened.failure() != null) {
+            getContext().getLog().debug("the keys of accounts cannot be opened now", opened.failure());
+            return this;
+        }
+        return heed(new Page(opened.page().epoch(), opened.page().reportNanos(), opened.changes()));
+    }
+
+    private Behavior<Command> heed(Page page) {
         if (page.epoch() < epoch) {
             return this;
         }

@@ -13,7 +13,25 @@ public interface AccountService {
     /** Accounts in the order of their names, from {@code fromName} (empty: the first) on. */
     CompletionStage<Listed> list(String fromName, int maxAccounts);
 
+    /** Its keys are as they are stored, as in all other answers but that of {@link #keys}. */
     CompletionStage<Account> get(String name);
+
+    /** With its keys {@linkplain #open opened}. */
+    default CompletionStage<Account> keys(String name) {
+        return get(name).thenCompose(this::open);
+    }
+
+    /** Opens its keys. One that {@link AccountKey#isSealed} all the same was lost with its master key. */
+    CompletionStage<Account> open(Account stored);
+
+    /** The same accounts for one project: it makes them there, and reads and changes no others. Only lists have all. */
+    AccountService in(String project);
+
+    /** Gives the account to another project. {@link AccountOwners#move} has the rules. */
+    CompletionStage<Changed> move(String name, String project);
+
+    /** Seals a key that is stored in clear, unless it was rolled meanwhile. */
+    CompletionStage<Changed> sealKey(String name, int number, AccountKey stored);
 
     /** Makes an account with two new keys. */
     CompletionStage<Changed> create(String name);

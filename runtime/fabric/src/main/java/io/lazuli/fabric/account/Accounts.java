@@ -3,7 +3,9 @@ package io.lazuli.fabric.account;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.service.keys.Keyring;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -25,8 +27,11 @@ public final class Accounts {
     private final Clock clock;
     private final ActorRef<AccountKeeper.Command> keeper;
     private final AccountService service;
+    private final Keyring keyring;
 
-    private Accounts(AccountSettings settings, Clock clock, ActorRef<AccountKeeper.Command> keeper, AccountService service) {
+    private Accounts(AccountSettings settings, Clock clock, ActorRef<AccountKeeper.Command> keeper, AccountService service,
+            Keyring keyring) {
+        this.keyring = keyring;
         this.settings = settings;
         this.clock = clock;
         this.keeper = keeper;
@@ -40,13 +45,15 @@ public final class Accounts {
      * @param random cryptographically strong; makes keys
      */
     public static Accounts start(
-            ActorSystem<?> system, AccountSettings settings, Set<String> configured, AccountData data, Clock clock, RandomGenerator random) {
+            ActorSystem<?> system, AccountSettings settings, Set<String> configured, AccountData data, Keyring keyring,
+            Clock clock, RandomGenerator random) {
         ActorRef<AccountKeeper.Command> keeper = ClusterSingleton.get(system).init(SingletonActor.of(
                 Behaviors.supervise(AccountKeeper.create(settings, configured, data, clock)).onFailure(
                         SupervisorStrategy.restartWithBackoff(KEEPER_RESTART_MIN, KEEPER_RESTART_MAX, KEEPER_RESTART_JITTER)),
                 "account-keeper"));
         FabricAsking asking = new FabricAsking(system, settings.requestTimeout());
-        return new Accounts(settings, clock, keeper, new ClusterAccountService(asking, settings, keeper, random));
+        return new Accounts(settings, clock, keeper,
+                new ClusterAccountService(asking, settings, keeper, random, new KeySeal(keyring), Optional.empty()), keyring);
     }
 
     /** Of the journal that holds an {@link AccountBookState} and its events. */
@@ -65,6 +72,6 @@ public final class Accounts {
 
     /** The actor that keeps the cache right; the caller spawns it and restarts it when it fails. */
     public Behavior<AccountKeyFeed.Command> feed(NodeId node, AccountKeyCache cache) {
-        return AccountKeyFeed.create(node, keeper, cache, settings.reportInterval(), clock);
+        return AccountKeyFeed.create(node, keeper, cache, keyring, settings.reportInterval(), clock);
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.account;
 
+import io.lazuli.api.Resource;
 import io.lazuli.fabric.account.AccountReply.Changed;
 import io.lazuli.fabric.account.AccountReply.Found;
 import io.lazuli.fabric.account.AccountReply.Listed;
@@ -7,6 +8,7 @@ import io.lazuli.fabric.account.AccountReply.Refused;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -19,9 +21,14 @@ final class ClusterAccountService implements AccountService {
     private final AccountSettings settings;
     private final ActorRef<AccountKeeper.Command> keeper;
     private final RandomGenerator random;
+    private final KeySeal seal;
+    private final Optional<String> project;
 
     ClusterAccountService(
-            FabricAsking asking, AccountSettings settings, ActorRef<AccountKeeper.Command> keeper, RandomGenerator random) {
+            FabricAsking asking, AccountSettings settings, ActorRef<AccountKeeper.Command> keeper, RandomGenerator random,
+            KeySeal seal, Optional<String> project) {
+        this.seal = seal;
+        this.project = project;
         this.asking = asking;
         this.settings = settings;
         this.keeper = keeper;
@@ -35,7 +42,34 @@ final class ClusterAccountService implements AccountService {
 
     @Override
     public CompletionStage<Account> get(String name) {
-        return ask(Found.class, settings.askTimeout(), replyTo -> new AccountKeeper.Get(name, replyTo)).thenApply(Found::account);
+        return ask(Found.class, settings.askTimeout(), replyTo -> new AccountKeeper.Get(name, replyTo)).thenApply(found -> {
+            if (project.filter(own -> !own.equals(found.account().project())).isPresent()) {
+                Refused refusal = AccountBookState.notFound(name).refusal().orElseThrow();
+                throw new FabricException(refusal.code(), refusal.message());
+            }
+            return found.account();
+        });
+    }
+
+    @Override
+    public CompletionStage<Account> open(Account stored) {
+        return seal.open(stored);
+    }
+
+    @Override
+    public AccountService in(String other) {
+        return new ClusterAccountService(asking, settings, keeper, random, seal, Optional.of(other));
+    }
+
+    @Override
+    public CompletionStage<Changed> move(String name, String to) {
+        return change(new AccountRequest.Move(name, to, project));
+    }
+
+    @Override
+    public CompletionStage<Changed> sealKey(String name, int number, AccountKey stored) {
+        return seal.seal(name, stored)
+                .thenCompose(sealed -> change(new AccountRequest.RollKey(name, number, sealed, project, Optional.of(stored))));
     }
 
     @Override
@@ -45,12 +79,14 @@ final class ClusterAccountService implements AccountService {
 
     @Override
     public CompletionStage<Changed> create(String name, AccountKey key1, AccountKey key2) {
-        return change(new AccountRequest.Create(name, key1, key2));
+        return seal.seal(name, key1).thenCompose(sealed1 -> seal.seal(name, key2).thenCompose(sealed2 ->
+                change(new AccountRequest.Create(name, sealed1, sealed2, project.orElse(Resource.DEFAULT_PROJECT)))));
     }
 
     @Override
     public CompletionStage<Changed> setKey(String name, int number, AccountKey key) {
-        return change(new AccountRequest.RollKey(name, number, key));
+        return seal.seal(name, key)
+                .thenCompose(sealed -> change(new AccountRequest.RollKey(name, number, sealed, project, Optional.empty())));
     }
 
     @Override
@@ -60,7 +96,7 @@ final class ClusterAccountService implements AccountService {
 
     @Override
     public CompletionStage<Changed> delete(String name) {
-        return change(new AccountRequest.Delete(name));
+        return change(new AccountRequest.Delete(name, project));
     }
 
     private CompletionStage<Changed> change(AccountRequest request) {

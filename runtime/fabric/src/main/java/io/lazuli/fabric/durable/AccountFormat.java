@@ -3,6 +3,7 @@ package io.lazuli.fabric.durable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.Resource;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountBookState;
 import io.lazuli.fabric.account.AccountEvent;
@@ -18,6 +19,7 @@ final class AccountFormat {
     static String manifest(AccountEvent event) {
         return switch (event) {
             case AccountEvent.Created e -> "account-created/1";
+            case AccountEvent.Moved e -> "account-moved/1";
             case AccountEvent.KeyRolled e -> "account-key-rolled/1";
             case AccountEvent.DeletionRequested e -> "account-deletion-requested/1";
             case AccountEvent.DeletionRefused e -> "account-deletion-refused/1";
@@ -28,8 +30,9 @@ final class AccountFormat {
 
     static void write(ObjectNode json, AccountEvent event) {
         switch (event) {
-            case AccountEvent.Created e -> json.put("name", e.name()).put("key1", e.key1().base64()).put("key2", e.key2().base64())
-                    .put("atMillis", e.atMillis());
+            case AccountEvent.Created e -> project(json.put("name", e.name()).put("key1", e.key1().base64())
+                    .put("key2", e.key2().base64()).put("atMillis", e.atMillis()), e.project());
+            case AccountEvent.Moved e -> json.put("name", e.name()).put("project", e.project()).put("atMillis", e.atMillis());
             case AccountEvent.KeyRolled e -> json.put("name", e.name()).put("number", e.number()).put("key", e.key().base64())
                     .put("atMillis", e.atMillis());
             case AccountEvent.DeletionRequested e -> json.put("name", e.name()).put("atMillis", e.atMillis());
@@ -42,16 +45,29 @@ final class AccountFormat {
     static void write(ObjectNode json, AccountBookState state) {
         json.put("epoch", state.epoch()).put("version", state.version()).put("completeSince", state.completeSince());
         ArrayNode accounts = json.putArray("accounts");
-        state.accounts().values().forEach(account -> accounts.addObject().put("name", account.name())
+        state.accounts().values().forEach(account -> project(accounts.addObject().put("name", account.name())
                 .put("createdAtMillis", account.createdAtMillis()).put("phase", account.phase().name())
                 .put("key1", account.key1().base64()).put("key2", account.key2().base64())
-                .put("changedAtVersion", account.changedAtVersion()));
+                .put("changedAtVersion", account.changedAtVersion()), account.project()));
+    }
+
+    private static void project(ObjectNode json, String project) {
+        if (!project.equals(Resource.DEFAULT_PROJECT)) {
+            json.put("project", project);
+        }
+    }
+
+    private static String project(JsonNode json) {
+        return json.path("project").asText(Resource.DEFAULT_PROJECT);
     }
 
     static DurableRecord read(String manifest, ObjectNode json) {
         return switch (manifest) {
             case "account-created/1" -> new AccountEvent.Created(
-                    DurableFormat.text(json, "name"), key(json, "key1"), key(json, "key2"), DurableFormat.number(json, "atMillis"));
+                    DurableFormat.text(json, "name"), key(json, "key1"), key(json, "key2"), DurableFormat.number(json, "atMillis"),
+                    project(json));
+            case "account-moved/1" -> new AccountEvent.Moved(
+                    DurableFormat.text(json, "name"), DurableFormat.text(json, "project"), DurableFormat.number(json, "atMillis"));
             case "account-key-rolled/1" -> new AccountEvent.KeyRolled(
                     DurableFormat.text(json, "name"), (int) DurableFormat.number(json, "number"), key(json, "key"),
                     DurableFormat.number(json, "atMillis"));
@@ -71,7 +87,7 @@ final class AccountFormat {
         DurableFormat.field(json, "accounts").forEach(account -> accounts.put(DurableFormat.text(account, "name"), new Account(
                 DurableFormat.text(account, "name"), DurableFormat.number(account, "createdAtMillis"),
                 Account.Phase.valueOf(DurableFormat.text(account, "phase")), key(account, "key1"), key(account, "key2"),
-                DurableFormat.number(account, "changedAtVersion"))));
+                DurableFormat.number(account, "changedAtVersion"), project(account))));
         return new AccountBookState(
                 DurableFormat.number(json, "epoch"), DurableFormat.number(json, "version"), DurableFormat.number(json, "completeSince"), accounts);
     }

@@ -2,9 +2,11 @@ package io.lazuli.storage.service;
 
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.account.AccountKeyCache;
+import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.account.AccountSettings;
 import io.lazuli.fabric.account.Accounts;
+import io.lazuli.fabric.account.ClearKeys;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
@@ -18,7 +20,10 @@ import io.lazuli.service.RowKind;
 import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.projects.ProjectData;
+import io.lazuli.service.projects.Projects;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.protocol.analytics.LogContainers;
@@ -38,6 +43,8 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class NodeAccounts implements Service {
 
+    private static final Duration CLEAR_KEYS_INTERVAL = Duration.ofSeconds(5);
+
     @Override
     public Descriptor describe() {
         return Descriptor.named("accounts")
@@ -49,11 +56,19 @@ public final class NodeAccounts implements Service {
     public void start(ServiceContext node) {
         ConfiguredAccounts configured = node.require(ConfiguredAccounts.class);
         Partitions.Services services = node.require(Partitions.Services.class);
+        Keyring keyring = node.require(Keyring.class);
         Accounts accounts = Accounts.start(node.system(), AccountSettings.of(node.config()), configured.names(),
-                account -> node.runAll(Hooks.AccountPurge.class, hook -> hook.purge(account)), node.clock(), new SecureRandom());
+                account -> node.runAll(Hooks.AccountPurge.class, hook -> hook.purge(account))
+                        .thenCompose(purged -> node.require(AccountOwners.class).forget(account)),
+                keyring, node.clock(), new SecureRandom());
         node.provide(AccountService.class, accounts.service());
+        AccountOwners owners = new AccountOwners(accounts.service(), configured.names(), node.formatLevel(),
+                () -> node.require(Projects.class).list(), () -> node.all(ProjectData.class));
+        node.provide(AccountOwners.class, owners);
+        node.repeat(new Periodic.OnLeader(
+                "clear-account-keys", CLEAR_KEYS_INTERVAL, FormatLevel.TEAMS, new ClearKeys(accounts.service(), keyring)::seal));
 
-        AccountTransfer transfer = new AccountTransfer(node.rows(), configured, accounts.service(), services,
+        AccountTransfer transfer = new AccountTransfer(node.rows(), configured, owners, services,
                 rows -> node.all(Hooks.BackupItems.class).stream()
                         .flatMap(items -> items.transfer().accountsWithItems(rows).stream()).toList());
         node.backup(ItemKind.ACCOUNT, transfer);
@@ -68,7 +83,7 @@ public final class NodeAccounts implements Service {
         if (node.place().hasRole(MemberFacts.EDGE)) {
             AccountKeyCache cache = accounts.newCache();
             node.spawn(accounts.feed(node.place().id(), cache), "account-keys");
-            CloudAccounts all = new CloudAccounts(configured, cache, accounts.service(), services.blobs()::findImmutable);
+            CloudAccounts all = new CloudAccounts(configured, cache, owners, services.blobs()::findImmutable);
             node.provide(AccountKeys.class, all);
             node.provide(AccountOperations.class, all);
             node.provide(KnownOwners.class, new KnownOwners(all::keys, node.require(FabricService.class)::deployment));

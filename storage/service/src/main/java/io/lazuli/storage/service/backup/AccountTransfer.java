@@ -3,6 +3,9 @@ package io.lazuli.storage.service.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Name;
+import io.lazuli.api.Resource;
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.api.backup.Entry;
@@ -13,16 +16,19 @@ import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountBookState;
 import io.lazuli.fabric.account.AccountKey;
+import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.backup.FabricCalls;
 import io.lazuli.fabric.backup.FabricRows;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.meter.usage.StoredQuotas;
 import io.lazuli.security.AccountName;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.keys.Keyring;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.partition.Partitions;
@@ -42,7 +48,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,20 +57,24 @@ public final class AccountTransfer implements ItemTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(AccountTransfer.class);
     private static final List<String> KEY_FIELDS = List.of("key1", "key2");
+    /** Absent for the default project. */
+    private static final String PROJECT_FIELD = "project";
 
     private final RowStore store;
     private final ConfiguredAccounts configured;
+    private final AccountOwners owners;
     private final AccountService created;
     private final Partitions.Services services;
     private final Function<FrozenRows, List<String>> withOtherItems;
     private final RandomGenerator random = new SecureRandom();
 
     /** @param withOtherItems names the accounts that have items of other kinds than queues, tables and containers */
-    public AccountTransfer(RowStore store, ConfiguredAccounts configured, AccountService created, Partitions.Services services,
+    public AccountTransfer(RowStore store, ConfiguredAccounts configured, AccountOwners owners, Partitions.Services services,
             Function<FrozenRows, List<String>> withOtherItems) {
         this.store = store;
         this.configured = configured;
-        this.created = created;
+        this.owners = owners;
+        this.created = owners.accounts();
         this.services = services;
         this.withOtherItems = withOtherItems;
     }
@@ -110,8 +119,17 @@ public final class AccountTransfer implements ItemTransfer {
         }
         ObjectNode secrets = JsonNodeFactory.instance.objectNode();
         List<String> keys = keysOf(book, account);
-        IntStream.range(0, keys.size()).forEach(index -> secrets.put(KEY_FIELDS.get(index), keys.get(index)));
+        for (int index = 0; index < keys.size(); index++) {
+            if (Keyring.isSealed(keys.get(index))) {
+                LOG.warn("key {} of account {} is not backed up, because its master key is lost", index + 1, account);
+            } else {
+                secrets.put(KEY_FIELDS.get(index), keys.get(index));
+            }
+        }
         ObjectNode properties = AccountProperties.read(rows.store(), account).toJson();
+        Optional.ofNullable(book.accounts().get(account)).filter(found -> !configured.names().contains(account))
+                .map(Account::project).filter(project -> !project.equals(Resource.DEFAULT_PROJECT))
+                .ifPresent(project -> properties.put(PROJECT_FIELD, project));
         return Page.last(List.of(new Item(ItemKind.ACCOUNT, account, account, properties, secrets, "")));
     }
 
@@ -122,7 +140,7 @@ public final class AccountTransfer implements ItemTransfer {
         }
         return configured.names().contains(name)
                 ? configured.credentialsOf(name).stream().map(ConfiguredAccounts.Credential::key).toList()
-                : Stream.ofNullable(book.accounts().get(name))
+                : Stream.ofNullable(book.accounts().get(name)).map(account -> Blocking.await(created.open(account)))
                         .flatMap(account -> Stream.of(account.key1().base64(), account.key2().base64())).toList();
     }
 
@@ -146,6 +164,18 @@ public final class AccountTransfer implements ItemTransfer {
         if (name.equals(ConfiguredAccounts.DEVELOPMENT_ACCOUNT) && !configured.names().contains(name)) {
             throw new BackupException(Reason.FAILED,
                     "only a cloud in development mode has '" + name + "'; restore it with --account " + name + " --as NAME");
+        }
+        if (!projectOf(item).equals(Resource.DEFAULT_PROJECT) && !store.formatLevel().hasReached(FormatLevel.TEAMS)) {
+            throw new BackupException(Reason.FAILED,
+                    "account '" + name + "' belongs to a project; finish the upgrade of all nodes first");
+        }
+    }
+
+    private static String projectOf(Item item) {
+        try {
+            return Name.PROJECT.checked(item.properties().path(PROJECT_FIELD).asText(Resource.DEFAULT_PROJECT));
+        } catch (ApiException e) {
+            throw new BackupException(Reason.FAILED, "account '" + item.name() + "': " + e.getMessage(), e);
         }
     }
 
@@ -177,16 +207,29 @@ public final class AccountTransfer implements ItemTransfer {
         }
         Optional<Account> account = find(name);
         Map<Integer, AccountKey> keys = keysOf(item);
-        requireAllowed(account.map(found -> present.equals(wanted) && hasKeys(found, keys))
+        String project = projectOf(item);
+        requireAllowed(account.map(found -> present.equals(wanted) && hasKeys(found, keys) && found.project().equals(project))
                 .orElse(!present.conflictsWith(wanted)), name, options);
+        account.filter(found -> !found.project().equals(project)).ifPresent(found -> move(found, project));
         change(name, present, wanted);
         if (account.isEmpty()) {
-            FabricCalls.await(created.create(
+            FabricCalls.await(created.in(project).create(
                     name, keys.getOrDefault(1, AccountKey.random(random)), keys.getOrDefault(2, AccountKey.random(random))));
         } else {
             // Also a key that stays is set, because that waits until the edge nodes know the account.
-            keys.putIfAbsent(1, account.get().key1());
+            keys.putIfAbsent(1, account.get().key1().isSealed() ? AccountKey.random(random) : account.get().key1());
             keys.forEach((number, key) -> FabricCalls.await(created.setKey(name, number, key)));
+        }
+    }
+
+    /** The project need not exist, because its item may come later. */
+    private void move(Account account, String project) {
+        try {
+            FabricCalls.await(owners.requireNoOwnAccount(account, "restored into project '" + project + "'")
+                    .thenCompose(free -> owners.forget(account.name()))
+                    .thenCompose(forgotten -> created.in(account.project()).move(account.name(), project)));
+        } catch (ApiException e) {
+            throw new BackupException(Reason.FAILED, e.getMessage(), e);
         }
     }
 
@@ -226,7 +269,7 @@ public final class AccountTransfer implements ItemTransfer {
 
     /** The end of a deletion resets the properties, so a restore has to wait for it. */
     private Optional<Account> find(String name) {
-        Optional<Account> found = FabricCalls.awaitUnless(created.get(name), FabricErrorCode.ACCOUNT_NOT_FOUND);
+        Optional<Account> found = FabricCalls.awaitUnless(created.keys(name), FabricErrorCode.ACCOUNT_NOT_FOUND);
         if (found.filter(account -> account.phase() == Account.Phase.DELETING).isPresent()) {
             throw new BackupException(Reason.BUSY, "the data of account '" + name + "' are still being deleted");
         }

@@ -1,6 +1,7 @@
 package io.lazuli.storage.service.manage;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,12 @@ import java.util.concurrent.CompletionStage;
  * {@link ApiException} or {@link io.lazuli.fabric.api.FabricException}. A change is durable when it is answered.
  */
 public interface AccountOperations {
+
+    /** The same accounts for one project: it makes them there, and reads and changes no others. Only lists have all. */
+    AccountOperations in(String project);
+
+    /** The name of the account that a project's roles get. */
+    CompletionStage<String> ownAccount(String project);
 
     /** Accounts in the order of their names, from {@code marker} (empty: the first) on. */
     CompletionStage<AccountPage> list(String marker, int maxResults);
@@ -40,7 +47,12 @@ public interface AccountOperations {
      * @param createdAtMillis 0 if it is in the nodes' configuration
      * @param state {@code active}, {@code deleting} or {@code configured}: the last is in the nodes' configuration and changed only there
      */
-    record AccountInfo(String name, long createdAtMillis, String state) {}
+    record AccountInfo(String name, long createdAtMillis, String state, String project) {
+
+        public AccountInfo(String name, long createdAtMillis, String state) {
+            this(name, createdAtMillis, state, Resource.DEFAULT_PROJECT);
+        }
+    }
 
     /** @param key1 Base64, so also {@code key2}, which a configured account may lack */
     record Keys(String account, String key1, Optional<String> key2) {

@@ -1,8 +1,10 @@
 package io.lazuli.storage.service.manage;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Resource;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountKeyCache;
+import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.account.AccountReply.Changed;
 import io.lazuli.fabric.account.AccountReply.Listed;
 import io.lazuli.fabric.account.AccountService;
@@ -14,6 +16,8 @@ import io.lazuli.security.AccountName;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConfiguredAccounts.Credential;
 import io.lazuli.security.SigningKey;
+import io.lazuli.service.keys.KeyringException;
+import io.lazuli.service.projects.Project;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,16 +39,35 @@ public final class CloudAccounts implements AccountKeys, AccountOperations {
 
     private final ConfiguredAccounts configured;
     private final AccountKeyCache created;
+    private final AccountOwners owners;
+    private final Optional<String> project;
     private final AccountService service;
     private final Function<String, CompletionStage<Optional<String>>> immutableContainers;
 
     /** @param immutableContainers finds a container of an account that holds a blob which must not be deleted now */
-    public CloudAccounts(ConfiguredAccounts configured, AccountKeyCache created, AccountService service,
+    public CloudAccounts(ConfiguredAccounts configured, AccountKeyCache created, AccountOwners owners,
             Function<String, CompletionStage<Optional<String>>> immutableContainers) {
+        this(configured, created, owners, immutableContainers, Optional.empty());
+    }
+
+    private CloudAccounts(ConfiguredAccounts configured, AccountKeyCache created, AccountOwners owners,
+            Function<String, CompletionStage<Optional<String>>> immutableContainers, Optional<String> project) {
         this.configured = configured;
         this.created = created;
-        this.service = service;
+        this.owners = owners;
+        this.project = project;
+        this.service = project.map(owners.accounts()::in).orElse(owners.accounts());
         this.immutableContainers = immutableContainers;
+    }
+
+    @Override
+    public AccountOperations in(String other) {
+        return new CloudAccounts(configured, created, owners, immutableContainers, Optional.of(other));
+    }
+
+    @Override
+    public CompletionStage<String> ownAccount(String ofProject) {
+        return owners.project(ofProject).thenApply(Project::account);
     }
 
     @Override
@@ -76,19 +99,24 @@ public final class CloudAccounts implements AccountKeys, AccountOperations {
 
     @Override
     public CompletionStage<AccountChange> create(String account) {
-        return service.create(account).thenApply(CloudAccounts::change);
+        return owners.requireProject(project.orElse(Resource.DEFAULT_PROJECT)).thenCompose(exists -> service.create(account))
+                .thenApply(CloudAccounts::change);
     }
 
     @Override
     public CompletionStage<Keys> keys(String account) {
         List<Credential> credentials = configured.credentialsOf(account);
-        if (!credentials.isEmpty()) {
+        if (!credentials.isEmpty() && project.orElse(Resource.DEFAULT_PROJECT).equals(Resource.DEFAULT_PROJECT)) {
             return CompletableFuture.completedStage(new Keys(
                     account, credentials.getFirst().key(), credentials.stream().skip(1).findFirst().map(Credential::key)));
         }
-        return service.get(account).thenApply(found -> {
+        return service.keys(account).thenApply(found -> {
             if (found.phase() == Account.Phase.DELETING) {
                 throw new FabricException(FabricErrorCode.ACCOUNT_NOT_FOUND, "account '" + account + "' is being deleted");
+            }
+            if (found.key1().isSealed() || found.key2().isSealed()) {
+                throw new KeyringException(KeyringException.Reason.LOST, "a key of account '" + account + "' was lost with its "
+                        + "master key; 'lazuli account roll-key " + account + (found.key1().isSealed() ? " 1" : " 2") + "' replaces it");
             }
             return new Keys(account, found.key1().base64(), Optional.of(found.key2().base64()));
         });
@@ -105,6 +133,11 @@ public final class CloudAccounts implements AccountKeys, AccountOperations {
         if (configured.names().contains(account)) {
             return service.delete(account).thenApply(CloudAccounts::change);
         }
+        return service.get(account).thenCompose(found -> owners.requireNoOwnAccount(found, "deleted"))
+                .thenCompose(free -> deleteUnlessImmutable(account));
+    }
+
+    private CompletionStage<AccountChange> deleteUnlessImmutable(String account) {
         return immutableContainers.apply(account).toCompletableFuture().copy().orTimeout(SEARCH_SECONDS, TimeUnit.SECONDS)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(StorageFailures.forAdmin(failure)))
                 .thenCompose(found -> found.isEmpty()
@@ -118,6 +151,7 @@ public final class CloudAccounts implements AccountKeys, AccountOperations {
     }
 
     private static AccountInfo info(Account account) {
-        return new AccountInfo(account.name(), account.createdAtMillis(), account.phase().name().toLowerCase(Locale.ROOT));
+        return new AccountInfo(
+                account.name(), account.createdAtMillis(), account.phase().name().toLowerCase(Locale.ROOT), account.project());
     }
 }

@@ -24,7 +24,7 @@ public record LinkRoutes(AccountOperations accounts, Clock clock) {
     private static final Pattern DOT_SEGMENT = Pattern.compile("(^|/)\\.\\.?(/|$)");
 
     public void addTo(Routes routes) {
-        routes.serve(AccountApi.LINK, (request, call) -> link(
+        routes.serve(AccountApi.LINK, (request, call) -> new LinkRoutes(AccountRoutes.admitted(accounts, call), clock).link(
                 request.account(), request.target(), call.storageEndpoint(StorageService.BLOB.label(), request.account())));
         routes.serve(AccountApi.CONNECTION_STRING, this::connectionString);
     }
@@ -45,7 +45,7 @@ public record LinkRoutes(AccountOperations accounts, Clock clock) {
         Optional<URI> blobs = Optional.of(call.storageEndpoint(StorageService.BLOB.label(), account));
         Optional<URI> queues = Optional.of(call.storageEndpoint(StorageService.QUEUE.label(), account));
         Optional<URI> tables = Optional.of(call.storageEndpoint(StorageService.TABLE.label(), account));
-        return accounts.keys(account).thenApply(
+        return AccountRoutes.admitted(accounts, call).keys(account).thenApply(
                 keys -> new AccountApi.Connection(new ConnectionString(account, keys.key1(), blobs, queues, tables).text()));
     }
 

@@ -1,9 +1,13 @@
 package io.lazuli.storage.service.routes;
 
 import io.lazuli.api.Answer;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Name;
+import io.lazuli.api.Permission;
+import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.storage.QueueApi;
 import io.lazuli.role.delivery.QueueOptions;
@@ -11,6 +15,7 @@ import io.lazuli.storage.service.manage.AccountOperations;
 import io.lazuli.storage.service.manage.QueueOperations;
 import io.lazuli.storage.service.manage.QueueOperations.QueueMessage;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -27,7 +32,8 @@ public record QueueRoutes(QueueOperations own, AccountOperations accounts) {
     private static final long REQUEUE_VISIBILITY_MILLIS = 30_000;
 
     public void addTo(Routes routes) {
-        routes.serve(QueueApi.OWN_ACCOUNT, request -> CompletableFuture.completedStage(new QueueApi.OwnAccount(own.account())));
+        routes.serve(QueueApi.OWN_ACCOUNT, (request, call) -> otherProject(call).map(accounts::ownAccount)
+                .orElseGet(() -> CompletableFuture.completedStage(own.account())).thenApply(QueueApi.OwnAccount::new));
         serve(routes, QueueApi.LIST, QueueRoutes::list);
         answer(routes, QueueApi.CREATE, (queues, request) ->
                 queues.create(request.queue()).thenApply(created -> new Answer<>(created ? 201 : 200, Empty.INSTANCE)));
@@ -49,9 +55,23 @@ public record QueueRoutes(QueueOperations own, AccountOperations accounts) {
     /** Serves the action in the own account, and in any that the path names and that exists. */
     private <Q extends Record & QueueApi.InAccount, R> void answer(
             Routes routes, Endpoint<Q, R> endpoint, BiFunction<QueueOperations, Q, CompletionStage<Answer<R>>> action) {
-        routes.answer(endpoint, (request, call) -> action.apply(own, request));
-        routes.answer(QueueApi.inAccount(endpoint), (request, call) ->
-                accounts.keys(request.account()).thenCompose(exists -> action.apply(own.of(request.account()), request)));
+        routes.answer(endpoint, (request, call) -> otherProject(call).isEmpty() ? action.apply(own, request)
+                : ofProject(call, endpoint.permission()).thenCompose(queues -> action.apply(queues, request)));
+        routes.answer(QueueApi.inAccount(endpoint), (request, call) -> AccountRoutes.admitted(accounts, call)
+                .keys(request.account()).thenCompose(exists -> action.apply(own.of(request.account()), request)));
+    }
+
+    private static Optional<String> otherProject(Call call) {
+        return call.project().filter(project -> !project.equals(Resource.DEFAULT_PROJECT));
+    }
+
+    /** The router has admitted the request for the default project only. */
+    private CompletionStage<QueueOperations> ofProject(Call call, Permission needed) {
+        String project = call.project().orElseThrow();
+        if (!call.caller().mayInProject(needed, project)) {
+            throw new ApiException(403, "Forbidden", "this token may not do that in project '" + project + "'");
+        }
+        return accounts.ownAccount(project).thenApply(own::of);
     }
 
     private static CompletionStage<QueueApi.Queues> list(QueueOperations queues, QueueApi.ListQueues request) {

@@ -29,6 +29,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.keys.Keyring;
 import io.lazuli.storage.journal.JournalStore;
 import io.lazuli.storage.journal.RoleJournals;
 import io.lazuli.storage.partition.StorageStack;
@@ -82,7 +83,7 @@ final class FabricCloud {
         fabric = Fabric.start(system, FabricSettings.of(config), packages, state, Clock.system(), Thread::startVirtualThread);
         configured = ConfiguredAccounts.of(config);
         accounts = Accounts.start(system, AccountSettings.of(config), configured.names(),
-                account -> new CompletableFuture<>(), Clock.system(), new Random(1)).service();
+                account -> new CompletableFuture<>(), Keyring.NONE, Clock.system(), new Random(1)).service();
     }
 
     Item item(ItemTransfer transfer, String account, String name) {

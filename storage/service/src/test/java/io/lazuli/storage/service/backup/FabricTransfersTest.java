@@ -19,6 +19,7 @@ import io.lazuli.api.backup.Entry;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.account.Account;
+import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.Overrides;
@@ -72,6 +73,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -101,7 +103,9 @@ class FabricTransfersTest {
     @BeforeAll
     static void start() throws IOException {
         cloud = new FabricCloud(directory);
-        accounts = new AccountTransfer(cloud.store, cloud.configured, cloud.accounts, cloud.stack.services, rows -> List.of());
+        accounts = new AccountTransfer(cloud.store, cloud.configured, new AccountOwners(cloud.accounts, cloud.configured.names(),
+                cloud.store.formatLevel(), () -> CompletableFuture.completedStage(List.of()), List::of),
+                cloud.stack.services, rows -> List.of());
         deployments = new DeploymentTransfer(cloud.store, cloud.stack.stores.leaderBoard(), cloud.fabric, cloud.packages,
                 (rows, name) -> false);
     }

@@ -11,10 +11,12 @@ import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountKey;
 import io.lazuli.fabric.account.AccountKeyCache;
+import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.account.AccountReply.Changed;
 import io.lazuli.fabric.account.AccountReply.Listed;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.KeysUnknownException;
 import io.lazuli.storage.partition.Partitions;
@@ -48,7 +50,8 @@ class CloudAccountsTest {
     private final Map<String, String> held = new HashMap<>();
     private final CloudAccounts accounts = new CloudAccounts(
             ConfiguredAccounts.of(ConfigFactory.parseString("lazuli { mode = development, accounts = [] }")),
-            new AccountKeyCache(Clock.system(), Duration.ofSeconds(60)), made,
+            new AccountKeyCache(Clock.system(), Duration.ofSeconds(60)),
+            new AccountOwners(made, Set.of(), new FormatLevel(), () -> CompletableFuture.completedStage(List.of()), List::of),
             account -> CompletableFuture.completedStage(Optional.ofNullable(held.get(account))));
 
     @Test
@@ -136,6 +139,26 @@ class CloudAccountsTest {
         @Override
         public CompletionStage<Account> get(String name) {
             return CompletableFuture.completedStage(accounts.get(name));
+        }
+
+        @Override
+        public CompletionStage<Account> open(Account stored) {
+            return CompletableFuture.completedStage(stored);
+        }
+
+        @Override
+        public AccountService in(String project) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<Changed> move(String name, String project) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<Changed> sealKey(String name, int number, AccountKey stored) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

@@ -1,0 +1,127 @@
+package io.lazuli.fabric.account;
+
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Resource;
+import io.lazuli.fabric.account.AccountReply.Changed;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.projects.Project;
+import io.lazuli.service.projects.ProjectData;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * The projects of accounts, and the rules by which an account comes to a project and leaves it. Configured accounts belong to
+ * the default project. Any thread. Stages fail with a {@link FabricException} or an {@link ApiException}.
+ *
+ * @param projects lists them; it is not asked on behalf of the default project
+ */
+public record AccountOwners(AccountService accounts, Set<String> configured, FormatLevel level,
+        Supplier<CompletionStage<List<Project>>> projects, Supplier<List<ProjectData>> projectData) {
+
+    /** An account that is being deleted still has its project. */
+    public CompletionStage<Optional<String>> of(String account) {
+        return configured.contains(account) ? CompletableFuture.completedStage(Optional.of(Resource.DEFAULT_PROJECT))
+                : unlessNotFound(accounts.get(account).thenApply(Account::project));
+    }
+
+    /** The project of each account. */
+    public CompletionStage<Map<String, String>> all() {
+        return collect("", new HashMap<>());
+    }
+
+    private CompletionStage<Map<String, String>> collect(String from, Map<String, String> found) {
+        return accounts.list(from, AccountKeeper.MAX_PAGE).thenCompose(page -> {
+            page.accounts().forEach(account -> found.put(account.name(), account.project()));
+            configured.forEach(name -> found.put(name, Resource.DEFAULT_PROJECT));
+            return page.next().map(next -> collect(next, found)).orElseGet(() -> CompletableFuture.completedStage(found));
+        });
+    }
+
+    /** Makes a project's own account, unless the project has it already. The project need not exist yet. */
+    public CompletionStage<Void> create(String account, String project) {
+        return requireLevel().thenCompose(reached -> unlessNotFound(accounts.in(project).get(account)))
+                .thenCompose(found -> found.filter(own -> own.phase() == Account.Phase.ACTIVE).isPresent()
+                        ? CompletableFuture.completedStage(null) : accounts.in(project).create(account).thenAccept(made -> { }));
+    }
+
+    /** Deletes a project's own account, unless it is gone or another project's. */
+    public CompletionStage<Void> deleteWithProject(String account, String project) {
+        return unlessNotFound(accounts.in(project).delete(account)).thenAccept(deleted -> { });
+    }
+
+    /** Grants that name the account go first, so that a crash leaves none in the new project. */
+    public CompletionStage<Changed> move(String account, String to, Optional<String> admittedIn) {
+        if (configured.contains(account)) {
+            return CompletableFuture.failedStage(new FabricException(FabricErrorCode.ACCOUNT_CONFIGURED,
+                    "account '" + account + "' is in the nodes' configuration, so it stays in the project default"));
+        }
+        return requireLevel().thenCompose(reached -> project(to))
+                .thenCompose(target -> admittedIn.map(accounts::in).orElse(accounts).get(account))
+                .thenCompose(found -> {
+                    CompletionStage<Void> left = found.project().equals(to) ? CompletableFuture.completedStage(null)
+                            : requireNoOwnAccount(found, "moved").thenCompose(free -> forget(account));
+                    return left.thenCompose(done -> accounts.in(found.project()).move(account, to));
+                });
+    }
+
+    /** Fails unless there is such a project. */
+    public CompletionStage<Void> requireProject(String name) {
+        return name.equals(Resource.DEFAULT_PROJECT) ? CompletableFuture.completedStage(null)
+                : requireLevel().thenCompose(reached -> project(name)).thenAccept(found -> { });
+    }
+
+    /** Fails if there is no such project. */
+    public CompletionStage<Project> project(String name) {
+        return projects.get().thenApply(all -> all.stream().filter(project -> project.name().equals(name)).findFirst()
+                .orElseThrow(() -> new ApiException(404, "ProjectNotFound", "there is no project named '" + name + "'")));
+    }
+
+    /**
+     * Fails if the roles of its project get this account.
+     *
+     * @param verb what cannot be done then, such as {@code deleted}
+     */
+    public CompletionStage<Void> requireNoOwnAccount(Account account, String verb) {
+        if (account.project().equals(Resource.DEFAULT_PROJECT)) {
+            return CompletableFuture.completedStage(null);
+        }
+        return projects.get().thenAccept(all -> {
+            if (all.stream().anyMatch(one -> one.name().equals(account.project()) && one.account().equals(account.name()))) {
+                throw new ApiException(409, "AccountOfProject", "account '" + account.name() + "' cannot be " + verb
+                        + ": the roles of project '" + account.project() + "' get it, and it goes with that project");
+            }
+        });
+    }
+
+    /** Has the other services delete what names the account. */
+    public CompletionStage<Void> forget(String account) {
+        CompletionStage<Void> done = CompletableFuture.completedStage(null);
+        if (level.hasReached(FormatLevel.TEAMS)) {
+            for (ProjectData data : projectData.get()) {
+                done = done.thenCompose(before -> data.forget(Resource.account(account)).thenAccept(forgotten -> { }));
+            }
+        }
+        return done;
+    }
+
+    private CompletionStage<Void> requireLevel() {
+        return level.hasReached(FormatLevel.TEAMS) ? CompletableFuture.completedStage(null)
+                : CompletableFuture.failedStage(new ApiException(409, "NodesTooOld",
+                        "projects need format level " + FormatLevel.TEAMS + "; finish the upgrade of all nodes first"));
+    }
+
+    private static <T> CompletionStage<Optional<T>> unlessNotFound(CompletionStage<T> call) {
+        return call.thenApply(Optional::of).exceptionallyCompose(failure ->
+                Failures.cause(failure) instanceof FabricException refused && refused.code() == FabricErrorCode.ACCOUNT_NOT_FOUND
+                        ? CompletableFuture.completedStage(Optional.empty()) : CompletableFuture.failedStage(failure));
+    }
+}

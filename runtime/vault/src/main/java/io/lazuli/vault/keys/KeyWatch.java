@@ -1,0 +1,81 @@
+package io.lazuli.vault.keys;
+
+import io.lazuli.api.keys.MasterKeyApi.KeyHolder;
+import io.lazuli.api.keys.MasterKeyApi.MasterKeyState;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.service.Hooks;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Keeps a node's keyring up to date, and tells its state in warnings, in readiness and through the API. */
+final class KeyWatch implements Hooks.HealthCheck, MasterKeyRoutes.Operations {
+
+    static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private static final String WARNING = "master-key";
+    /** Each run reads the file. Only every so many read the ring, unless there is a reason. */
+    private static final int RUNS_PER_READING = 5;
+
+    private final StoredKeyring keyring;
+    private final String node;
+    private final Supplier<Set<String>> members;
+    private final NodeWarnings warnings;
+    private volatile boolean hasRead;
+    private KeyState.OwnFile toldFile;
+    private int runs;
+
+    KeyWatch(StoredKeyring keyring, String node, Supplier<Set<String>> members, NodeWarnings warnings) {
+        this.keyring = keyring;
+        this.node = node;
+        this.members = members;
+        this.warnings = warnings;
+    }
+
+    /** Blocks. One thread at a time. */
+    void run() {
+        KeyState.OwnFile file = keyring.readFile();
+        boolean founding = keyring.generation() == 0 && !file.isAbsent();
+        if (!members.get().isEmpty() && (runs++ % RUNS_PER_READING == 0 || founding || !file.equals(toldFile))) {
+            toldFile = Blocking.await(keyring.refresh().thenApply(this::show)).file();
+        }
+    }
+
+    private KeyState show(KeyState state) {
+        hasRead = true;
+        state.warning(node, members.get()).ifPresentOrElse(text -> warnings.raise(WARNING, text), () -> warnings.clear(WARNING));
+        return state;
+    }
+
+    @Override
+    public CompletionStage<List<String>> obstacles(CompletionStage<Boolean> storeServes) {
+        return storeServes
+                .thenCompose(serves -> hasRead || !serves ? CompletableFuture.completedStage(List.<String>of())
+                        : Hooks.HealthCheck.probe("secrets and keys", keyring.look().thenApply(this::show)))
+                .thenApply(unread -> keyring.state().isLocked() ? List.of(keyring.state().lack(node)) : unread);
+    }
+
+    @Override
+    public CompletionStage<MasterKeyState> state() {
+        return keyring.look().thenApply(this::described);
+    }
+
+    @Override
+    public CompletionStage<MasterKeyState> change(String to, boolean lost) {
+        return keyring.change(to, lost).thenApply(this::show).thenApply(this::described);
+    }
+
+    private MasterKeyState described(KeyState state) {
+        Ring ring = state.ring();
+        return new MasterKeyState(ring.masterId().orElse(null), ring.sinceMillis(), ring.lostIds(),
+                members.get().stream().sorted().map(member -> {
+                    List<String> ids = ring.holders().getOrDefault(member, List.of());
+                    return new KeyHolder(
+                            member, ring.masterId().filter(ids::contains).isPresent(), ids.isEmpty() ? null : ids.getLast());
+                }).toList());
+    }
+}
