@@ -1,6 +1,8 @@
 package io.lazuli.testing;
 
 import io.lazuli.kernel.files.DataDirectory;
+import io.lazuli.kernel.files.MasterKey;
+import io.lazuli.kernel.files.MasterKeyFile;
 import io.lazuli.node.NodeRunner;
 import io.lazuli.node.NodeSurroundings;
 import io.lazuli.service.Service;
@@ -9,6 +11,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +35,7 @@ final class TestNode {
     private volatile ActorSystem<?> system;
 
     /**
-     * Writes the node's configuration, and starts nothing.
+     * Writes the node's configuration and master key, and starts nothing.
      *
      * @param first the node that founds the cloud; empty if it is this one
      * @param settings HOCON that overrides all other
@@ -45,6 +48,11 @@ final class TestNode {
         this.network = network;
         this.services = services;
         this.configFile = Files.createDirectories(directory).resolve("node.conf");
+        List<MasterKey> keys = first.isEmpty() ? List.of(MasterKey.random(new SecureRandom()))
+                : MasterKeyFile.read(first.get().configFile.resolveSibling(MasterKeyFile.NAME));
+        if (!keys.isEmpty() && Files.notExists(directory.resolve(MasterKeyFile.NAME))) {
+            MasterKeyFile.write(directory.resolve(MasterKeyFile.NAME), keys);
+        }
         List<String> lines = new ArrayList<>();
         try (InputStream defaults = TestNode.class.getResourceAsStream("test-node.conf")) {
             lines.add(new String(defaults.readAllBytes(), StandardCharsets.UTF_8));

@@ -29,25 +29,25 @@ public final class QueueApi {
             .on(Target.CALLS_PROJECT);
     public static final Endpoint<ListQueues, Queues> LIST = Endpoint.get(
             "/queues", Permission.READ, ListQueues.class, Queues.class, "Lists queues in the order of their names")
-            .on(Target.DEFAULT_PROJECT);
+            .on(Target.CALLS_PROJECT);
     public static final Endpoint<OfQueue, Empty> CREATE = Endpoint.put(
             "/queues/{queue}", Permission.OPERATE, OfQueue.class, Empty.class,
-            "Creates a queue, unless it exists").answering(201, 200).on(Target.DEFAULT_PROJECT);
+            "Creates a queue, unless it exists").answering(201, 200).on(Target.CALLS_PROJECT);
     public static final Endpoint<OfQueue, Empty> DELETE = Endpoint.delete(
             "/queues/{queue}", Permission.OPERATE, OfQueue.class, Empty.class, "Deletes a queue with its messages")
-            .on(Target.DEFAULT_PROJECT);
+            .on(Target.CALLS_PROJECT);
     public static final Endpoint<Put, MessageId> PUT = Endpoint.post(
             "/queues/{queue}/messages", Permission.OPERATE, Put.class, MessageId.class,
-            "Adds a message, which is kept for 7 days").answering(201).on(Target.DEFAULT_PROJECT);
+            "Adds a message, which is kept for 7 days").answering(201).on(Target.CALLS_PROJECT);
     public static final Endpoint<Receive, Messages> RECEIVE = Endpoint.post(
             "/queues/{queue}/receive", Permission.OPERATE, Receive.class, Messages.class,
-            "Takes the next messages, and hides or deletes them").revealing(Reveals.DATA).on(Target.DEFAULT_PROJECT);
+            "Takes the next messages, and hides or deletes them").revealing(Reveals.DATA).on(Target.CALLS_PROJECT);
     public static final Endpoint<Oldest, Messages> PEEK = Endpoint.get(
             "/queues/{queue}/peek", Permission.OPERATE, Oldest.class, Messages.class,
-            "Shows the next messages, and leaves them as they are").revealing(Reveals.DATA).on(Target.DEFAULT_PROJECT);
+            "Shows the next messages, and leaves them as they are").revealing(Reveals.DATA).on(Target.CALLS_PROJECT);
     public static final Endpoint<Oldest, Requeued> REQUEUE = Endpoint.post(
             "/queues/{queue}/requeue", Permission.OPERATE, Oldest.class, Requeued.class,
-            "Moves the oldest messages of a queue's poison queue back").on(Target.DEFAULT_PROJECT);
+            "Moves the oldest messages of a queue's poison queue back").on(Target.CALLS_PROJECT);
 
     public static final int MAX_MESSAGES = 32;
     public static final int MAX_MESSAGE_BYTES = 64 << 10;

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The projects of accounts, and the rules by which an account comes to a project and leaves it. Configured accounts belong to
@@ -26,6 +29,8 @@ import java.util.function.Supplier;
  */
 public record AccountOwners(AccountService accounts, Set<String> configured, FormatLevel level,
         Supplier<CompletionStage<List<Project>>> projects, Supplier<List<ProjectData>> projectData) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AccountOwners.class);
 
     /** An account that is being deleted still has its project. */
     public CompletionStage<Optional<String>> of(String account) {
@@ -50,7 +55,8 @@ public record AccountOwners(AccountService accounts, Set<String> configured, For
     public CompletionStage<Void> create(String account, String project) {
         return requireLevel().thenCompose(reached -> unlessNotFound(accounts.in(project).get(account)))
                 .thenCompose(found -> found.filter(own -> own.phase() == Account.Phase.ACTIVE).isPresent()
-                        ? CompletableFuture.completedStage(null) : accounts.in(project).create(account).thenAccept(made -> { }));
+                        ? CompletableFuture.completedStage(null)
+                        : accounts.in(project).create(account).thenCompose(made -> arrived(made, false)).thenAccept(made -> { }));
     }
 
     /** Deletes a project's own account, unless it is gone or another project's. */
@@ -66,11 +72,26 @@ public record AccountOwners(AccountService accounts, Set<String> configured, For
         }
         return requireLevel().thenCompose(reached -> project(to))
                 .thenCompose(target -> admittedIn.map(accounts::in).orElse(accounts).get(account))
-                .thenCompose(found -> {
-                    CompletionStage<Void> left = found.project().equals(to) ? CompletableFuture.completedStage(null)
-                            : requireNoOwnAccount(found, "moved").thenCompose(free -> forget(account));
-                    return left.thenCompose(done -> accounts.in(found.project()).move(account, to));
-                });
+                .thenCompose(found -> found.project().equals(to) ? CompletableFuture.completedStage(new Changed(found, Set.of()))
+                        : requireNoOwnAccount(found, "moved").thenCompose(free -> forget(account))
+                                .thenCompose(forgotten -> accounts.in(found.project()).move(account, to))
+                                .thenCompose(moved -> arrived(moved, true)));
+    }
+
+    /** Tells the other services that an account has come to its project. It returns the change, and never fails. */
+    public CompletionStage<Changed> arrived(Changed change, boolean moved) {
+        String account = change.account().name();
+        return tellAll(data -> data.arrived(Resource.account(account), moved)).handle((told, failure) -> {
+            if (failure != null) {
+                LOG.warn("not all services know that account {} is in project {}", account, change.account().project(), failure);
+            }
+            return change;
+        });
+    }
+
+    public CompletionStage<Boolean> hasProject(String name) {
+        return name.equals(Resource.DEFAULT_PROJECT) ? CompletableFuture.completedStage(true)
+                : projects.get().thenApply(all -> all.stream().anyMatch(project -> project.name().equals(name)));
     }
 
     /** Fails unless there is such a project. */
@@ -104,10 +125,14 @@ public record AccountOwners(AccountService accounts, Set<String> configured, For
 
     /** Has the other services delete what names the account. */
     public CompletionStage<Void> forget(String account) {
+        return tellAll(data -> data.forget(Resource.account(account)));
+    }
+
+    private CompletionStage<Void> tellAll(Function<ProjectData, CompletionStage<?>> news) {
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
         if (level.hasReached(FormatLevel.TEAMS)) {
             for (ProjectData data : projectData.get()) {
-                done = done.thenCompose(before -> data.forget(Resource.account(account)).thenAccept(forgotten -> { }));
+                done = done.thenCompose(before -> news.apply(data).thenAccept(told -> { }));
             }
         }
         return done;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.ApiException;
-import io.lazuli.api.Name;
 import io.lazuli.api.Resource;
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
@@ -22,7 +21,6 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.backup.FabricCalls;
 import io.lazuli.fabric.backup.FabricRows;
 import io.lazuli.kernel.Blocking;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.meter.usage.StoredQuotas;
 import io.lazuli.security.AccountName;
 import io.lazuli.security.ConfiguredAccounts;
@@ -165,18 +163,10 @@ public final class AccountTransfer implements ItemTransfer {
             throw new BackupException(Reason.FAILED,
                     "only a cloud in development mode has '" + name + "'; restore it with --account " + name + " --as NAME");
         }
-        if (!projectOf(item).equals(Resource.DEFAULT_PROJECT) && !store.formatLevel().hasReached(FormatLevel.TEAMS)) {
-            throw new BackupException(Reason.FAILED,
-                    "account '" + name + "' belongs to a project; finish the upgrade of all nodes first");
-        }
     }
 
     private static String projectOf(Item item) {
-        try {
-            return Name.PROJECT.checked(item.properties().path(PROJECT_FIELD).asText(Resource.DEFAULT_PROJECT));
-        } catch (ApiException e) {
-            throw new BackupException(Reason.FAILED, "account '" + item.name() + "': " + e.getMessage(), e);
-        }
+        return item.properties().path(PROJECT_FIELD).asText(Resource.DEFAULT_PROJECT);
     }
 
     /** The handle is the name if nothing is set for it yet, and else empty. */
@@ -207,7 +197,9 @@ public final class AccountTransfer implements ItemTransfer {
         }
         Optional<Account> account = find(name);
         Map<Integer, AccountKey> keys = keysOf(item);
-        String project = projectOf(item);
+        // A backup of one account may lack its project. A later project of that name must not inherit the account.
+        String project = FabricCalls.await(owners.hasProject(projectOf(item))) ? projectOf(item)
+                : account.map(Account::project).orElse(Resource.DEFAULT_PROJECT);
         requireAllowed(account.map(found -> present.equals(wanted) && hasKeys(found, keys) && found.project().equals(project))
                 .orElse(!present.conflictsWith(wanted)), name, options);
         account.filter(found -> !found.project().equals(project)).ifPresent(found -> move(found, project));
@@ -222,12 +214,9 @@ public final class AccountTransfer implements ItemTransfer {
         }
     }
 
-    /** The project need not exist, because its item may come later. */
     private void move(Account account, String project) {
         try {
-            FabricCalls.await(owners.requireNoOwnAccount(account, "restored into project '" + project + "'")
-                    .thenCompose(free -> owners.forget(account.name()))
-                    .thenCompose(forgotten -> created.in(account.project()).move(account.name(), project)));
+            FabricCalls.await(owners.move(account.name(), project, Optional.empty()));
         } catch (ApiException e) {
             throw new BackupException(Reason.FAILED, e.getMessage(), e);
         }

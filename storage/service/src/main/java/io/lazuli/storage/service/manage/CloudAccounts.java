@@ -100,7 +100,7 @@ public final class CloudAccounts implements AccountKeys, AccountOperations {
     @Override
     public CompletionStage<AccountChange> create(String account) {
         return owners.requireProject(project.orElse(Resource.DEFAULT_PROJECT)).thenCompose(exists -> service.create(account))
-                .thenApply(CloudAccounts::change);
+                .thenCompose(made -> owners.arrived(made, false)).thenApply(CloudAccounts::change);
     }
 
     @Override

@@ -1,12 +1,10 @@
 package io.lazuli.storage.service.routes;
 
 import io.lazuli.api.Answer;
-import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Name;
-import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.storage.QueueApi;
@@ -52,26 +50,18 @@ public record QueueRoutes(QueueOperations own, AccountOperations accounts) {
                 action.apply(queues, request).thenApply(reply -> new Answer<>(endpoint.statuses().getFirst(), reply)));
     }
 
-    /** Serves the action in the own account, and in any that the path names and that exists. */
+    /** Serves the action in the own account of the call's project, and in any that the path names and that exists. */
     private <Q extends Record & QueueApi.InAccount, R> void answer(
             Routes routes, Endpoint<Q, R> endpoint, BiFunction<QueueOperations, Q, CompletionStage<Answer<R>>> action) {
-        routes.answer(endpoint, (request, call) -> otherProject(call).isEmpty() ? action.apply(own, request)
-                : ofProject(call, endpoint.permission()).thenCompose(queues -> action.apply(queues, request)));
+        routes.answer(endpoint, (request, call) -> otherProject(call)
+                .map(project -> accounts.ownAccount(project).thenCompose(account -> action.apply(own.of(account), request)))
+                .orElseGet(() -> action.apply(own, request)));
         routes.answer(QueueApi.inAccount(endpoint), (request, call) -> AccountRoutes.admitted(accounts, call)
                 .keys(request.account()).thenCompose(exists -> action.apply(own.of(request.account()), request)));
     }
 
     private static Optional<String> otherProject(Call call) {
         return call.project().filter(project -> !project.equals(Resource.DEFAULT_PROJECT));
-    }
-
-    /** The router has admitted the request for the default project only. */
-    private CompletionStage<QueueOperations> ofProject(Call call, Permission needed) {
-        String project = call.project().orElseThrow();
-        if (!call.caller().mayInProject(needed, project)) {
-            throw new ApiException(403, "Forbidden", "this token may not do that in project '" + project + "'");
-        }
-        return accounts.ownAccount(project).thenApply(own::of);
     }
 
     private static CompletionStage<QueueApi.Queues> list(QueueOperations queues, QueueApi.ListQueues request) {
