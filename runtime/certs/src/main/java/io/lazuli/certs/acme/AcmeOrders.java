@@ -35,6 +35,8 @@ final class AcmeOrders implements Lease {
     private final Clock clock;
     private final String server;
     private final long startedMillis;
+    /** Of the keyring, when the stored keys were last looked at. */
+    private int mendedGeneration;
 
     AcmeOrders(AcmeSettings settings, AcmeDocuments documents, Supplier<Set<String>> wanted, Trust trust, Clock clock) {
         this.settings = settings;
@@ -52,6 +54,12 @@ final class AcmeOrders implements Lease {
         long nowMillis = clock.epochMillis();
         if (stored.isEmpty()) {
             documents.create(new AcmeState(AcmeOrder.newAccount(nowMillis), "", 0, Map.of()));
+            return Optional.empty();
+        }
+        int generation = documents.keyring().generation();
+        if (generation != mendedGeneration) {
+            documents.mend(stored.get(), () -> AcmeOrder.newAccount(nowMillis));
+            mendedGeneration = generation;
             return Optional.empty();
         }
         Set<String> hosts = wanted.get();
@@ -92,7 +100,7 @@ final class AcmeOrders implements Lease {
         @Override
         public void run() {
             try {
-                Identity identity = AcmeOrder.place(settings, trust, account, host);
+                Identity identity = AcmeOrder.place(settings, trust, documents.opened(account), host);
                 if (identity.certificate().getNotAfter().toInstant().toEpochMilli() <= clock.epochMillis()) {
                     throw new AcmeException("the new certificate has ended already; check the clocks");
                 }

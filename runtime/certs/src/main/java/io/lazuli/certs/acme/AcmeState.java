@@ -30,9 +30,13 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
     /**
      * One key serves with every server.
      *
-     * @param publicKey and {@code privateKey} in Base64
+     * @param publicKey and {@code privateKey} in Base64. The private key is stored sealed
      */
     record Account(String publicKey, String privateKey, String thumbprint, long madeAtMillis) {
+
+        Account withPrivateKey(String other) {
+            return new Account(publicKey, other, thumbprint, madeAtMillis);
+        }
 
         @Override
         public String toString() {
@@ -111,6 +115,10 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
         Map<String, Host> rest = new TreeMap<>(hosts);
         rest.keySet().removeAll(gone);
         return new AcmeState(account, runner, leaseEndMillis, rest);
+    }
+
+    AcmeState with(Account other) {
+        return new AcmeState(other, runner, leaseEndMillis, hosts);
     }
 
     private Host of(String host) {

@@ -7,6 +7,7 @@ import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.periodic.Periodic;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -28,7 +29,7 @@ public final class NodeAcme implements Service {
             Hooks.RoutedHosts routed = node.require(Hooks.RoutedHosts.class);
             Supplier<Set<String>> wanted = () -> routed.hosts().stream().filter(AcmeState::isOrderable)
                     .filter(host -> !tls.certificates().isConfigured(host)).collect(Collectors.toSet());
-            AcmeDocuments documents = new AcmeDocuments(node.documents());
+            AcmeDocuments documents = new AcmeDocuments(node.documents(), node.require(Keyring.class));
             OrderedCertificates ordered = new OrderedCertificates(documents, wanted, tls.certificates(), node.warnings());
             tls.certificates().awaitOrdered(true);
             node.repeat(new Periodic.OnEveryNode("acme-certificates", settings.checkInterval(), ordered));

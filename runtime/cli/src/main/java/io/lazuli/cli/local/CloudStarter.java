@@ -114,6 +114,7 @@ public final class CloudStarter {
         List<LocalNode> existing = cloud.nodes();
         List<LocalNode> all = withNewNodes(existing, nodes, portOffset);
         warnings.addAll(LocalTls.provide(cloud, all, existing.isEmpty()));
+        warnings.addAll(new LocalKeys(cloud).provide());
         warnings.addAll(LostConf.missing(cloud));
         List<LocalNode> missing = all.stream().filter(node -> node.process().isEmpty()).toList();
         if (!existing.isEmpty()) {

@@ -12,6 +12,7 @@ import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.files.MasterKeyFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
     static final String CLOUD_NAME = "lazuli.cloud.name";
 
     private static final List<String> OF_ONE_NODE =
-            List.of("lazuli.node", "lazuli.ports", "lazuli.join", CLOUD_NAME, MovedAddresses.KEY);
+            List.of("lazuli.node", "lazuli.ports", "lazuli.join", CLOUD_NAME, MovedAddresses.KEY, "lazuli.master-key");
     private static final String SUFFIX = "-recovered-";
     /** So that the new name has at most 63. */
     private static final int MAX_OLD_NAME_CHARS = 40;
@@ -71,6 +72,20 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
             throw new RecoveryException(
                     "cannot use the old configuration: " + e.getMessage() + "; --old-config FILE names another");
         }
+    }
+
+    /** Where the old configuration expects its master key. It is empty if that depends on a variable which is not set. */
+    Optional<Path> oldKeyFile() {
+        return oldFile.flatMap(file -> {
+            Path home = DataDirectory.homeOf(file);
+            try {
+                return Optional.of(MasterKeyFile.locate(ConfigFile.parse(file)
+                        .withFallback(ConfigFactory.parseMap(Map.of(DataDirectory.HERE, home.toString())))
+                        .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true)), home));
+            } catch (ConfigException.NotResolved fromVariable) {
+                return Optional.empty();
+            }
+        });
     }
 
     private static String newName(Config old) {

@@ -1,11 +1,13 @@
 package io.lazuli.node.recover;
 
 import io.lazuli.cli.local.PortPlan;
+import io.lazuli.kernel.files.MasterKeyFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,6 +37,10 @@ public final class RecoverCommand implements Callable<Integer> {
     @Option(names = "--old-config", paramLabel = "FILE",
             description = "Configuration of an old node, for accounts, admin token and settings (default: NODE-DIR/node.conf).")
     private Optional<Path> oldConfig = Optional.empty();
+
+    @Option(names = "--master-key", paramLabel = "FILE",
+            description = "File with the master key (default: NODE-DIR/master.key, and what the old configuration names).")
+    private Optional<Path> masterKey = Optional.empty();
 
     @Option(names = "--port-offset", paramLabel = "K",
             description = "Number to add to every default port of the new cloud (default: the ports of the old one).")
@@ -70,11 +76,14 @@ public final class RecoverCommand implements Callable<Integer> {
         }
         try (OldNodes nodes = OldNodes.open(from)) {
             NewConfig config = NewConfig.of(oldConfig.or(nodes::configFile), portOffset, diverged);
+            OldKeys keys = OldKeys.find(masterKey, Stream.concat(config.oldKeyFile().stream(),
+                    nodes.directories().stream().map(directory -> directory.resolve(MasterKeyFile.NAME))).toList());
             if (to.isPresent()) {
                 Workspace.check(to.get(), nodes.directories());
             }
             try (Workspace workspace = confirm ? Workspace.in(to.get()) : Workspace.temporary()) {
-                new Recovery(nodes, config, workspace, spec.commandLine().getOut(), System.currentTimeMillis()).run(diverged);
+                new Recovery(nodes, config, keys, workspace, spec.commandLine().getOut(), System.currentTimeMillis())
+                        .run(diverged);
             }
         }
         return 0;

@@ -13,6 +13,7 @@ import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.recovery.GroupHistory;
 import io.lazuli.storage.store.recovery.RecoveredStore;
 import io.lazuli.storage.store.recovery.SurvivingReplica;
+import io.lazuli.vault.keys.NodeKeyring;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -37,15 +38,17 @@ final class Recovery {
 
     private final OldNodes nodes;
     private final NewConfig config;
+    private final OldKeys keys;
     private final Workspace workspace;
     private final PrintWriter out;
     private final long nowMillis;
     private final boolean writes;
     private final Config defaults = ConfigFactory.defaultReference();
 
-    Recovery(OldNodes nodes, NewConfig config, Workspace workspace, PrintWriter out, long nowMillis) {
+    Recovery(OldNodes nodes, NewConfig config, OldKeys keys, Workspace workspace, PrintWriter out, long nowMillis) {
         this.nodes = nodes;
         this.config = config;
+        this.keys = keys;
         this.workspace = workspace;
         this.out = out;
         this.nowMillis = nowMillis;
@@ -73,7 +76,7 @@ final class Recovery {
                 requireUnderstood(level);
                 report.groups(store, replicas);
                 repair(store, chosen, chunks, report);
-                report.consequences(chunks.tally(), config);
+                report.consequences(chunks.tally(), config, keys.report(NodeKeyring.masterKeyId(store)));
                 if (writes) {
                     store.finish(level);
                     chunks.finish();
@@ -83,6 +86,7 @@ final class Recovery {
         }
         if (writes) {
             DurableFiles.replace(node.resolve(DataDirectory.CLOUD_NAME_FILE), config.cloudName() + "\n");
+            keys.write(node);
             config.write(node);
             workspace.publish();
         }

@@ -129,7 +129,7 @@ final class Report implements Salvage.Findings, AutoCloseable {
         say("  " + printable(line));
     }
 
-    void consequences(RecoveredChunks.Tally chunks, NewConfig config) {
+    void consequences(RecoveredChunks.Tally chunks, NewConfig config, List<String> onMasterKey) {
         if (items == 0) {
             say("  none");
         }
@@ -142,6 +142,7 @@ final class Report implements Salvage.Findings, AutoCloseable {
         say(config.oldFile().map(old -> "  Configured accounts, the admin token and other settings are those of " + old + ".")
                 .orElse("  NO CONFIGURATION was found, so it is in development mode, without configured accounts and admin token."
                         + "\n  Their data are kept. Name an old node's file with --old-config."));
+        onMasterKey.forEach(line -> say("  " + printable(line)));
         if (config.lostTls()) {
             say("  TLS IS OFF, since the certificates were those of the old nodes. Set lazuli.tls before the host.");
         }

@@ -8,6 +8,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.files.MasterKey;
+import io.lazuli.kernel.files.MasterKeyFile;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
@@ -31,6 +33,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +101,19 @@ class RecoverCommandTest {
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(node.resolve("cloud.conf"))));
         assertFalse(Files.exists(target.resolve(CloudDirectory.UNFINISHED_RECOVERY)));
         assertRefused("is not empty", "--from", old, "--to", target, "--confirm");
+    }
+
+    @Test
+    void theMasterKeysOfAllFilesAreCarriedOver() throws IOException {
+        List<MasterKey> keys = List.of(MasterKey.random(new Random(1)), MasterKey.random(new Random(2)));
+        MasterKeyFile.write(old.resolve("master.key"), keys.subList(0, 1));
+        MasterKeyFile.write(root.resolve("elsewhere.key"), keys);
+        Files.writeString(old.resolve("node.conf"), "lazuli.master-key.file = \"../elsewhere.key\"");
+        assertRefused("there is no file", "--from", old, "--master-key", root.resolve("none"));
+        String report = recover(0, "--from", old, "--to", target, "--confirm");
+        assertTrue(report.contains(keys.getLast().id() + " is carried over"), report);
+        assertEquals(keys, MasterKeyFile.read(target.resolve("node-1/master.key")));
+        assertFalse(Files.readString(target.resolve("node-1/cloud.conf")).contains("elsewhere"));
     }
 
     @Test

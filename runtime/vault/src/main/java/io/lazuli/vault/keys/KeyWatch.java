@@ -70,7 +70,8 @@ final class KeyWatch implements Hooks.HealthCheck, MasterKeyRoutes.Operations {
     }
 
     private MasterKeyState described(KeyState state) {
-        Ring ring = state.ring();
+        // This node's own file may be newer than what it has told.
+        Ring ring = state.ring().heldBy(node, state.file().keys(), members.get());
         return new MasterKeyState(ring.masterId().orElse(null), ring.sinceMillis(), ring.lostIds(),
                 members.get().stream().sorted().map(member -> {
                     List<String> ids = ring.holders().getOrDefault(member, List.of());

@@ -9,8 +9,13 @@ import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.storage.store.recovery.RecoveredStore;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -20,10 +25,19 @@ import org.apache.pekko.cluster.typed.Cluster;
 /** The master key of the cloud. It provides the {@link Keyring} on every node. */
 public final class NodeKeyring implements Service {
 
+    private static final RowKind ROWS = RowKind.documents(
+            Ring.DOCUMENT, new RowKind.Transient("backups hold values under their passphrase, and a restore seals them anew"));
+
     @Override
     public Descriptor describe() {
-        return Descriptor.named("keyring").storing(RowKind.documents(Ring.DOCUMENT,
-                new RowKind.Transient("backups hold values under their passphrase, and a restore seals them anew")));
+        return Descriptor.named("keyring").storing(ROWS);
+    }
+
+    /** The id of the master key that recovered rows need. It is empty if they are in clear, or if their ring is lost. */
+    public static Optional<String> masterKeyId(RecoveredStore store) {
+        List<String> texts = new ArrayList<>();
+        store.scan(ROWS.partition(0, ""), new byte[0], null, row -> texts.add(new String(row.value(), StandardCharsets.UTF_8)));
+        return Ring.parse(texts.stream().findFirst()).masterId();
     }
 
     @Override
