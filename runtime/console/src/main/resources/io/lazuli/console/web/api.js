@@ -17,7 +17,18 @@ export class ApiError extends Error {
 /** path`/deployments/${name}/logs` encodes each value as one segment. */
 export const path = (parts, ...values) => String.raw({ raw: parts }, ...values.map(encodeURIComponent));
 
-export const apiUrl = (apiPath, query) => BASE + apiPath + queryString(query);
+/** Names are unique in the cloud, so a link to a deployment or an account works whichever project is chosen. */
+const NOT_NARROWED = /^\/((deployments|accounts|storage|projects)\/|(session|whoami|ready|status)$)/;
+
+let project = '';
+
+/** From now on lists are those of this project, or of all for ''. `query: { project: null }` exempts a call. */
+export function narrowTo(name) {
+  project = name;
+}
+
+export const apiUrl = (apiPath, query) =>
+  BASE + apiPath + queryString(NOT_NARROWED.test(apiPath) ? query : { project, ...query });
 
 /** JSON in and out. */
 export const api = {
@@ -108,7 +119,8 @@ function failure(url, status, azureCode, text) {
   const { code = azureCode ?? '', message } = errorBody(text);
   // Azure adds lines with the request's id and time.
   const cause = (message?.value ?? message)?.replace(/\s*RequestId:.*$/s, '');
-  return new ApiError(status, code, cause || `The node answered ${status} ${code}`.trim());
+  return Object.assign(new ApiError(status, code, cause || `The node answered ${status} ${code}`.trim()),
+    { ofStorage: Boolean(azureCode) });
 }
 
 function errorBody(text) {

@@ -8,34 +8,74 @@
  *     Optional. What matches the text, best first; `detail` is optional. The search field shows the first few.
  *
  * An area with a style sheet calls `await loadStyles(new URL('NAME.css', import.meta.url))` (ui/dom.js) at the top of its module.
- * The first area whose `paths` match owns a path. `found` heads its search results.
+ * The first area whose `paths` match owns a path. `found` heads its search results. If `allowed(path)` is false, the view is
+ * not built; the search calls it without a path, and leaves the area out then.
  */
+import { may, mayAnywhere, mayInCloud, mayWithSome } from './access.js';
+
+const seesSome = kind => () => mayWithSome('reader', kind);
+const usesData = path => path ? may('operator', `account/${path.split('/')[2]}`) : mayWithSome('operator', 'account');
+const seesCloud = () => mayInCloud('reader');
+const seesAny = () => mayAnywhere('reader');
+const ownsAny = () => mayAnywhere('owner');
+const usesSecrets = () => mayWithSome('operator', 'project');
+
 export const areas = [
   { name: 'overview', paths: /^\/$/, found: 'Nodes', icon: 'node' },
   { name: 'deployments', paths: /^\/deployments(\/|$)/, found: 'Deployments', icon: 'deployment' },
   { name: 'workflows', paths: /^\/workflows(\/|$)/, found: 'Workflows', icon: 'workflow' },
-  { name: 'containers', paths: /^\/storage\/[^/]+\/containers(\/|$)/, found: 'Containers', icon: 'container' },
-  { name: 'tables', paths: /^\/storage\/[^/]+\/tables(\/|$)/, found: 'Tables', icon: 'table' },
-  { name: 'queues', paths: /^\/storage\/[^/]+\/queues(\/|$)/, found: 'Queues', icon: 'queue' },
+  {
+    name: 'containers', paths: /^\/storage\/[^/]+\/containers(\/|$)/, found: 'Containers', icon: 'container', allowed: usesData,
+  },
+  { name: 'tables', paths: /^\/storage\/[^/]+\/tables(\/|$)/, found: 'Tables', icon: 'table', allowed: usesData },
+  {
+    name: 'queues', paths: /^\/storage\/[^/]+\/queues(\/|$)/, found: 'Queues', icon: 'queue',
+    allowed: path => path?.endsWith('/queues') || usesData(path),
+  },
   { name: 'storage', paths: /^\/storage(\/|$)/, found: 'Accounts', icon: 'storage' },
-  { name: 'partitions', paths: /^\/partitions(\/|$)/, found: 'Partitions', icon: 'partitions' },
+  { name: 'partitions', paths: /^\/partitions(\/|$)/, found: 'Partitions', icon: 'partitions', allowed: seesCloud },
   { name: 'billing', paths: /^\/(usage|bills)(\/|$)/, found: 'Usage and bills', icon: 'bill' },
   { name: 'events', paths: /^\/events(\/|$)/, found: 'Events', icon: 'events' },
+  { name: 'projects', paths: /^\/projects(\/|$)/, found: 'Projects', icon: 'project' },
+  { name: 'secrets', paths: /^\/secrets(\/|$)/, found: 'Secrets', icon: 'lock', allowed: usesSecrets },
+  { name: 'tokens', paths: /^\/tokens(\/|$)/, found: 'Tokens', icon: 'key', allowed: ownsAny },
+  { name: 'audit', paths: /^\/audit(\/|$)/, found: 'Audit log', icon: 'audit', allowed: ownsAny },
   { name: 'manual', paths: /^\/manual(\/|$)/, found: 'Manual', icon: 'book' },
 ];
 
-/** The entries of the menu. A `group` starts a group; `words` are what else the search finds a page by. */
-export const pages = [
+/** The entries of the menu. `words` are what else the search finds a page by. */
+const PAGES = [
   { title: 'Overview', path: '/', icon: 'overview', words: 'health status nodes load home' },
-  { title: 'Deployments', path: '/deployments', icon: 'deployment', words: 'roles instances logs jobs' },
-  { title: 'Workflows', path: '/workflows', icon: 'workflow', words: 'hubs runs signals orchestrations' },
-  { title: 'Storage', path: '/storage', icon: 'storage', words: 'accounts containers blobs tables queues' },
-  { title: 'Partitions', path: '/partitions', icon: 'partitions', group: 'Watch', words: 'load balance' },
-  { title: 'Events', path: '/events', icon: 'events', words: 'history' },
-  { title: 'Usage', path: '/usage', icon: 'chart', group: 'Cost', words: 'quotas' },
-  { title: 'Bills', path: '/bills', icon: 'bill', words: 'budgets prices cost' },
+  {
+    title: 'Deployments', path: '/deployments', icon: 'deployment', words: 'roles instances logs jobs',
+    allowed: seesSome('deployment'),
+  },
+  {
+    title: 'Workflows', path: '/workflows', icon: 'workflow', words: 'hubs runs signals orchestrations',
+    allowed: seesSome('account'),
+  },
+  {
+    title: 'Storage', path: '/storage', icon: 'storage', words: 'accounts containers blobs tables queues',
+    allowed: seesSome('account'),
+  },
+  { title: 'Secrets', path: '/secrets', icon: 'lock', words: 'passwords', allowed: usesSecrets },
+  { title: 'Partitions', path: '/partitions', icon: 'partitions', group: 'Watch', words: 'load balance', allowed: seesCloud },
+  { title: 'Events', path: '/events', icon: 'events', group: 'Watch', words: 'history', allowed: seesAny },
+  { title: 'Usage', path: '/usage', icon: 'chart', group: 'Cost', words: 'quotas', allowed: seesAny },
+  { title: 'Bills', path: '/bills', icon: 'bill', group: 'Cost', words: 'budgets prices cost', allowed: seesAny },
+  { title: 'Projects', path: '/projects', icon: 'project', group: 'Teams', words: 'teams sandbox quotas', allowed: seesAny },
+  { title: 'Tokens', path: '/tokens', icon: 'key', group: 'Teams', words: 'grants rights access', allowed: ownsAny },
+  { title: 'Audit log', path: '/audit', icon: 'audit', group: 'Teams', words: 'refusals who', allowed: ownsAny },
   { title: 'Manual', path: '/manual', icon: 'book', group: 'Help', words: 'help documentation' },
 ];
+
+export const isAllowed = (areaOrPage, path) => areaOrPage.allowed?.(path) ?? true;
+
+/** Those that the caller can use. */
+export const pages = () => PAGES.filter(page => isAllowed(page));
+
+/** The entry of the menu that a path belongs to. */
+export const pageOf = path => PAGES.find(page => path === page.path || path.startsWith(`${page.path}/`));
 
 export const areaOf = path => areas.find(area => area.paths.test(path));
 

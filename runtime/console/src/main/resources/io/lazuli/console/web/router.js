@@ -10,7 +10,9 @@
  *   view.replaceQuery(changes) only changes the address and `view.query`, as while typing into a filter
  *   view.reload()              builds the view again, as after a change
  */
-import { areaOf, loadArea } from './areas.js';
+import { refreshAccess } from './access.js';
+import { ApiError } from './api.js';
+import { areaOf, isAllowed, loadArea } from './areas.js';
 import { here, hrefWith, navigate } from './links.js';
 import { h, rememberFocus } from './ui/dom.js';
 import { button } from './ui/button.js';
@@ -49,7 +51,7 @@ export function preloadView() {
 
 /** Builds the view of the address, in place of the one that is shown. */
 export async function reload() {
-  if (!outlet.isConnected) return;
+  if (!outlet?.isConnected) return;
   const { path, query } = here();
   const previous = shown;
   const samePath = previous?.path === path;
@@ -105,6 +107,11 @@ function leave({ entry, controller }) {
 async function build(path, view) {
   try {
     const area = areaOf(path);
+    // What is known of the grants may be some seconds old.
+    if (area && !isAllowed(area, path)) await refreshAccess();
+    if (area && !isAllowed(area, path)) {
+      throw new ApiError(403, 'Forbidden', 'Your token lacks the role for it. An owner can grant it.');
+    }
     const routes = area ? (await loadArea(area).catch(notLoaded)).routes : {};
     if (view.signal.aborted) return;
     for (const [pattern, show] of Object.entries(routes)) {
@@ -118,7 +125,7 @@ async function build(path, view) {
   } catch (error) {
     if (view.signal.aborted) return;
     const header = view.root.querySelector('.page-header')
-      ?? pageHeader({ title: error.status === 404 ? 'Not found' : 'Something went wrong' });
+      ?? pageHeader({ title: { 403: 'Not allowed', 404: 'Not found' }[error.status] ?? 'Something went wrong' });
     // A browser remembers that a module failed to load until the page is loaded again.
     view.root.replaceChildren(header, errorState(error, error.needsPageLoad ? () => location.reload() : reload));
   }

@@ -1,9 +1,11 @@
-/** What is around every view: the menu, the search, the state of the cloud. */
-import { pages } from '../areas.js';
+/** What is around every view: the menu, the switch of projects, the search, the state of the cloud. */
+import { chooseProject, chosenProject, identity, mayInCloud, projectNames } from '../access.js';
+import { pageOf, pages } from '../areas.js';
+import { here } from '../links.js';
 import { subscribe } from '../live.js';
 import { button } from '../ui/button.js';
-import { h, patch } from '../ui/dom.js';
-import { plural } from '../ui/format.js';
+import { h, patch, userText } from '../ui/dom.js';
+import { formatRelative, formatTime, plural } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { badge, segmented } from '../ui/layout.js';
 import { lostNodeBanner } from './lost-node.js';
@@ -13,7 +15,7 @@ import { logo } from './sign-in.js';
 const THEMES = [['', 'screen', 'Theme of the system'], ['light', 'sun', 'Light theme'], ['dark', 'moon', 'Dark theme']];
 
 /** Gives the frame's `element` and the `outlet` in it for the views. */
-export function frame({ signOut }) {
+export function frame({ signIn, signOut }) {
   const outlet = h('main', { tabindex: -1 });
   const state = h('a', { class: 'cloud-state', href: '#/' });
   const menuButton = button('Menu', {
@@ -22,9 +24,12 @@ export function frame({ signOut }) {
   const sidebar = h('aside', { class: 'sidebar', 'aria-label': 'Sidebar' },
     button('Skip to the content', { class: 'skip', onclick: () => outlet.focus() }),
     h('a', { class: 'brand', href: '#/' }, logo()), menu(),
-    h('div', { class: 'sidebar-foot' }, themeSwitch(),
-      signOut && button('Sign out', { kind: 'quiet', small: true, onclick: signOut })));
-  const workspace = h('div', { class: 'workspace' }, h('header', { class: 'topbar' }, menuButton, searchField(), state),
+    h('div', { class: 'sidebar-foot' }, following(h('div', { class: 'whoami' }), whoami), themeSwitch(),
+      following(h('div'), () => identity().by === 'session' ? button('Sign out', { kind: 'quiet', small: true, onclick: signOut })
+        : button('Use a token', { kind: 'quiet', small: true, onclick: signIn }))));
+  const workspace = h('div', { class: 'workspace' },
+    h('header', { class: 'topbar' }, menuButton, following(h('div', { class: 'project-switch' }), projectSwitch),
+      searchField(), state),
     lostNodeBanner(() => patch(state, badge('No connection', 'bad'))), outlet);
   const element = h('div', { class: 'frame' }, sidebar, workspace);
 
@@ -44,16 +49,50 @@ export function frame({ signOut }) {
   return { element, outlet };
 }
 
+/** Keeps `content()` in the element while grants and projects change. */
+function following(element, content) {
+  addEventListener('lazuli:access', () => patch(element, content()));
+  return patch(element, content());
+}
+
 function menu() {
-  const links = pages.map(page => h('a', { href: `#${page.path}` }, icon(page.icon), page.title));
-  addEventListener('lazuli:navigate', ({ detail }) => pages.forEach((page, i) => {
-    links[i].ariaCurrent = detail.path === page.path || detail.path.startsWith(`${page.path}/`) ? 'page' : null;
+  const element = following(h('nav', { class: 'menu', 'aria-label': 'Main' }), () => pages().map((page, i, all) => [
+    page.group !== all[i - 1]?.group && h('div', { class: 'menu-group' }, page.group),
+    h('a', { href: `#${page.path}`, 'aria-current': pageOf(here().path) === page ? 'page' : null }, icon(page.icon), page.title),
+  ]));
+  addEventListener('lazuli:navigate', ({ detail }) => element.querySelectorAll('a').forEach(link => {
+    link.ariaCurrent = link.hash === `#${pageOf(detail.path)?.path}` ? 'page' : null;
   }));
-  return h('nav', { class: 'menu', 'aria-label': 'Main' },
-    pages.map((page, i) => [page.group && h('div', { class: 'menu-group' }, page.group), links[i]]));
+  return element;
+}
+
+/** A cloud that has only `default` shows none. */
+function projectSwitch() {
+  const [names, chosen] = [projectNames(), chosenProject()];
+  if (identity().project) return h('span', { class: 'truncate', title: 'Your project' }, icon('project'), chosen);
+  return (names.length > 1 || Boolean(chosen)) && h('select', {
+    'aria-label': 'Project shown', 'data-chosen': chosen, value: chosen, onchange: event => switchTo(event.target.value),
+  }, h('option', { value: '' }, 'All projects'), names.map(name => h('option', { value: name }, name)));
+}
+
+/** What the view shows, and the place in its list, belong to the project before. */
+function switchTo(name) {
+  const page = pageOf(here().path);
+  if (page && page.path !== '/manual' && location.hash !== `#${page.path}`) history.pushState(null, '', `#${page.path}`);
+  chooseProject(name);
+}
+
+function whoami() {
+  const { principal, grants, expiresAtMillis } = identity();
+  const roles = grants.map(({ role, scope }) => `${role} of ${scope === 'cloud' ? 'the cloud' : scope.split('/')[1]}`);
+  const title = [...roles, expiresAtMillis && `Ends ${formatRelative(expiresAtMillis)}, at ${formatTime(expiresAtMillis)}`];
+  return [icon('user'), h('div', { title: title.filter(Boolean).join('\n') },
+    h('strong', { class: 'truncate' }, userText(principal.replace(/^token\//, ''))),
+    h('span', { class: 'truncate muted small' }, roles.join(', ') || 'no grant'))];
 }
 
 function healthBadge({ ready, problems, nodes, groups }) {
+  if (!mayInCloud('reader')) return ready ? badge('Ready', 'ok') : badge('Not ready', 'warn');
   const up = nodes.filter(node => node.state === 'up').length;
   const tone = groups.every(group => group.leader) ? 'warn' : 'bad';
   if (up < nodes.length) return badge(`${up} of ${plural(nodes.length, 'node')} up`, tone);

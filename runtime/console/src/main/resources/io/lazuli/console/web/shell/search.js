@@ -1,5 +1,5 @@
 /** The one search field. It asks every area and shows each answer as it comes. */
-import { areas, loadArea, pages } from '../areas.js';
+import { areas, isAllowed, loadArea, pages } from '../areas.js';
 import { navigate } from '../links.js';
 import { debounce, h, setChildren, uniqueId, userText } from '../ui/dom.js';
 import { plural } from '../ui/format.js';
@@ -34,10 +34,11 @@ export function searchField() {
   const askSoon = debounce(asked => asked === search && areas.forEach(async (area, i) => {
     const signal = AbortSignal.any([asked.controller.signal, AbortSignal.timeout(TIMEOUT_MILLIS)]);
     try {
-      const results = (await (await loadArea(area)).search?.(asked.text, signal) ?? []).slice(0, MAX_RESULTS_PER_AREA);
+      const found = isAllowed(area) ? await (await loadArea(area)).search?.(asked.text, signal) : [];
+      const results = (found ?? []).slice(0, MAX_RESULTS_PER_AREA);
       asked.groups[i + 1] = { title: area.found, results: results.map(one => ({ icon: area.icon, ...one })) };
-    } catch {
-      asked.failed.push(area.found.toLowerCase());
+    } catch (error) {
+      if (error.status !== 403) asked.failed.push(area.found.toLowerCase());
     }
     asked.pending--;
     if (asked === search) show();
@@ -120,7 +121,7 @@ export function searchField() {
 
 function pageResults(text) {
   const wanted = text.toLowerCase();
-  const found = pages.filter(page => `${page.title} ${page.words}`.toLowerCase().split(' ').some(word =>
+  const found = pages().filter(page => `${page.title} ${page.words}`.toLowerCase().split(' ').some(word =>
     word.startsWith(wanted)));
   return { title: 'Pages', results: found.map(page => ({ title: page.title, href: `#${page.path}`, icon: page.icon })) };
 }

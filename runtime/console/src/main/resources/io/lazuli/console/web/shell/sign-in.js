@@ -7,9 +7,9 @@ import { notice } from '../ui/layout.js';
 
 export const logo = () => [h('img', { src: '/console/logo.svg', alt: '', width: 24, height: 24 }), 'Lazuli'];
 
-/** Asks for the admin token. The address stays as it is, so the view that it names follows. */
+/** Asks for a token. The address stays as it is, so the view that it names follows. */
 export function signInPage(reason, onSignedIn) {
-  const token = field({ label: 'Admin token', name: 'token', type: 'password', required: true,
+  const token = field({ label: 'Token', name: 'token', type: 'password', required: true,
     autocomplete: 'current-password' });
   const problem = h('div', { role: 'alert', class: 'form-problem' }, reason && notice({ tone: 'info' }, reason));
   const submit = button('Sign in', { type: 'submit', kind: 'primary' });
@@ -21,9 +21,10 @@ export function signInPage(reason, onSignedIn) {
       if (!(await api.get('/session')).signedIn) {
         throw new Error('The browser did not keep the session. Allow cookies for this address.');
       }
-      onSignedIn();
+      await onSignedIn();
     } catch (error) {
-      const cause = error.status === 401 ? 'This is not the admin token of this cloud.' : sentence(error.message);
+      const cause = error.status === 401 ? 'This is not a valid token of this cloud. It may have ended or been revoked.'
+        : sentence(error.message);
       setChildren(problem, notice({ tone: 'bad' }, cause));
       token.control.select();
     }
@@ -37,5 +38,6 @@ export function signInPage(reason, onSignedIn) {
     h('form', { class: 'card stack', onsubmit },
       h('div', h('h1', 'Sign in'), h('p', { class: 'subtitle' }, `to the console at ${location.host}`)),
       token, problem, submit,
-      h('p', { class: 'hint' }, 'The token is the setting ', h('code', 'lazuli.admin.token'), ' of the nodes.')));
+      h('p', { class: 'hint' }, 'An owner makes one with ', h('code', 'lazuli token create'), '. The setting ',
+        h('code', 'lazuli.admin.token'), ' of the nodes works too.')));
 }

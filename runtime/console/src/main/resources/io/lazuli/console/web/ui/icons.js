@@ -26,6 +26,8 @@ const PATHS = {
   ok: `${RING}M8 12.5l3 3l5-6`, info: `${RING}M12 11v5M12 8h.01`, bad: `${RING}M12 7.5v5M12 16h.01`,
   warn: 'M12 4l9.5 16h-19zM12 10v4M12 17h.01', moon: 'M20 14.5A8.5 8.5 0 1 1 9.5 4a7 7 0 0 0 10.5 10.5',
   sun: 'M8 12a4 4 0 1 0 8 0a4 4 0 1 0-8 0M12 2v2M12 20v2M2 12h2M20 12h2M5 5l1.5 1.5M19 5l-1.5 1.5M5 19l1.5-1.5M19 19l-1.5-1.5',
+  project: 'M3 8h18v12H3zM9 8V4h6v4M3 13h18', lock: 'M5 11h14v9H5zM8 11V8a4 4 0 0 1 8 0v3M12 15v1',
+  audit: 'M12 3l8 3v6c0 4-3 7.5-8 9c-5-1.5-8-5-8-9V6zM9 12l2 2l4-4', user: 'M8 8a4 4 0 1 0 8 0a4 4 0 1 0-8 0M4 21a8 6 0 0 1 16 0',
   screen: 'M3 5h18v11H3zM9 20h6M12 16v4', leave: 'M10 4H4v16h6M9 12h11M16 8l4 4l-4 4',
 };
 

@@ -13,7 +13,11 @@ export const emptyState = ({ icon = 'folder', title, text, action }) => h('div',
 export const loadingState = (text = 'Loading…') => h('div', { class: 'state loading', role: 'status' },
   h('div', { class: 'spinner' }), h('p', { class: 'muted' }, text));
 
-export const errorState = (error, retry) =>
+/** A refusal is no fault, and to try again would not help. */
+export const errorState = (error, retry) => error.status === 403 && !error.ofStorage
+  ? emptyState({ icon: 'lock', title: 'You may not see this', text: sentence(error.message) }) : failedState(error, retry);
+
+const failedState = (error, retry) =>
   h('div', { class: ['state failed', error.status === 404 && 'missing'], role: 'alert' },
     h('div', { class: 'state-icon' }, drawIcon(error.status === 404 ? 'search' : 'warn')),
     h('p', { class: 'state-title' }, sentence(error.message)),

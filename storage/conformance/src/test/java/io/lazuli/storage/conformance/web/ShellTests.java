@@ -25,7 +25,7 @@ abstract class ShellTests extends ConsoleTests {
         page.context().clearCookies();
         open("/manual/jobs");
         signIn("not the token");
-        assertThat(page.getByRole(AriaRole.ALERT)).containsText("not the admin token");
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("not a valid token");
         signIn(TOKEN);
         assertThat(heading()).hasText("Jobs");
         assertEquals("", page.evaluate("document.cookie"));
@@ -168,7 +168,7 @@ abstract class ShellTests extends ConsoleTests {
     }
 
     private void signIn(String token) {
-        page.getByLabel("Admin token").fill(token);
+        page.getByLabel("Token").fill(token);
         page.keyboard().press("Enter");
     }
 

@@ -8,6 +8,7 @@ const FATES = {
   deleted: ' What its actors, entities and workflows stored is deleted.',
   kept: ' What its actors, entities and workflows stored is kept for the next deployment of this name.',
   'adopted-kept': ' Its events from an earlier release of Lazuli are kept; any others are deleted.',
+  purged: ' Its state and logs are deleted, and its name becomes free.',
 };
 
 /** Tells what a change has begun, and shows it at once. */
@@ -34,12 +35,14 @@ export function remove(live) {
   const consequence = h('div', { role: 'status' });
   const explain = () => patch(consequence, state.control.value === 'keep'
     ? notice({}, 'Its settings and history cannot be brought back. The next deployment of this name finds the state again.')
-    : notice({ tone: 'warn' }, 'Its settings, its history and this state cannot be brought back, except from a backup.'));
+    : notice({ tone: 'warn' }, 'Its settings, its history and this state cannot be brought back, except from a backup.',
+      state.control.value === 'purge' && ' Its logs and the grants on it go too, and every project can use its name.'));
   const state = field({
     label: 'What its actors, entities and workflows have stored', name: 'state', onchange: explain,
     options: [
       { value: 'keep', label: 'Keep it' }, { value: 'delete', label: 'Delete it' },
       { value: 'delete-all', label: 'Delete it, also events from an earlier release' },
+      { value: 'purge', label: 'Purge: delete it and the logs, and free the name' },
     ],
   });
   explain();

@@ -1,4 +1,5 @@
-/** The query of a change of a deployment: what it sets, and how careful its update is. */
+/** A change of a deployment, as pairs of name and value: what it sets, and how careful its update is. */
+import { api } from '../../api.js';
 import { field, h } from '../../ui/index.js';
 
 const UPDATE_DOMAINS = 5;
@@ -9,6 +10,13 @@ export const newRequestId = () => [...crypto.getRandomValues(new Uint32Array(4))
 
 /** A query from pairs, whose names may repeat. Pairs without a value are left out. */
 export const changeQuery = pairs => `?${new URLSearchParams(pairs.filter(([, value]) => value !== undefined && value !== ''))}`;
+
+/** Sends a change by 'post' or 'put'. Settings and references to secrets go in the body, because proxies log addresses. */
+export function sendChange(method, apiPath, pairs) {
+  const valuesOf = wanted => pairs.filter(([name]) => name === wanted).map(([, value]) => value);
+  return api[method](apiPath + changeQuery(pairs.filter(([name]) => name !== 'set' && name !== 'secret')),
+    { settings: valuesOf('set'), secrets: valuesOf('secret') });
+}
 
 /** A key as the API has it after the role's name. */
 export const propertyOf = key => PROPERTIES.includes(key) || key.startsWith('settings.') ? key : `settings.${key}`;
@@ -32,7 +40,14 @@ export const assignments = text => text.split('\n').filter(line => line.trim()).
   return assignment(found[1], found[2], found[3].trim());
 });
 
-const moreOptions = (summary, ...fields) =>
+/** The pairs for lines of the form ROLE.KEY=SECRET. */
+export const references = text => text.split('\n').filter(line => line.trim()).map(line => {
+  const found = /^\s*([^.=\s]+\.[^=]+?)\s*=\s*(\S+)\s*$/.exec(line);
+  if (!found) throw new Error('A reference to a secret is ROLE.KEY=SECRET, such as web.DB_PASSWORD=db-password.');
+  return ['secret', `${found[1]}=${found[2]}`];
+});
+
+export const moreOptions = (summary, ...fields) =>
   h('details', { class: 'more-options' }, h('summary', summary), h('div', { class: 'stack' }, fields));
 
 export const policyFields = () => moreOptions('Pace of the update',
@@ -51,11 +66,8 @@ export const policyFields = () => moreOptions('Pace of the update',
 export const policy = values =>
   ['pauseAfter', 'minReadySeconds', 'healthTimeoutSeconds'].map(name => [name, values[name].trim()]);
 
-/** The value of a key. That of a setting may be a secret, so it is shown only when asked for. */
-export function shownValue(key, value) {
+/** The value of a key. The node has masked it if it looks like a secret. */
+export function shownValue(value) {
   if (value === null) return h('span', { class: 'muted' }, '–');
-  const text = value === '' ? h('span', { class: 'muted' }, 'empty') : h('code', { class: 'wrap' }, h('bdi', value));
-  const looksSecret = /\.settings\..*(key|pass|pwd|secret|token|credential|connection)/i.test(key)
-    || /(key|password|sig|signature)=|:\/\/[^/]*@/i.test(value);
-  return looksSecret ? h('details', { class: 'secret' }, h('summary', 'Show value'), text) : text;
+  return value === '' ? h('span', { class: 'muted' }, 'empty') : h('code', { class: 'wrap' }, h('bdi', value));
 }

@@ -1,15 +1,18 @@
 /** From a file to a deployment: the package is stored, gets a name, and replaces a deployment only after its diff was seen. */
+import { refreshAccess } from '../../access.js';
 import { api, apiUrl, path, upload } from '../../api.js';
 import { navigate } from '../../links.js';
 import {
   button, dialog, dropZone, field, formDialog, formatBytes, h, notice, progress, sentence, setChildren, table, toast, userText,
 } from '../../ui/index.js';
-import { assignments, changeQuery, newRequestId, policy, policyFields, shownValue } from './changes.js';
+import { projectField } from '../projects/parts.js';
+import { assignments, moreOptions, newRequestId, policy, policyFields, references, sendChange, shownValue } from './changes.js';
 import { sha256 } from './digest.js';
-import { deploymentHref, shortDigest } from './parts.js';
+import { deploymentHref, projectOf, shortDigest } from './parts.js';
 
 /** No cloud takes more, so a larger file is not even read. */
 const MAX_PACKAGE_BYTES = 1 << 30;
+const MASK_START = '[hidden';
 
 const orMissing = call => call.catch(error => error.status === 404 ? null : Promise.reject(error));
 
@@ -45,19 +48,29 @@ export async function deployFiles(files, name) {
         autofocus: true,
         hint: 'Lower-case letters, digits and hyphens. If the name exists, you see what would change first.',
       }),
+      !name && projectField('operator'),
       field({
         label: 'Values instead of those in the package (optional)', name: 'values', type: 'textarea', rows: 3, mono: true,
-        placeholder: 'web.instances=2', hint: 'One ROLE.KEY=VALUE a line. KEY is instances, memory, routes or a setting.',
+        placeholder: 'web.instances=2',
+        hint: 'One ROLE.KEY=VALUE a line. KEY is instances, memory, routes or a setting. The role * gives a setting to all.',
       }),
+      moreOptions('Secrets', field({
+        label: 'Settings that refer to secrets', name: 'secrets', type: 'textarea', rows: 2, mono: true,
+        placeholder: '*.DB_PASSWORD=db-password', hint: 'One ROLE.KEY=SECRET a line. The secrets are those of the project.',
+      })),
     ],
     async onsubmit(values) {
       const chosen = name ?? values.name.trim();
-      const pairs = [['package', stored.digest], ...assignments(values.values)];
+      const pairs = [['package', stored.digest], ...assignments(values.values), ...references(values.secrets)];
       const base = path`/deployments/${chosen}`;
       const existing = await orMissing(api.get(base));
-      if (existing) return { name: chosen, pairs, existing, ...await api.get(`${base}/diff${changeQuery(pairs)}`) };
+      if (existing && values.project && values.project !== projectOf(existing)) {
+        throw new Error(`${chosen} belongs to the project ${projectOf(existing)}. Choose that project, or another name.`);
+      }
+      if (existing) return { name: chosen, pairs, existing, ...await sendChange('post', `${base}/changes`, pairs) };
       // Without `update`, a deployment that has got this name meanwhile is not replaced.
-      await api.put(base + changeQuery([...pairs, ['requestId', requestId]]));
+      await sendChange('put', `${base}/version`, [...pairs, ['requestId', requestId], ['project', values.project]]);
+      refreshAccess();
       toast(`Deploying ${chosen}.`);
       return { name: chosen };
     },
@@ -103,23 +116,36 @@ async function store(file) {
   }
 }
 
+const isChanged = ({ before, after }) => before !== after;
+
 function confirmUpdate({ name, pairs, existing, differences }) {
-  const changed = differences.filter(({ before, after }) => before !== after);
+  const changed = differences.filter(isChanged);
   const kept = differences.filter(({ before, after }) => before === after);
-  const value = (key, text) => key === 'package' && text ? shortDigest(text) : shownValue(key, text);
+  const value = (key, text) => key === 'package' && text ? shortDigest(text) : shownValue(text);
+  const base = path`/deployments/${name}`;
   const requestId = newRequestId();
+  const changes = table({
+    label: 'Changes', rows: changed,
+    columns: [
+      { title: 'Key', cell: ({ key }) => userText(key) },
+      { title: 'Now', cell: ({ key, before }) => value(key, before) },
+      { title: 'Afterwards', cell: ({ key, after }) => value(key, after) },
+    ],
+  });
+  const masked = changed.some(({ before, after }) => [before, after].some(text => text?.startsWith(MASK_START)));
+  const unmask = masked && h('div', button('Show hidden values', {
+    icon: 'eye', small: true,
+    async onclick() {
+      changes.update((await sendChange('post', `${base}/changes/unmasked`, pairs)).differences.filter(isChanged));
+      unmask.hidden = true;
+    },
+  }));
   return formDialog({
     title: `Update ${name}?`, submit: 'Update', wide: true,
     fields: [
       h('p', `${name} exists. Its instances are replaced step by step. If the new version fails, the old one is put back.`),
-      changed.length === 0 ? notice({}, 'Nothing would change: it has this package and these values already.') : table({
-        label: 'Changes', rows: changed,
-        columns: [
-          { title: 'Key', cell: ({ key }) => userText(key) },
-          { title: 'Now', cell: ({ key, before }) => value(key, before) },
-          { title: 'Afterwards', cell: ({ key, after }) => value(key, after) },
-        ],
-      }),
+      changed.length === 0 ? notice({}, 'Nothing would change: it has this package and these values already.') : changes,
+      unmask,
       kept.length > 0 && h('p', { class: 'muted small wrap' }, `Set by hand, and kept: ${kept.map(({ key }) => key).join(', ')}`),
       existing.roles.some(role => role.kind === 'web') && field({
         label: 'Stage it first', name: 'staged', type: 'checkbox',
@@ -128,9 +154,8 @@ function confirmUpdate({ name, pairs, existing, differences }) {
       policyFields(),
     ],
     async onsubmit(values) {
-      const query = changeQuery([...pairs, ...policy(values), [values.staged ? 'staged' : 'update', true],
-        ['requestId', requestId]]);
-      const { effect, version } = await api.put(path`/deployments/${name}` + query);
+      const { effect, version } = await sendChange('put', `${base}/version`,
+        [...pairs, ...policy(values), [values.staged ? 'staged' : 'update', true], ['requestId', requestId]]);
       toast(effect === 'unchanged' ? `Nothing changes: ${name} runs this already.`
         : `${values.staged ? 'Staging' : 'Updating to'} version ${version}.`, { tone: 'info' });
     },

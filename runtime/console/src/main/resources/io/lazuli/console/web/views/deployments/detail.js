@@ -1,11 +1,14 @@
 /**
  * One deployment: its header, its update, and one tab. A tab is `async (view, live) => content`. `live` has the newest
  * `deployment`, `instances`, `staged` (instances) and `history`; `live.watch(draw)` calls `draw` now and after each reading.
+ * `live.may(role)` tells whether the caller has that role for it.
  */
+import { DEFAULT_PROJECT, may, projectNames } from '../../access.js';
 import { api, path } from '../../api.js';
 import { navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { acceptDrops, button, errorState, h, notice, pageHeader, patch, tabs, timeAgo, toast } from '../../ui/index.js';
+import { projectLink } from '../projects/parts.js';
 import { remove, start, stop } from './actions.js';
 import { choosePackage, deployFiles } from './deploy.js';
 import { entitiesTab } from './entities.js';
@@ -13,7 +16,7 @@ import { historyTab } from './history.js';
 import { instancesTab } from './instances.js';
 import { jobsTab } from './jobs.js';
 import { logsTab } from './logs.js';
-import { deploymentBadge, deploymentHref, shortDigest, staleNotice } from './parts.js';
+import { deploymentBadge, deploymentHref, projectOf, shortDigest, staleNotice } from './parts.js';
 import { requestsTab } from './requests.js';
 import { settingsTab } from './settings.js';
 import { updatePanel } from './update.js';
@@ -23,10 +26,10 @@ const TABS = [
   { id: 'instances', label: 'Instances', show: instancesTab },
   { id: 'logs', label: 'Logs', show: logsTab },
   { id: 'requests', label: 'Requests', show: requestsTab, needs: role => role.urls },
-  { id: 'entities', label: 'Entities', show: entitiesTab, needs: role => role.kind === 'entity' },
+  { id: 'entities', label: 'Entities', show: entitiesTab, needs: role => role.kind === 'entity', grant: 'operator' },
   { id: 'jobs', label: 'Jobs', show: jobsTab, needs: role => role.kind === 'job' },
   { id: 'history', label: 'History', show: historyTab },
-  { id: 'settings', label: 'Settings', show: settingsTab },
+  { id: 'settings', label: 'Settings', show: settingsTab, grant: 'operator' },
 ];
 
 export async function showDeployment(view) {
@@ -37,31 +40,34 @@ export async function showDeployment(view) {
     title: name, crumbs: [{ label: 'Deployments', href: '#/deployments' }], badge: state, subtitle, actions,
   }));
   const live = await follow(name, view.signal, stale);
-  const current = TABS.find(tab => tab.id === view.query.tab) ?? TABS[0];
+  const allowed = TABS.filter(tab => live.may(tab.grant ?? 'reader'));
+  const current = allowed.find(tab => tab.id === view.query.tab) ?? TABS[0];
   const stopped = h('div', { class: 'live-slot' });
   live.watch(() => {
     const { deployment, instances, history } = live;
     patch(state, deploymentBadge(deployment, instances, history.update));
     patch(subtitle,
+      projectNames().some(project => project !== DEFAULT_PROJECT) && ['Project ', projectLink(projectOf(deployment)), ' · '],
       history.current > 0 && [`Version ${history.current} · package `, shortDigest(deployment.packageDigest), ' · '],
       'created ', timeAgo(deployment.createdAtMillis));
-    patch(actions, !deployment.removing && [
+    patch(actions, !deployment.removing && live.may('operator') && [
       deployment.stopped ? button('Start', { icon: 'play', onclick: () => start(live) })
         : button('Stop', { icon: 'stop', onclick: () => void stop(live) }),
-      button('Remove', { icon: 'trash', onclick: () => void remove(live) }),
+      live.may('owner') && button('Remove', { icon: 'trash', onclick: () => void remove(live) }),
       button('Update', {
         icon: 'upload', kind: !history.update && !history.staged && 'primary', onclick: () => choosePackage(name),
       }),
     ]);
     patch(stopped, deployment.missingSettings?.length > 0 && notice({
       tone: 'warn', title: 'It cannot start without these settings',
-      actions: button('Open the settings', { small: true, href: deploymentHref(name, { tab: 'settings' }) }),
+      actions: live.may('operator')
+        && button('Open the settings', { small: true, href: deploymentHref(name, { tab: 'settings' }) }),
     }, deployment.missingSettings.join(', ')));
-    const offered = TABS.filter(tab => tab === current || !tab.needs || deployment.roles.some(tab.needs));
+    const offered = allowed.filter(tab => tab === current || !tab.needs || deployment.roles.some(tab.needs));
     patch(sections, tabs(offered, current.id));
   });
   view.root.append(stale, stopped, updatePanel(live), sections);
-  acceptDrops(view.root, files => deployFiles(files, name));
+  if (live.may('operator')) acceptDrops(view.root, files => deployFiles(files, name));
   const content = await current.show(view, live).catch(error => errorState(error, view.reload));
   view.root.append(...[content].flat());
 }
@@ -69,9 +75,11 @@ export async function showDeployment(view) {
 async function follow(name, signal, stale) {
   const base = path`/deployments/${name}`;
   const watchers = [];
-  const instances = async staged => (await api.get('/instances', { query: { deployment: name, staged }, signal })).instances;
+  const instances = async staged =>
+    (await api.get('/instances', { query: { deployment: name, staged, project: null }, signal })).instances;
   const live = {
     name, base,
+    may: role => may(role, `deployment/${name}`, projectOf(live.deployment)),
     watch(draw) {
       watchers.push(draw);
       draw();

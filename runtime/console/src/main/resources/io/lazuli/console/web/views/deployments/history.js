@@ -2,7 +2,10 @@ import { badge, button, card, h, table, timeAgo } from '../../ui/index.js';
 import { rollBack } from './actions.js';
 import { capitalized, shortDigest, stateBadge } from './parts.js';
 
-const CAUSES = { deploy: 'Deploy', set: 'Change of settings', rollback: 'Rollback', stage: 'Staging', swap: 'Swap' };
+const CAUSES = {
+  deploy: 'Deploy', set: 'Change of settings', secret: 'New version of a secret', rollback: 'Rollback', stage: 'Staging',
+  swap: 'Swap',
+};
 
 export async function historyTab(view, live) {
   const standing = version => version === live.history.current ? badge('Live', 'info')
@@ -24,7 +27,7 @@ export async function historyTab(view, live) {
       },
       {
         actions: true,
-        cell: entry => canReturnTo(entry) && button('Roll back', {
+        cell: entry => live.may('operator') && canReturnTo(entry) && button('Roll back', {
           icon: 'undo', small: true, 'aria-label': `Roll back to version ${entry.version}`,
           onclick: () => void rollBack(live, entry),
         }),

@@ -1,8 +1,9 @@
+import { may } from '../../access.js';
 import { api } from '../../api.js';
 import { loadStyles } from '../../ui/index.js';
 import { showDeployment } from './detail.js';
 import { showList } from './list.js';
-import { deploymentHref, entitiesHref } from './parts.js';
+import { deploymentHref, entitiesHref, projectOf } from './parts.js';
 
 await loadStyles(new URL('deployments.css', import.meta.url));
 
@@ -16,7 +17,8 @@ export async function search(text, signal) {
   const named = deployments.filter(({ name }) => matches(name)).sort((a, b) => a.name.length - b.name.length);
   const others = deployments.filter(({ name }) => !matches(name));
   const [, ofDeployment, ofRole, key] = /^([^/]+)\/([^/]+)\/(.+)$/.exec(text) ?? [];
-  const isEntity = deployments.find(({ name }) => name === ofDeployment)?.roles
+  const operated = deployments.filter(deployment => may('operator', `deployment/${deployment.name}`, projectOf(deployment)));
+  const isEntity = operated.find(({ name }) => name === ofDeployment)?.roles
     .some(({ name, kind }) => name === ofRole && kind === 'entity');
   return [
     ...isEntity ? [{ title: text, detail: 'Entity', href: entitiesHref(ofDeployment, ofRole, key) }] : [],
@@ -29,6 +31,7 @@ export async function search(text, signal) {
     }))),
     ...others.filter(({ name }) => words.some(word => name.includes(word))).flatMap(({ name, roles }) =>
       ['logs', 'requests', ...roles.some(({ kind }) => kind === 'entity') ? ['entities'] : [], 'history', 'settings']
+        .filter(tab => !['entities', 'settings'].includes(tab) || operated.some(deployment => deployment.name === name))
         .filter(tab => matches(`${name} ${tab}`))
         .map(tab => ({ title: `${name}: ${tab}`, href: deploymentHref(name, { tab }) }))),
   ];

@@ -1,7 +1,10 @@
+import { may } from '../../access.js';
 import { badge, button, card, emptyState, h, notice, patch, plural, sentence, table, timeAgo } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
 import { restart, scale } from './actions.js';
-import { address, deploymentHref, entitiesHref, instanceName, isTroubled, stateBadge, workflowsHref } from './parts.js';
+import {
+  address, deploymentHref, entitiesHref, instanceName, isTroubled, projectOf, stateBadge, workflowsHref,
+} from './parts.js';
 
 export async function instancesTab(view, live) {
   const logsHref = instance => deploymentHref(live.name, { tab: 'logs', instance: instanceName(instance) });
@@ -17,13 +20,14 @@ export async function instancesTab(view, live) {
         cell: ({ name, kind }) => kind === 'job'
           ? button('Runs', { small: true, href: deploymentHref(live.name, { tab: 'jobs' }) })
           : [
-            kind === 'workflow' && button('Runs', {
+            kind === 'workflow' && may('operator', `project/${projectOf(live.deployment)}`) && button('Runs', {
               small: true, kind: 'quiet', 'aria-label': `Runs of ${name}`, href: workflowsHref(live.name, name),
             }),
-            kind === 'entity' && button('Keys', {
+            kind === 'entity' && live.may('operator') && button('Keys', {
               small: true, kind: 'quiet', 'aria-label': `Keys of ${name}`, href: entitiesHref(live.name, name),
             }),
-            button('Scale', { small: true, 'aria-label': `Scale ${name}`, onclick: () => void scale(live, name) }),
+            live.may('operator')
+              && button('Scale', { small: true, 'aria-label': `Scale ${name}`, onclick: () => void scale(live, name) }),
           ],
       },
     ],
@@ -47,7 +51,7 @@ export async function instancesTab(view, live) {
           button('Logs', {
             small: true, kind: 'quiet', 'aria-label': `Logs of ${instanceName(instance)}`, href: logsHref(instance),
           }),
-          !instance.staged && button('Restart', {
+          !instance.staged && live.may('operator') && button('Restart', {
             small: true, kind: 'quiet', 'aria-label': `Restart ${instanceName(instance)}`,
             onclick: () => void restart(live, instance),
           }),

@@ -45,7 +45,7 @@ async function showJobs(view, live) {
       },
       {
         actions: true,
-        cell: ({ role }) => button('Run', {
+        cell: ({ role }) => live.may('operator') && button('Run', {
           icon: 'play', small: true, 'aria-label': `Run ${role}`, onclick: () => startRun(live, role),
         }),
       },
@@ -92,7 +92,8 @@ async function showRun(view, live) {
       pane.add([...log.skipped ? [gapRecord('A part of the log is not available any more.')] : [], ...parseRecords(log.text)]);
       pane.explain(run.endedAtMillis ? 'The run has written nothing.' : 'Nothing has been written yet.');
       patch(actions, button('All runs', { icon: 'left', kind: 'quiet', href: deploymentHref(live.name, { tab: 'jobs' }) }),
-        stopButton(live, run) || button('Run again', { icon: 'play', onclick: () => startRun(live, role, run.arguments) }));
+        stopButton(live, run)
+          || live.may('operator') && button('Run again', { icon: 'play', onclick: () => startRun(live, role, run.arguments) }));
       patch(summary, runFacts(live, run), run.error
         && notice({ tone: run.state === 'Stopped' ? 'neutral' : 'bad' }, h('span', { class: 'wrap' }, sentence(run.error))));
       stale.show();
@@ -135,7 +136,7 @@ async function startRun(live, role, given = []) {
   if (run) navigate(runHref(live, run));
 }
 
-const stopButton = (live, run, options) => !run.endedAtMillis && button('Stop', {
+const stopButton = (live, run, options) => !run.endedAtMillis && live.may('operator') && button('Stop', {
   icon: 'stop', 'aria-label': `Stop ${runName(run)}`, ...options,
   onclick: () => void confirmDestroy({
     title: `Stop the run ${runName(run)}?`, submit: 'Stop run', text: 'It ends where it is. What it has done so far stays.',

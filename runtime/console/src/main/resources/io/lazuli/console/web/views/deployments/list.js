@@ -1,15 +1,18 @@
+import { mayWithSome } from '../../access.js';
 import { api } from '../../api.js';
 import { poll } from '../../live.js';
 import { acceptDrops, button, card, emptyState, filterField, h, pageHeader, plural, timeAgo } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
+import { projectColumn } from '../projects/parts.js';
 import { choosePackage, deployFiles, packageZone } from './deploy.js';
-import { address, deploymentBadge, deploymentHref, readiness, staleNotice } from './parts.js';
+import { address, deploymentBadge, deploymentHref, projectOf, readiness, staleNotice } from './parts.js';
 
 const POLL_MILLIS = 3000;
 const MAX_ROLES_SHOWN = 4;
 
 export async function showList(view) {
   const { signal } = view;
+  const deploys = mayWithSome('operator', 'project');
   let deployments = [];
   let instances = new Map();
   const list = pagedTable(view, {
@@ -18,6 +21,7 @@ export async function showList(view) {
       {
         title: 'Name', cell: ({ name, roles }) => [h('a', { href: deploymentHref(name), class: 'wrap' }, name), roleNames(roles)],
       },
+      ...projectColumn(projectOf),
       { title: 'State', cell: deployment => deploymentBadge(deployment, instances.get(deployment.name) ?? []) },
       { title: 'Ready', class: 'nowrap', cell: readyText },
       { title: 'Address', cell: mainAddress },
@@ -34,7 +38,7 @@ export async function showList(view) {
   const some = h('div', { class: 'stack' }, h('div', { class: 'toolbar' }, filter), card({ flush: true }, list));
   const none = card({}, emptyState({
     icon: 'deployment', title: 'Nothing is deployed yet',
-    text: ['Drop a package below, or try a sample with ', h('code', 'lazuli deploy guestbook'), '.'],
+    text: deploys && ['Drop a package below, or try a sample with ', h('code', 'lazuli deploy guestbook'), '.'],
     action: button('How to write a role', { icon: 'book', href: '#/manual/write-a-role' }),
   }));
   const stale = staleNotice();
@@ -57,10 +61,12 @@ export async function showList(view) {
 
   view.root.append(pageHeader({
     title: 'Deployments', subtitle: 'The code that this cloud runs.',
-    actions: button('Deploy', { icon: 'upload', kind: 'primary', onclick: () => choosePackage() }),
+    actions: deploys && button('Deploy', { icon: 'upload', kind: 'primary', onclick: () => choosePackage() }),
   }));
   await poll(read, { signal, everyMillis: POLL_MILLIS, onError: stale.show });
-  view.root.append(stale, some, none, packageZone(files => deployFiles(files), { compact: true }));
+  view.root.append(stale, some, none);
+  if (!deploys) return;
+  view.root.append(packageZone(files => deployFiles(files), { compact: true }));
   acceptDrops(view.root, files => deployFiles(files));
 }
 

@@ -1,4 +1,5 @@
 /** What several views of deployments show alike. */
+import { DEFAULT_PROJECT } from '../../access.js';
 import { href } from '../../links.js';
 import { badge, button, h, icon, notice, patch, sentence } from '../../ui/index.js';
 
@@ -14,6 +15,8 @@ export const deploymentHref = (name, query) => href(['deployments', name], query
 export const entitiesHref = (name, role, key) => deploymentHref(name, { tab: 'entities', role, key });
 
 export const workflowsHref = (name, role) => href(['workflows', name], { name: role });
+
+export const projectOf = deployment => deployment.project ?? DEFAULT_PROJECT;
 
 export const instanceName = ({ role, index }) => `${role}/${index}`;
 

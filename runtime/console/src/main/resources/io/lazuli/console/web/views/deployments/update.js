@@ -47,7 +47,7 @@ function progressCard(live, update, { cause, outcome, error }) {
     rolling: step < steps.length ? `Step ${step + 1} of ${steps.length}. It goes on if you leave this page.`
       : 'The new version is watched once more.',
   }[stage];
-  const actions = [
+  const actions = live.may('operator') && [
     stage === 'paused' && button('Resume', { icon: 'play', kind: 'primary', onclick: () => resume(live) }),
     !reverting && !error && button('Undo update', { icon: 'undo', onclick: () => void cancelUpdate(live, version) }),
   ];
@@ -84,7 +84,7 @@ function stagedNotice(live) {
   const ready = live.staged.filter(({ state }) => state === 'Ready').length;
   return notice({
     title: `Version ${staged} is staged`,
-    actions: [button('Discard', { small: true, onclick: () => void discardStaged(live) }),
+    actions: live.may('operator') && [button('Discard', { small: true, onclick: () => void discardStaged(live) }),
       button('Swap', { small: true, kind: 'primary', onclick: () => void swap(live) })],
   }, `${ready} of ${plural(live.staged.length, 'instance')} ready. `,
     stagedRoles.flatMap(role => role.urls).map(url => [address(url), ' ']));

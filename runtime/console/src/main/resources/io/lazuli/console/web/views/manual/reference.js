@@ -3,6 +3,10 @@ import { api } from '../../api.js';
 import { badge, h } from '../../ui/index.js';
 
 const MAX_DEPTH = 8;
+const SCOPES = {
+  cloud: 'on the cloud', any: 'on anything', project: 'on the project', deployment: 'on the deployment',
+  account: 'on the account', resource: 'on the resource',
+};
 const REVEALS = { data: ['reveals data', 'info'], secrets: ['reveals secrets', 'warn'] };
 
 /** A heading for each service, and below it the service's operations. */
@@ -25,7 +29,8 @@ function operationView(operation, schemas) {
   return h('details',
     h('summary', h('code', h('strong', method.toUpperCase()), ' ', path), h('span', { class: 'muted' }, summary)),
     h('p', { class: 'api-badges' }, badge(permission === 'none' ? 'needs no token' : `needs ${permission}`),
-      reveals && badge(...reveals)),
+      SCOPES[operation['x-scope']] && permission !== 'none' && badge(SCOPES[operation['x-scope']]),
+      reveals && badge(...reveals), ['change', 'disclosure'].includes(operation['x-audited']) && badge('audited')),
     parameters && h('div', { class: 'prose-table', tabindex: 0 }, h('table',
       h('thead', h('tr', ['Parameter', 'In', 'Values', 'Meaning'].map(title => h('th', title)))),
       h('tbody', parameters.map(({ name, in: place, schema, description }) =>

@@ -33,7 +33,8 @@ function calm({ status, instances }) {
   const nodes = status.nodes.filter(node => node.state === 'up').length;
   const ready = instances.filter(instance => instance.state === 'Ready').length;
   const copies = Math.min(...status.groups.map(group => group.replicas.filter(replica => replica.alive).length));
-  const parts = [`${plural(nodes, 'node')} up`, ready > 0 && `${plural(ready, 'instance')} ready`,
+  const parts = [nodes > 0 ? `${plural(nodes, 'node')} up` : 'The cloud serves',
+    ready > 0 && `${plural(ready, 'instance')} ready`,
     status.groups.length > 0 && `${plural(copies, 'copy', 'copies')} of your data`];
   return parts.filter(Boolean).join(' · ');
 }

@@ -1,8 +1,9 @@
 /** The start page: how the cloud is, right now. */
+import { chosenProject, identity, mayAnywhere, mayInCloud, mayWithSome } from '../../access.js';
 import { api, apiUrl } from '../../api.js';
 import { href } from '../../links.js';
 import { latest, poll, subscribe } from '../../live.js';
-import { button, card, errorState, h, loadingState, loadStyles, pageHeader, patch } from '../../ui/index.js';
+import { button, card, emptyState, errorState, h, loadingState, loadStyles, pageHeader, patch } from '../../ui/index.js';
 import { loadCharts } from './charts.js';
 import { deploymentList, eventList, firstSteps } from './glance.js';
 import { healthCard } from './health.js';
@@ -18,11 +19,21 @@ const FIRST_ANSWER_MILLIS = 700;
 export const routes = { '/': overview };
 
 export async function search(text) {
+  if (!mayInCloud('reader')) return [];
   return (latest('status')?.nodes ?? []).filter(node => node.id.toLowerCase().includes(text.toLowerCase()))
     .map(node => ({ title: node.id, detail: `${node.state} · ${node.roles.join(', ')}`, href: href([]) }));
 }
 
 async function overview({ root, signal }) {
+  if (!mayAnywhere('reader')) {
+    root.append(pageHeader({ title: 'Overview' }), emptyState({
+      icon: 'lock', title: 'Your token has no grant yet',
+      text: ['An owner gives one with ', h('code', `lazuli grant ${identity().principal} ROLE`), '.'],
+    }));
+    return;
+  }
+  // Nodes and their load belong to no project.
+  const seesNodes = mayInCloud('reader');
   const cloud = { status: latest('status'), deployments: [], instances: [], reasons: [], known: false };
   const health = healthCard();
   const nodes = nodeTable();
@@ -32,14 +43,16 @@ async function overview({ root, signal }) {
 
   function show() {
     if (!cloud.status) return;
-    health.update(cloud.status.ready ? { ...cloud, reasons: [] } : cloud);
+    health.update({
+      ...cloud, ...cloud.status.ready && { reasons: [] }, ...!seesNodes && { status: { ...cloud.status, nodes: [] } },
+    });
     nodes.show(cloud.status, latest('load'), cloud.instances);
   }
 
   async function readFabric() {
     const answers = await Promise.all(['/deployments', '/instances'].map(path => api.get(path, { signal })));
     Object.assign(cloud, ...answers, { known: true });
-    steps.hidden = cloud.deployments.length > 0;
+    steps.hidden = cloud.deployments.length > 0 || !mayWithSome('operator', 'project');
     patch(deployments, deploymentList(cloud.deployments, cloud.instances));
     show();
   }
@@ -76,8 +89,12 @@ async function overview({ root, signal }) {
   subscribe('load', show, signal);
   const all = (label, path) => button(label, { href: href([path]), small: true, kind: 'quiet' });
   root.append(
-    pageHeader({ title: 'Overview', subtitle: `Cloud ${cloud.status.cloud}, in ${cloud.status.mode} mode` }),
-    health, steps, loadCharts(signal), card({ title: 'Nodes' }, nodes),
+    pageHeader({
+      title: 'Overview',
+      subtitle: `${chosenProject() ? `Project ${chosenProject()} of the cloud` : 'Cloud'} ${cloud.status.cloud}, `
+        + `in ${cloud.status.mode} mode${chosenProject() && seesNodes ? '. Load and nodes are those of the whole cloud.' : ''}`,
+    }),
+    health, steps, ...seesNodes ? [loadCharts(signal), card({ title: 'Nodes' }, nodes)] : [],
     h('div', { class: 'grid' },
       card({ title: 'Deployments', flush: true, actions: all('All deployments', 'deployments') }, deployments),
       card({ title: 'Recent events', flush: true, actions: all('All events', 'events') }, events)));

@@ -1,4 +1,5 @@
 // The list of an account's queues, with their lengths.
+import { may } from '../../access.js';
 import { href, navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { detached } from '../../ui/detached.js';
@@ -16,8 +17,11 @@ const NAME_RULE = '3 to 63 characters: a-z, 0-9 and single hyphens, none at the 
 
 export async function showQueues(view) {
   const { account } = view.params;
-  const link = (name, query) => href(['storage', account, 'queues', name], query);
-  const create = kind => button('Create queue', { icon: 'plus', kind, onclick: detached(() => createQueue(account)) });
+  const operator = may('operator', `account/${account}`);
+  const link = (content, name, query) =>
+    operator ? h('a', { href: href(['storage', account, 'queues', name], query) }, content) : content;
+  const create = kind => operator
+    && button('Create queue', { icon: 'plus', kind, onclick: detached(() => createQueue(account)) });
   const empty = h('div');
   const pages = h('div');
   const trouble = troubleBox();
@@ -26,13 +30,13 @@ export async function showQueues(view) {
     columns: [
       {
         title: 'Name',
-        cell: ({ name, poisoned }) => h('span', { class: 'row' }, h('a', { href: link(name) }, userText(name)),
-          poisoned > 0 && h('a', { href: link(name, { tab: 'poison' }) }, badge(`${formatNumber(poisoned)} poison`, 'warn'))),
+        cell: ({ name, poisoned }) => h('span', { class: 'row' }, link(userText(name), name),
+          poisoned > 0 && link(badge(`${formatNumber(poisoned)} poison`, 'warn'), name, { tab: 'poison' })),
       },
       { title: 'Messages', align: 'right', cell: queue => formatNumber(queue.approximateMessageCount) },
       {
         actions: true,
-        cell: ({ name }) => button(`Delete ${name}`, {
+        cell: ({ name }) => operator && button(`Delete ${name}`, {
           icon: 'trash', iconOnly: true, kind: 'quiet', small: true,
           onclick: detached(() => deleteQueue(new Queue(account, name)).then(done => done && view.reload())),
         }),

@@ -1,21 +1,31 @@
 /** The dialogs that change accounts. Each gives whether it did. */
+import { knownProjects, may, refreshAccess } from '../../access.js';
 import { api, path } from '../../api.js';
 import { confirmDestroy, field, formDialog, toast } from '../../ui/index.js';
+import { projectField } from '../projects/parts.js';
 import { forgetAccountNames } from './frame.js';
 
 /** Gives the name of the new account. */
 export const createAccount = () => formDialog({
   title: 'New storage account', submit: 'Create',
-  fields: field({ label: 'Name', name: 'name', required: true, autofocus: true, hint: '3 to 24 lower-case letters and digits.' }),
+  fields: [
+    field({ label: 'Name', name: 'name', required: true, autofocus: true, hint: '3 to 24 lower-case letters and digits.' }),
+    projectField('owner'),
+  ],
   async onsubmit(values) {
     const name = values.name.trim();
     if (!/^[a-z0-9]{3,24}$/.test(name)) throw new Error('The name must have 3 to 24 characters: a-z and 0-9.');
-    await api.put(path`/accounts/${name}`);
+    await api.put(path`/accounts/${name}`, undefined, { query: { project: values.project } });
+    await refreshAccess();
     forgetAccountNames();
     toast(`Created the account ${name}.`);
     return name;
   },
 });
+
+/** The own account of a project goes only with the project. */
+export const canBeDeleted = ({ name, state }) =>
+  state === 'active' && may('owner', `account/${name}`) && !knownProjects().some(project => project.account === name);
 
 export const deleteAccount = name => confirmDestroy({
   title: 'Delete account?', names: [name], typeName: name,

@@ -1,28 +1,32 @@
 /** One account: its size, how programs reach it, its keys, and what it keeps of deleted data. */
+import { may, projectNames, projectOf } from '../../access.js';
 import { api, ApiError, path } from '../../api.js';
 import { href, navigate } from '../../links.js';
 import { poll } from '../../live.js';
+import { hiddenValue } from '../../ui/hidden-value.js';
 import {
-  badge, button, card, copyButton, copyField, facts, formatBytes, formatNumber, formatPercent, h, loaded, notice, plural,
+  badge, button, card, copyField, facts, formatBytes, formatNumber, formatPercent, h, loaded, notice, plural,
   stat, stats,
 } from '../../ui/index.js';
-import { deleteAccount, rollKey } from './account-actions.js';
+import { projectLink } from '../projects/parts.js';
+import { canBeDeleted, deleteAccount, rollKey } from './account-actions.js';
 import { stateBadge } from './accounts.js';
 import { accountFrame } from './frame.js';
 import { protectionOf } from './protection.js';
 
 const REFRESH_MILLIS = 10_000;
 const NEARLY_FULL = 0.9;
-const MASK = '•'.repeat(20);
 const ENDPOINTS = { BlobEndpoint: 'Blob endpoint', TableEndpoint: 'Table endpoint', QueueEndpoint: 'Queue endpoint' };
 
 export async function showAccount(view) {
   const { signal, params: { account } } = view;
-  const [info] = (await api.get('/accounts', { query: { marker: account, maxResults: 1 }, signal })).accounts;
+  const [info] = (await api.get('/accounts', { query: { marker: account, maxResults: 1, project: null }, signal })).accounts;
   if (info?.name !== account) throw new ApiError(404, 'AccountNotFound', `There is no account '${account}'.`);
+  const scope = `account/${account}`;
   view.root.append(...accountFrame(account, 'overview', {
     badge: stateBadge(info.state),
-    actions: info.state === 'active' && button('Delete account', {
+    subtitle: projectNames().length > 1 && projectOf(scope) && ['Of the project ', projectLink(projectOf(scope))],
+    actions: canBeDeleted(info) && button('Delete account', {
       icon: 'trash', onclick: async () => await deleteAccount(account) && !signal.aborted && navigate(href(['storage'])),
     }),
   }));
@@ -33,8 +37,10 @@ export async function showAccount(view) {
   }
   view.root.append(
     loaded(() => figures(account, signal)),
-    card({ title: 'Connect', subtitle: 'For any Azure Storage SDK or tool' }, loaded(() => connection(account, signal))),
-    keysCard(view, info),
+    ...may('owner', scope) ? [
+      card({ title: 'Connect', subtitle: 'For any Azure Storage SDK or tool' }, loaded(() => connection(account, signal))),
+      keysCard(view, info),
+    ] : [notice({}, 'Only an owner sees the keys and the connection string.')],
     card({ title: 'Protection of blobs', subtitle: 'What can be brought back after it was deleted or replaced' },
       loaded(() => protection(account, signal))));
 }
@@ -59,7 +65,7 @@ async function connection(account, signal) {
   const read = async () => (await api.get(path`/accounts/${account}/connection-string`, { signal })).connectionString;
   const parts = new Map((await read()).split(';').map(part => part.split(/=(.*)/s, 2)));
   return values([
-    ['Connection string', secret('connection string', read)],
+    ['Connection string', hiddenValue('connection string', read)],
     ...Object.entries(ENDPOINTS).filter(([key]) => parts.has(key))
       .map(([key, label]) => [label, copyField(parts.get(key), label.toLowerCase())]),
   ]);
@@ -81,23 +87,7 @@ function keysCard(view, { name, state }) {
     subtitle: state === 'configured' ? 'This account and its keys are set in the configuration of the nodes.'
       : 'To change a key without an interruption, let programs use the other one first.',
   }, values([1, 2].map(number =>
-    [`Key ${number}`, [secret(`key ${number}`, () => read(number)), state === 'active' && roll(number)]])));
-}
-
-/** A value that enters the page only when it is asked for. It is read anew each time, since a key may have been rolled. */
-function secret(name, read) {
-  const text = h('code', { 'aria-hidden': true }, MASK);
-  const small = { iconOnly: true, kind: 'quiet', small: true };
-  const toggle = button(`Show ${name}`, {
-    icon: 'eye', 'aria-pressed': false, ...small,
-    async onclick() {
-      const show = toggle.getAttribute('aria-pressed') === 'false';
-      text.textContent = show ? await read() : MASK;
-      text.setAttribute('aria-hidden', !show);
-      toggle.setAttribute('aria-pressed', show);
-    },
-  });
-  return h('div', { class: 'copy-field' }, text, toggle, copyButton(read, { label: `Copy ${name}`, ...small }));
+    [`Key ${number}`, [hiddenValue(`key ${number}`, () => read(number)), state === 'active' && roll(number)]])));
 }
 
 const values = pairs => h('dl', { class: 'account-values' }, pairs.map(([name, value]) => [h('dt', name), h('dd', value)]));
@@ -108,7 +98,7 @@ async function protection(account, signal) {
   return [
     facts([
       ['Versioning', versioning ? badge('On', 'ok') : badge('Off')],
-      ['Soft delete of blobs', days(softDeleteDays)],
+      softDeleteDays !== undefined && ['Soft delete of blobs', days(softDeleteDays)],
       ['Soft delete of containers', days(containerRetentionDays)],
     ]),
     h('p', { class: 'muted small' }, h('a', { href: href(['manual', 'storage-accounts']) }, 'How to change these settings')),

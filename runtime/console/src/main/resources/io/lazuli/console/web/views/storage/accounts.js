@@ -1,9 +1,12 @@
 /** The start page of storage: the accounts. */
+import { mayWithSome, projectOf } from '../../access.js';
 import { api, path } from '../../api.js';
 import { href, navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { badge, button, card, emptyState, formatBytes, h, pageHeader, pager, patch, table, timeAgo } from '../../ui/index.js';
-import { createAccount, deleteAccount } from './account-actions.js';
+import { projectColumn } from '../projects/parts.js';
+import { canBeDeleted, createAccount, deleteAccount } from './account-actions.js';
+import { sectionsOf } from './frame.js';
 import { inParallel } from './parallel.js';
 
 const PAGE_ACCOUNTS = 25;
@@ -14,7 +17,7 @@ export async function showAccounts(view) {
   const { signal } = view;
   const quotas = new Map();
   let accounts = [];
-  const create = kind => button('New account', {
+  const create = kind => mayWithSome('owner', 'project') && button('New account', {
     icon: 'plus', kind,
     async onclick() {
       const name = await createAccount();
@@ -25,12 +28,13 @@ export async function showAccounts(view) {
     label: 'Accounts', key: account => account.name,
     columns: [
       { title: 'Name', cell: nameCell },
+      ...projectColumn(({ name }) => projectOf(`account/${name}`)),
       { title: 'Stored', align: 'right', cell: account => storedCell(quotas.get(account.name)) },
       { title: 'Created', cell: account => timeAgo(account.createdAtMillis), hideOnPhone: true },
       { title: 'Open', cell: sectionLinks, hideOnPhone: true },
       {
         actions: true,
-        cell: ({ name, state }) => state === 'active' && button(`Delete ${name}`, {
+        cell: ({ name, state }) => canBeDeleted({ name, state }) && button(`Delete ${name}`, {
           icon: 'trash', iconOnly: true, kind: 'quiet', small: true,
           onclick: async () => await deleteAccount(name) && !signal.aborted && view.reload(),
         }),
@@ -71,7 +75,5 @@ const storedCell = quota => h('span', formatBytes(quota?.storedBytes),
   quota?.bytes > 0 && h('span', { class: 'muted' }, ` of ${formatBytes(quota.bytes)}`));
 
 const sectionLinks = ({ name, state }) => state !== 'deleting' && h('div', { class: 'row' },
-  ['Containers', 'Tables', 'Queues'].map(section =>
-    button(section, {
-      small: true, href: href(['storage', name, section.toLowerCase()]), 'aria-label': `${section} of ${name}`,
-    })));
+  sectionsOf(name).slice(1).map(([id, label]) =>
+    button(label, { small: true, href: href(['storage', name, id]), 'aria-label': `${label} of ${name}` })));

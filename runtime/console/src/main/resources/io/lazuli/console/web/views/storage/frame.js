@@ -1,4 +1,5 @@
 /** What the views of one storage account have in common. */
+import { may } from '../../access.js';
 import { api } from '../../api.js';
 import { here, href } from '../../links.js';
 import { pageHeader, tabs } from '../../ui/index.js';
@@ -10,13 +11,17 @@ const ACCOUNTS_KEPT_MILLIS = 10_000;
 
 const sectionHref = (account, section) => href(section === 'overview' ? ['storage', account] : ['storage', account, section]);
 
+/** `[id, label]` of each. A reader sees no data, but the lengths of queues. */
+export const sectionsOf = account => Object.entries(SECTIONS)
+  .filter(([id]) => ['overview', 'queues'].includes(id) || may('operator', `account/${account}`));
+
 /**
  * The header and tabs of an account: view.root.append(...accountFrame(account, 'tables')).
  * `section` is 'overview', 'containers', 'tables' or 'queues'. The options are those of `pageHeader`.
  */
 export const accountFrame = (account, section, options) => [
   pageHeader({ title: account, crumbs: [{ label: 'Storage', href: href(['storage']) }], ...options }),
-  tabs(Object.entries(SECTIONS).map(([id, label]) => ({ id, label, href: sectionHref(account, id) })), section, 'Account'),
+  tabs(sectionsOf(account).map(([id, label]) => ({ id, label, href: sectionHref(account, id) })), section, 'Account'),
 ];
 
 /** The `crumbs` of the page of one container, table or queue. */
@@ -43,12 +48,14 @@ export function forgetAccountNames() {
   known = { atMillis: -Infinity };
 }
 
+addEventListener('lazuli:access', ({ detail }) => detail.rebuild && forgetAccountNames());
+
 /**
  * Joins what `find(account, text)` gives for a few accounts, the open one first. The text 'ACCOUNT/TEXT' searches that account
  * alone. An account that fails gives nothing.
  */
 export async function searchAccounts(text, find) {
-  const names = await accountNames();
+  const names = (await accountNames()).filter(name => may('operator', `account/${name}`));
   const [first, ...rest] = text.split('/');
   if (rest.length > 0 && names.includes(first)) return find(first, rest.join('/'));
   const open = /^\/storage\/([^/]+)/.exec(here().path)?.[1];

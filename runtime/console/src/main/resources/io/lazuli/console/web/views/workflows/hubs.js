@@ -1,4 +1,5 @@
 // The hubs of one account.
+import { may } from '../../access.js';
 import { poll } from '../../live.js';
 import { detached } from '../../ui/detached.js';
 import {
@@ -14,8 +15,14 @@ const MAX_UNSERVED = 3;
 
 export async function showHubs(view) {
   const [account, accounts] = await Promise.all([view.query.account ?? ownAccount(), accountNames()]);
-  const link = (hub, status) => new Hub(account, hub.name).href(undefined, { status });
-  const create = kind => button('Create hub', { icon: 'plus', kind, onclick: detached(() => createHub(account)) });
+  if (!account) {
+    view.root.append(pageHeader({ title: 'Workflows' }), emptyState({ icon: 'workflow', title: 'You see no account with hubs' }));
+    return;
+  }
+  // The workflows themselves are data, which a reader does not see.
+  const operator = may('operator', `account/${account}`);
+  const link = (hub, status) => operator ? new Hub(account, hub.name).href(undefined, { status }) : null;
+  const create = kind => operator && button('Create hub', { icon: 'plus', kind, onclick: detached(() => createHub(account)) });
   const pages = h('div');
   const trouble = troubleBox();
   const list = table({
@@ -28,14 +35,15 @@ export async function showHubs(view) {
       {
         title: 'Hub',
         cell: hub => [
-          h('span', { class: 'row' }, h('a', { href: link(hub) }, userText(hub.name)), hub.paused && badge('Paused', 'warn')),
+          h('span', { class: 'row' }, h(operator ? 'a' : 'span', { href: link(hub) }, userText(hub.name)),
+            hub.paused && badge('Paused', 'warn')),
           hub.unserved.slice(0, MAX_UNSERVED).map(name => h('div', { class: 'small tone-warn' }, unservedText(name)))],
       },
       {
         title: 'Workflows', class: 'wide',
         cell: hub => Object.keys(hub.counts).length === 0 ? 'None' : h('span', { class: 'row' }, Object.entries(hub.counts)
-          .map(([status, count]) =>
-            h('a', { href: link(hub, status), class: 'workflow-count' }, statusBadge(status), ` ${formatNumber(count)}`))),
+          .map(([status, count]) => h(operator ? 'a' : 'span', { href: link(hub, status), class: 'workflow-count' },
+            statusBadge(status), ` ${formatNumber(count)}`))),
       },
       { title: 'Workers', align: 'right', cell: hub => formatNumber(hub.workers) },
       { title: 'Size', align: 'right', cell: hub => formatBytes(hub.bytes) },

@@ -1,4 +1,6 @@
 // Hubs, their workflows, and one workflow as a timeline.
+import { DEFAULT_PROJECT, may } from '../../access.js';
+import { api, path } from '../../api.js';
 import { href, navigate } from '../../links.js';
 import { loadStyles } from '../../ui/index.js';
 import { showHubs } from './hubs.js';
@@ -17,13 +19,15 @@ export const routes = {
 };
 
 async function toHubOfDeployment({ params, query, signal }) {
-  const link = href(['workflows', await ownAccount(), `deployment-${params.deployment}`], query);
+  const { project = DEFAULT_PROJECT } = await api.get(path`/deployments/${params.deployment}`, { signal });
+  const link = href(['workflows', await ownAccount(project), `deployment-${params.deployment}`], query);
   if (!signal.aborted) navigate(link, { replace: true });
 }
 
-/** Hubs of the cloud's own account by name, and the workflows of a few by the start of their ids. */
+/** Hubs of the project's account by name, and the workflows of a few by the start of their ids. */
 export async function search(text, signal) {
   const account = await ownAccount();
+  if (!account || !may('operator', `account/${account}`)) return [];
   const hubs = (await hubNames(account, signal)).map(name => new Hub(account, name));
   const runs = await Promise.allSettled(hubs.slice(0, MAX_SEARCHED_HUBS).map(async hub =>
     (await hub.list({ prefix: text, maxResults: MAX_FOUND }, signal)).workflows.map(({ id, name, status }) =>

@@ -1,4 +1,5 @@
 // The workflows of one hub, by status.
+import { may } from '../../access.js';
 import { hrefWith, navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { detached } from '../../ui/detached.js';
@@ -50,7 +51,7 @@ export async function showRuns(view) {
   const actions = [
     button('Retention', { icon: 'clock', onclick: detached(() => setRetention(hub, known.retentionSeconds).then(refresh)) }),
     button('Purge', { icon: 'filter', onclick: detached(() => purgeFinished(hub, view.query.status).then(refresh)) }),
-    button('Delete hub', {
+    may('owner', `account/${hub.account}`) && button('Delete hub', {
       icon: 'trash', onclick: detached(async () => await deleteHub(hub) && navigate(hubsCrumb(hub.account).href)),
     }),
     button('Start workflow', { icon: 'play', kind: 'primary', onclick: detached(() => startWorkflow(hub, view.query.name)) }),

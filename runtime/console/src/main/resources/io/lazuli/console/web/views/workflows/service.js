@@ -1,13 +1,12 @@
 // The calls on hubs and workflows. Payloads stay text, so that no number is rounded.
+import { chosenProject, DEFAULT_PROJECT, may } from '../../access.js';
 import { api, apiUrl, path, request } from '../../api.js';
 import { href } from '../../links.js';
+import { accountNames } from '../storage/frame.js';
 
-let own;
-
-export async function ownAccount() {
-  own ??= (await api.get('/own-account')).name;
-  return own;
-}
+/** The account of a project. For a caller who does not see that, it is the first account that they see, if there is one. */
+export const ownAccount = async (project = chosenProject() || DEFAULT_PROJECT) => may('reader', `project/${project}`)
+  ? (await api.get('/own-account', { query: { project } })).name : (await accountNames())[0];
 
 export const listHubs = (account, { marker, signal }) => api.get(path`/accounts/${account}/hubs`, { query: { marker }, signal });
 export const hubNames = async (account, signal) => (await api.get(path`/accounts/${account}/hub-names`, { signal })).names;

@@ -1,0 +1,120 @@
+/** The projects, and one project with what it owns. */
+import { DEFAULT_PROJECT, knownProjects, may, mayInCloud, readProjects } from '../../access.js';
+import { ApiError } from '../../api.js';
+import { href, navigate } from '../../links.js';
+import { poll } from '../../live.js';
+import { detached } from '../../ui/detached.js';
+import {
+  badge, button, card, emptyState, formatBytes, formatNumber, h, pageHeader, patch, stat, stats, timeAgo, troubleBox,
+} from '../../ui/index.js';
+import { pagedTable } from '../../ui/paged-table.js';
+import { changeProject, createProject, move, otherOwnedProjects, purge, removeProject } from './dialogs.js';
+import { projectLink } from './parts.js';
+
+const POLL_MILLIS = 5000;
+const NEARLY_FULL = 0.9;
+const KINDS = { deployment: 'Deployment', account: 'Account', removed: 'Removed deployment' };
+
+export const routes = { '/projects': showProjects, '/projects/:name': showProject };
+
+export const search = async text => knownProjects().filter(({ name }) => name.includes(text.toLowerCase()))
+  .map(({ name }) => ({ title: name, detail: 'Project', href: href(['projects', name]) }));
+
+const formatMib = mib => formatBytes(mib * 2 ** 20);
+const sandboxBadge = ({ sandbox }) => sandbox ? badge('Sandbox', 'ok') : badge('No sandbox');
+const use = (quota, format) => quota ? format(quota.used) + (quota.limit > 0 ? ` of ${format(quota.limit)}` : '') : '–';
+
+async function showProjects(view) {
+  const trouble = troubleBox();
+  const list = pagedTable(view, {
+    label: 'Projects', key: ({ name }) => name, empty: emptyState({ icon: 'project', title: 'You see no project' }),
+    columns: [
+      { title: 'Name', cell: ({ name }) => projectLink(name) },
+      { title: 'Code runs in', cell: sandboxBadge },
+      { title: 'Deployments', align: 'right', cell: ({ deployments }) => formatNumber(deployments.length) },
+      { title: 'Accounts', align: 'right', cell: ({ accounts }) => formatNumber(accounts.length) },
+      { title: 'Instances', align: 'right', class: 'nowrap', cell: ({ instances }) => use(instances, formatNumber) },
+      { title: 'Memory', align: 'right', class: 'nowrap', cell: ({ memoryMib }) => use(memoryMib, formatMib) },
+    ],
+  });
+  view.root.append(pageHeader({
+    title: 'Projects', subtitle: 'A project owns the deployments, accounts and secrets of a team.',
+    actions: mayInCloud('owner') && button('New project', {
+      icon: 'plus', kind: 'primary',
+      async onclick() {
+        const name = await createProject();
+        if (name && !view.signal.aborted) navigate(href(['projects', name]));
+      },
+    }),
+  }));
+  await poll(async () => {
+    list.update(await readProjects(view.signal));
+    patch(trouble);
+  }, { signal: view.signal, everyMillis: POLL_MILLIS, onError: trouble.show });
+  view.root.append(trouble, card({ flush: true }, list));
+}
+
+async function showProject(view) {
+  const { name } = view.params;
+  const owner = may('owner', `project/${name}`);
+  const [state, subtitle, trouble] = [h('span'), h('span'), troubleBox()];
+  const [instances, memory] = ['Instances', 'Memory'].map(label => stat({ label }));
+  let project;
+  const action = (label, row, run) => button(label, {
+    small: true, 'aria-label': `${label} ${row.name}`, onclick: detached(() => run().then(refresh)),
+  });
+  const owned = pagedTable(view, {
+    label: 'What it owns', key: row => `${row.kind}/${row.name}`,
+    columns: [
+      {
+        title: 'Name',
+        cell: row => row.kind === 'removed' ? h('span', { class: 'wrap' }, row.name)
+          : h('a', { class: 'wrap', href: href([row.kind === 'account' ? 'storage' : 'deployments', row.name]) }, row.name),
+      },
+      {
+        title: 'Kind', class: 'wide',
+        cell: row => [KINDS[row.kind], h('span', { class: 'muted' },
+          row.own && ', which its roles get', row.kind === 'removed' && ', whose name it keeps')],
+      },
+      {
+        actions: true,
+        cell: row => owner && (row.kind === 'removed' ? action('Purge', row, () => purge(row.name))
+          : !row.own && otherOwnedProjects(name).length > 0 && action('Move', row, () => move(row.kind, row.name, name))),
+      },
+    ],
+  });
+
+  async function read() {
+    project = (await readProjects(view.signal)).find(one => one.name === name);
+    if (!project) throw new ApiError(404, 'ProjectNotFound', `You see no project '${name}'.`);
+    patch(state, sandboxBadge(project));
+    patch(subtitle, project.createdAtMillis > 0 ? ['Created ', timeAgo(project.createdAtMillis)]
+      : 'It owns all that was never given to another project.');
+    instances.update(figure(project.instances, formatNumber));
+    memory.update(figure(project.memoryMib, formatMib));
+    owned.update([
+      ...project.deployments.map(one => ({ kind: 'deployment', name: one })),
+      ...project.accounts.map(one => ({ kind: 'account', name: one, own: one === project.account })),
+      ...project.removedDeployments.map(one => ({ kind: 'removed', name: one })),
+    ]);
+    patch(trouble);
+  }
+
+  const refresh = await poll(read, { signal: view.signal, everyMillis: POLL_MILLIS, onError: trouble.show });
+  const actions = [
+    may('operator', `project/${name}`) && button('Secrets', { icon: 'lock', href: href(['secrets'], { of: name }) }),
+    owner && name !== DEFAULT_PROJECT && button('Remove', {
+      icon: 'trash', onclick: detached(async () => await removeProject(project) && navigate(href(['projects']))),
+    }),
+    mayInCloud('owner')
+      && button('Sandbox and quotas', { icon: 'settings', onclick: detached(() => changeProject(project).then(refresh)) }),
+  ];
+  view.root.append(
+    pageHeader({ title: name, subtitle, badge: state, crumbs: [{ label: 'Projects', href: href(['projects']) }], actions }),
+    trouble, stats(instances, memory), card({ title: 'What it owns', flush: true }, owned));
+}
+
+const figure = (quota, format) => !quota ? {} : {
+  value: format(quota.used), hint: quota.limit > 0 ? `of at most ${format(quota.limit)}` : 'No limit',
+  tone: quota.limit > 0 && quota.used >= NEARLY_FULL * quota.limit && 'warn',
+};
