@@ -1,6 +1,8 @@
 package io.lazuli.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.Resource;
+import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.monitor.DiagnosisApi;
 import io.lazuli.api.monitor.DiagnosisApi.Members;
 import io.lazuli.api.monitor.StatusApi;
@@ -83,6 +85,11 @@ final class Contacts {
     private static Contact contact(String endpoint, Optional<String> token, Trust trust) {
         AdminClient client = new AdminClient(List.of(endpoint), token, trust, endpoint).impatient(TIMEOUT);
         try {
+            // Refusals of single questions would look like nodes that are silent.
+            if (client.hasNamedToken() && !hasInCloud(client.call(AccessApi.WHOAMI), "operator", "owner")) {
+                return Contact.failed(client, endpoint + ": only an operator or owner of the whole cloud may examine it; "
+                        + "'lazuli status' and 'lazuli ps' show what this token sees", true);
+            }
             Reply<Status> status = client.ask(StatusApi.STATUS);
             return status.json().has("nodes") ? new Contact(client, status, members(client), "", false)
                     : Contact.failed(client, endpoint + " is no management API of Lazuli", false);
@@ -92,6 +99,11 @@ final class Contacts {
         } catch (CliException e) {
             return Contact.failed(client, reason(e), false);
         }
+    }
+
+    static boolean hasInCloud(AccessApi.Identity caller, String... roles) {
+        return caller.grants().stream()
+                .anyMatch(grant -> grant.scope().equals(Resource.CLOUD.toString()) && List.of(roles).contains(grant.role()));
     }
 
     private static Optional<Members> members(AdminClient client) {

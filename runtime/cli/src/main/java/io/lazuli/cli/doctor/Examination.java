@@ -3,10 +3,12 @@ package io.lazuli.cli.doctor;
 import static java.util.Objects.requireNonNullElse;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.certs.CertificateApi.NodeTlsReport;
 import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.project.ProjectApi;
 import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
@@ -86,7 +88,28 @@ final class Examination {
         return new Facts(System.currentTimeMillis(), cloud, contacts.silence(), nodes, read,
                 Contacts.inParallel(nodes.stream().filter(Facts.Node::answered).toList(), this::tls).stream()
                         .flatMap(Optional::stream).toList(),
-                cloud.filter(found -> found.notServing().isEmpty()).map(serving -> hubs(nodes)).orElse(Facts.Hubs.NONE));
+                cloud.filter(found -> found.notServing().isEmpty()).map(serving -> hubs(nodes)).orElse(Facts.Hubs.NONE),
+                cloud.filter(found -> found.notServing().isEmpty()).map(serving -> access(nodes)).orElse(Facts.Access.NONE));
+    }
+
+    /** There are no projects and tokens before every node knows them. */
+    private Facts.Access access(List<Facts.Node> nodes) {
+        List<Facts.Node> answered = nodes.stream().filter(Facts.Node::answered).toList();
+        if (answered.isEmpty() || answered.stream().anyMatch(node -> node.formatLevel() < FormatLevel.TEAMS)) {
+            return Facts.Access.NONE;
+        }
+        AdminClient admin = contacts.best();
+        try {
+            AccessApi.Identity caller = admin.call(AccessApi.WHOAMI);
+            if (!Contacts.hasInCloud(caller, "owner")) {
+                return Facts.Access.untold("only an owner of the cloud sees all tokens");
+            }
+            return new Facts.Access(admin.call(ProjectApi.LIST).projects(), admin.call(AccessApi.TOKENS).tokens(),
+                    admin.call(AccessApi.GRANTS, new AccessApi.ListGrants(null, null)).grants(),
+                    caller.by().equals("loopback"), "");
+        } catch (AdminException | CliException untold) {
+            return Facts.Access.untold(Contacts.reason(untold));
+        }
     }
 
     /** Any node tells of all hubs. There are none before every node knows workflows. */

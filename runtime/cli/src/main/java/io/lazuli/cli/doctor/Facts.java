@@ -1,8 +1,10 @@
 package io.lazuli.cli.doctor;
 
+import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.api.monitor.StatusApi.Group;
+import io.lazuli.api.project.ProjectApi;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.files.DiskProbe;
 import java.util.List;
@@ -17,11 +19,23 @@ import java.util.Set;
  * @param silence why none answers; empty also if none was asked
  */
 record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates,
-        List<Tls> tls, Hubs hubs) {
+        List<Tls> tls, Hubs hubs, Access access) {
 
-    /** Of nodes that tell nothing of TLS and hubs. */
+    /** Of nodes that tell nothing of TLS, hubs and access. */
     Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates) {
-        this(nowMillis, cloud, silence, nodes, certificates, List.of(), Hubs.NONE);
+        this(nowMillis, cloud, silence, nodes, certificates, List.of(), Hubs.NONE, Access.NONE);
+    }
+
+    /** @param byLoopback whether the cloud has no admin token */
+    record Access(
+            List<ProjectApi.Project> projects, List<AccessApi.Token> tokens, List<AccessApi.Grant> grants, boolean byLoopback,
+            String silence) {
+
+        static final Access NONE = untold("");
+
+        static Access untold(String silence) {
+            return new Access(List.of(), List.of(), List.of(), false, silence);
+        }
     }
 
     /** @param facts empty if the cloud did not tell, or is of a version without workflows */

@@ -23,6 +23,7 @@ final class Judge {
         AgreementRules.judge(facts, diagnosis);
         CertificateRules.judge(facts, diagnosis);
         HubRules.judge(facts.hubs(), diagnosis);
+        AccessRules.judge(facts.access(), facts.nowMillis(), diagnosis);
         for (Facts.Node node : facts.nodes()) {
             DiskRules.judge(node, diagnosis);
             JvmRules.judge(node, facts.nowMillis(), diagnosis);

@@ -46,7 +46,7 @@ export const projectsWith = role => (projectNames().length > 0 ? projectNames() 
   .filter(name => may(role, `project/${name}`));
 
 /** What is newer than the list of projects counts as the chosen project's. */
-export function projectOf(scope) {
+function projectOf(scope) {
   const [kind, name] = scope.split('/');
   return kind === 'project' ? name : projects?.find(project => project[`${kind}s`]?.includes(name))?.name ?? chosenProject();
 }

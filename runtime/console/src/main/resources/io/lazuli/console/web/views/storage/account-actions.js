@@ -24,8 +24,8 @@ export const createAccount = () => formDialog({
 });
 
 /** The own account of a project goes only with the project. */
-export const canBeDeleted = ({ name, state }) =>
-  state === 'active' && may('owner', `account/${name}`) && !knownProjects().some(project => project.account === name);
+export const canBeDeleted = ({ name, state, project }) =>
+  state === 'active' && may('owner', `account/${name}`, project) && !knownProjects().some(({ account }) => account === name);
 
 export const deleteAccount = name => confirmDestroy({
   title: 'Delete account?', names: [name], typeName: name,

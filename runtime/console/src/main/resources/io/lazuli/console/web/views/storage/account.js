@@ -1,5 +1,5 @@
 /** One account: its size, how programs reach it, its keys, and what it keeps of deleted data. */
-import { may, projectNames, projectOf } from '../../access.js';
+import { DEFAULT_PROJECT, may, projectNames } from '../../access.js';
 import { api, ApiError, path } from '../../api.js';
 import { href, navigate } from '../../links.js';
 import { poll } from '../../live.js';
@@ -22,10 +22,9 @@ export async function showAccount(view) {
   const { signal, params: { account } } = view;
   const [info] = (await api.get('/accounts', { query: { marker: account, maxResults: 1, project: null }, signal })).accounts;
   if (info?.name !== account) throw new ApiError(404, 'AccountNotFound', `There is no account '${account}'.`);
-  const scope = `account/${account}`;
   view.root.append(...accountFrame(account, 'overview', {
     badge: stateBadge(info.state),
-    subtitle: projectNames().length > 1 && projectOf(scope) && ['Of the project ', projectLink(projectOf(scope))],
+    subtitle: projectNames().some(name => name !== DEFAULT_PROJECT) && ['Of the project ', projectLink(info.project)],
     actions: canBeDeleted(info) && button('Delete account', {
       icon: 'trash', onclick: async () => await deleteAccount(account) && !signal.aborted && navigate(href(['storage'])),
     }),
@@ -37,7 +36,7 @@ export async function showAccount(view) {
   }
   view.root.append(
     loaded(() => figures(account, signal)),
-    ...may('owner', scope) ? [
+    ...may('owner', `account/${account}`, info.project) ? [
       card({ title: 'Connect', subtitle: 'For any Azure Storage SDK or tool' }, loaded(() => connection(account, signal))),
       keysCard(view, info),
     ] : [notice({}, 'Only an owner sees the keys and the connection string.')],

@@ -1,5 +1,5 @@
 /** The start page of storage: the accounts. */
-import { mayWithSome, projectOf } from '../../access.js';
+import { mayWithSome } from '../../access.js';
 import { api, path } from '../../api.js';
 import { href, navigate } from '../../links.js';
 import { poll } from '../../live.js';
@@ -28,13 +28,13 @@ export async function showAccounts(view) {
     label: 'Accounts', key: account => account.name,
     columns: [
       { title: 'Name', cell: nameCell },
-      ...projectColumn(({ name }) => projectOf(`account/${name}`)),
+      ...projectColumn(({ project }) => project),
       { title: 'Stored', align: 'right', cell: account => storedCell(quotas.get(account.name)) },
       { title: 'Created', cell: account => timeAgo(account.createdAtMillis), hideOnPhone: true },
       { title: 'Open', cell: sectionLinks, hideOnPhone: true },
       {
         actions: true,
-        cell: ({ name, state }) => canBeDeleted({ name, state }) && button(`Delete ${name}`, {
+        cell: ({ name, state, project }) => canBeDeleted({ name, state, project }) && button(`Delete ${name}`, {
           icon: 'trash', iconOnly: true, kind: 'quiet', small: true,
           onclick: async () => await deleteAccount(name) && !signal.aborted && view.reload(),
         }),
