@@ -55,6 +55,9 @@ class ConsoleIT {
     @Nested
     class Watching extends WatchingTests {}
 
+    @Nested
+    class Teams extends TeamTests {}
+
     /** Last, because it kills a node. */
     @Nested
     @Order(Integer.MAX_VALUE)

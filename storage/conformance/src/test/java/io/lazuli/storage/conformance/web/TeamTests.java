@@ -1,0 +1,94 @@
+package io.lazuli.storage.conformance.web;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Projects, secrets and tokens, and what a project's reader gets to see. */
+abstract class TeamTests extends ConsoleTests {
+
+    private static final String VALUE = "<b>hush</b> & ü";
+
+    @Test
+    void anOwnerSetsUpAProjectWhoseReaderMeetsNoRefusal() {
+        createAndChooseAProject();
+        setAndRevealASecret();
+        lookAroundAsReader(createAReadersToken());
+        api("DELETE", "/projects/garden", null);
+    }
+
+    private void createAndChooseAProject() {
+        open("/projects");
+        button("New project").click();
+        dialog().getByLabel("Name").fill("garden");
+        dialog().getByLabel("Most instances").fill("7");
+        dialog().getByLabel("in a sandbox").uncheck();
+        assertThat(dialog()).containsText("can take over the cloud");
+        dialogButton("Create").click();
+        assertThat(page.getByLabel("Most instances")).hasCount(0);
+        open("/projects/garden");
+        assertThat(page.getByText("of at most 7")).isVisible();
+        open("/storage");
+        assertThat(row("devstoreaccount1")).isVisible();
+        page.getByLabel("Project shown").selectOption("garden");
+        assertThat(row("devstoreaccount1")).hasCount(0);
+        assertThat(row("garden")).isVisible();
+    }
+
+    private void setAndRevealASecret() {
+        link("Secrets").click();
+        button("New secret").first().click();
+        dialog().getByLabel("Name").fill("gate");
+        dialog().getByLabel("Value").fill(VALUE);
+        dialogButton("Save").click();
+        assertThat(row("gate")).isVisible();
+        assertFalse(page.content().contains("hush"));
+        button("Show gate").click();
+        assertThat(row("gate")).containsText(VALUE);
+        assertEquals(VALUE, api("GET", "/secrets/gate/value?project=garden", null).path("value").asText());
+    }
+
+    private String createAReadersToken() {
+        link("Tokens").click();
+        button("New token").first().click();
+        dialog().getByLabel("Name").fill("gardener");
+        dialogButton("Create").click();
+        String token = dialog().locator(".copy-field code").textContent();
+        dialogButton("Done").click();
+        assertThat(row("token/gardener")).containsText("project garden");
+        assertFalse(page.content().contains(token));
+        return token;
+    }
+
+    private void lookAroundAsReader(String token) {
+        button("Sign out").click();
+        page.getByLabel("Token").and(page.locator("input")).fill(token);
+        List<String> refused = new ArrayList<>();
+        page.onResponse(response -> {
+            if (response.status() == 403) {
+                refused.add(response.url());
+            }
+        });
+        page.keyboard().press("Enter");
+        assertThat(heading()).hasText("Not allowed");
+        assertThat(page.locator(".whoami")).containsText("reader of garden");
+        String[] menu = {"Overview", "Deployments", "Workflows", "Storage", "Events", "Usage", "Bills", "Projects", "Manual"};
+        assertThat(page.locator(".menu a")).hasText(menu);
+        for (String title : menu) {
+            page.locator(".menu").getByText(title).click();
+            assertThat(heading()).containsText(title.substring(0, "Bill".length()));
+            assertThat(page.locator("main:not([aria-busy])")).isVisible();
+            assertThat(page.locator("main :is(button.primary, .failed)")).hasCount(0);
+        }
+        open("/storage/garden");
+        assertThat(page.getByText("Only an owner sees the keys")).isVisible();
+        assertThat(page.getByText("Soft delete of containers")).isVisible();
+        assertEquals(List.of(), refused);
+        api("DELETE", "/tokens/gardener", null);
+        assertThat(heading()).hasText("Sign in");
+    }
+}
