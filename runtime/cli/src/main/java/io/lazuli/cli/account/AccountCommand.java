@@ -103,7 +103,7 @@ public final class AccountCommand implements Runnable {
             }
             // Older nodes name no project.
             boolean projects = Reply.values(accounts).stream()
-                    .anyMatch(account -> account.project() != null && !account.project().equals(Resource.DEFAULT_PROJECT));
+                    .anyMatch(account -> !account.project().isEmpty() && !account.project().equals(Resource.DEFAULT_PROJECT));
             Table table = projects ? new Table("ACCOUNT", "STATE", "CREATED", "PROJECT") : new Table("ACCOUNT", "STATE", "CREATED");
             for (AccountApi.Account account : Reply.values(accounts)) {
                 long created = account.createdAtMillis();

@@ -36,6 +36,7 @@ public final class Redactor {
             "(?i)((?:signature|key[12]?|password|secret|token)\\\\?\" ?: ?\\\\?\")[^\"\\\\]+",
             "(Bearer |Basic (?=[A-Za-z0-9+/=]{12})|SharedKey(?:Lite)? [a-z0-9]{1,24}:)[^\\s\"']+",
             "(lazuli-master-key:[0-9a-f]{1,32}:)[A-Za-z0-9+/=]+",
+            "(lazuli_)[0-9a-f]{16,}",
             "(?<!pekko)(://)[^/\\s@\"]{1,500}(?=@)",
             "(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----)[A-Za-z0-9+/=\\s\\\\]+",
             "(?<![A-Za-z0-9+/])()[A-Za-z0-9+/]{86}==").map(Pattern::compile).toList();
