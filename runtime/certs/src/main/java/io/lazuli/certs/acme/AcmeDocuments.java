@@ -86,7 +86,8 @@ record AcmeDocuments(Documents documents, Keyring keyring) {
     Identity certificate(String host) throws IOException {
         String name = CERTIFICATES + host;
         try {
-            return Identity.parse(Blocking.await(documents.read(name).thenCompose(stored -> keyring.open(name, stored.orElse("")))));
+            return Identity.parse(
+                    Blocking.await(documents.read(name).thenCompose(stored -> keyring.open(name, stored.orElse("")))));
         } catch (KeyringException e) {
             throw new IOException(e.getMessage().replace("; ", ", "), e);
         }

@@ -104,7 +104,8 @@ public final class AccountCommand implements Runnable {
             // Older nodes name no project.
             boolean projects = Reply.values(accounts).stream()
                     .anyMatch(account -> !account.project().isEmpty() && !account.project().equals(Resource.DEFAULT_PROJECT));
-            Table table = projects ? new Table("ACCOUNT", "STATE", "CREATED", "PROJECT") : new Table("ACCOUNT", "STATE", "CREATED");
+            Table table =
+                    projects ? new Table("ACCOUNT", "STATE", "CREATED", "PROJECT") : new Table("ACCOUNT", "STATE", "CREATED");
             for (AccountApi.Account account : Reply.values(accounts)) {
                 long created = account.createdAtMillis();
                 Object when = created == 0 ? "-" : Instant.ofEpochMilli(created).truncatedTo(ChronoUnit.SECONDS);
@@ -252,7 +253,8 @@ public final class AccountCommand implements Runnable {
 
         /** Empty if there is no such account. */
         private Optional<String> state(AdminClient admin) {
-            return Reply.values(all(admin.inProject(Optional.empty()))).stream().filter(listed -> listed.name().equals(account())).findFirst()
+            return Reply.values(all(admin.inProject(Optional.empty()))).stream()
+                    .filter(listed -> listed.name().equals(account())).findFirst()
                     .map(AccountApi.Account::state);
         }
     }

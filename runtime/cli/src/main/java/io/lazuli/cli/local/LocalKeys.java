@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The master key of a cloud of this machine. Each node has a copy beside its configuration, so any one is enough for a recovery. */
+/** The master key of a cloud of this machine. Each node has a copy, so any one is enough for a recovery. */
 public record LocalKeys(CloudDirectory cloud) {
 
     /** Makes the key of a cloud that never ran, and gives the cloud's key to nodes that lack it. It returns warnings. */
@@ -77,7 +77,8 @@ public record LocalKeys(CloudDirectory cloud) {
             Map<Path, List<MasterKey>> files = read(cloud.nodes());
             List<MasterKey> known = merged(files);
             Optional<MasterKey> waiting = files.values().stream()
-                    .filter(keys -> keys.size() > 1 && keys.get(keys.size() - 2).id().equals(idInUse)).map(List::getLast).findFirst();
+                    .filter(keys -> keys.size() > 1 && keys.get(keys.size() - 2).id().equals(idInUse))
+                    .map(List::getLast).findFirst();
             return writeAll(files, waiting
                     .map(key -> Stream.concat(known.stream().filter(other -> !other.equals(key)), Stream.of(key)).toList())
                     .orElseGet(() -> withNewKey(known)));

@@ -24,7 +24,7 @@ public record ClearKeys(AccountService accounts, Keyring keyring) {
         for (int number = 1; number <= 2; number++) {
             if (!account.key(number).isSealed()) {
                 Blocking.await(accounts.sealKey(account.name(), number, account.key(number)));
-                LOG.info("key {} of account {} is encrypted now; roll it, because it was stored in clear", number, account.name());
+                LOG.info("key {} of account {} is encrypted now; it was stored in clear, so roll it", number, account.name());
             }
         }
     }

@@ -48,8 +48,8 @@ public final class MasterKeyFile {
         } catch (NoSuchFileException none) {
             return List.of();
         } catch (IOException e) {
-            throw new IOException(
-                    file + " cannot be read (" + (e instanceof AccessDeniedException ? "no permission" : e.getMessage()) + ")", e);
+            String why = e instanceof AccessDeniedException ? "no permission" : e.getMessage();
+            throw new IOException(file + " cannot be read (" + why + ")", e);
         }
         if (bytes.length > MAX_BYTES) {
             throw new Damaged(file, "it has more than " + MAX_BYTES + " bytes");

@@ -45,7 +45,8 @@ class MasterKeyFileTest {
     @Test
     void itIsReadAsEditorsAndOtherToolsSaveIt() throws IOException {
         for (String encoding : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-            Files.writeString(file, "\uFEFF# ours\r\n " + first.line() + " \r\n\r\n" + second.base64(), Charset.forName(encoding));
+            Files.writeString(file, "\uFEFF# ours\r\n " + first.line() + " \r\n\r\n" + second.base64(),
+                    Charset.forName(encoding));
             assertEquals(List.of(first, second), MasterKeyFile.read(file), encoding);
         }
     }

@@ -46,8 +46,8 @@ record OldKeys(List<MasterKey> keys, List<String> problems) {
     List<String> report(Optional<String> neededId) {
         List<String> lines = new ArrayList<>(problems);
         if (neededId.filter(id -> keys.stream().noneMatch(key -> key.id().equals(id))).isPresent()) {
-            lines.add("THE MASTER KEY " + neededId.get() + " WAS NOT FOUND, so the cloud will not be ready, and can read no secrets");
-            lines.add("and keys of accounts. Name its file with --master-key.");
+            lines.add("THE MASTER KEY " + neededId.get() + " WAS NOT FOUND, so the cloud will not be ready.");
+            lines.add("It can read no secrets and keys of accounts. Name its file with --master-key.");
         } else if (!keys.isEmpty()) {
             lines.add("The master key " + neededId.orElse(keys.getLast().id()) + " is carried over.");
         }

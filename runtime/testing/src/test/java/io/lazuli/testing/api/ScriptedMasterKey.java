@@ -17,7 +17,8 @@ final class ScriptedMasterKey {
     private ScriptedMasterKey() {}
 
     static MasterKeyRoutes routes(Script script) {
-        return new MasterKeyRoutes(script.fake(MasterKeyRoutes.Operations.class, Map.of("state", STATE, "change", (Reply) given -> {
+        return new MasterKeyRoutes(script.fake(MasterKeyRoutes.Operations.class,
+                Map.of("state", STATE, "change", (Reply) given -> {
             if (given[0].equals("") && given[1].equals(false)) {
                 throw new KeyringException(KeyringException.Reason.MISSING, "because");
             }

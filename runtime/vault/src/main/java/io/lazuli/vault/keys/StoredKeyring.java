@@ -92,8 +92,8 @@ final class StoredKeyring implements Keyring {
             return stored;
         }
         Ring ring = stored.heldBy(needs.node(), seen.file().keys(), members);
-        return seen.file().newest()
-                .filter(key -> ring.generation() == 0 && members.contains(needs.node()) && ring.lacking(key.id(), members).isEmpty())
+        return seen.file().newest().filter(key -> ring.generation() == 0 && members.contains(needs.node()))
+                .filter(key -> ring.lacking(key.id(), members).isEmpty())
                 .map(key -> ring.under(key, Map.of(), needs.clock().epochMillis(), needs.random())).orElse(ring);
     }
 
@@ -125,7 +125,8 @@ final class StoredKeyring implements Keyring {
                         throw new KeyringException(Reason.NOT_YET,
                                 "not all nodes have told yet whether they have the master key; 'lazuli key status' shows them");
                     }
-                    Executor later = CompletableFuture.delayedExecutor(SEAL_PAUSE_MILLIS, TimeUnit.MILLISECONDS, needs.blocking());
+                    Executor later =
+                            CompletableFuture.delayedExecutor(SEAL_PAUSE_MILLIS, TimeUnit.MILLISECONDS, needs.blocking());
                     return CompletableFuture.runAsync(() -> { }, later).thenCompose(paused -> seal(context, value, attempt + 1));
                 });
     }
@@ -159,15 +160,16 @@ final class StoredKeyring implements Keyring {
         }
         int generation = Integer.parseInt(head.group(1));
         KeyState known = state();
-        boolean upToDate = known.dataKeys().containsKey(generation) || (generation < known.ring().generation() && !known.isLocked());
+        boolean upToDate =
+                known.dataKeys().containsKey(generation) || (generation < known.ring().generation() && !known.isLocked());
         return (upToDate ? CompletableFuture.completedStage(known) : look()).thenApply(current -> {
             byte[] key = current.dataKeys().get(generation);
             if (key == null) {
                 requireUnlocked(current);
                 throw lost(context, "was encrypted under a master key that is lost");
             }
-            return new String(Gcm.decrypt(key, context, stored.substring(head.end())).orElseThrow(() -> lost(context, "is damaged")),
-                    StandardCharsets.UTF_8);
+            return Gcm.decrypt(key, context, stored.substring(head.end())).map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                    .orElseThrow(() -> lost(context, "is damaged"));
         });
     }
 
@@ -194,7 +196,8 @@ final class StoredKeyring implements Keyring {
         }
         return refresh().thenCompose(seen -> {
             MasterKey key = seen.file().newest().filter(newest -> to.isEmpty() || newest.id().equals(to)).orElseThrow(() ->
-                    new ApiException(409, MasterKeyApi.NOT_ON_ALL_NODES, needs.node() + " lacks the new key: " + seen.file().lack()));
+                    new ApiException(409, MasterKeyApi.NOT_ON_ALL_NODES,
+                            needs.node() + " lacks the new key: " + seen.file().lack()));
             return update(ring -> changed(seen.with(ring, seen.file()), key, lost), seen.file());
         });
     }
@@ -216,7 +219,8 @@ final class StoredKeyring implements Keyring {
             throw new ApiException(409, "MasterKeyNotLost", "a node has the key in use; 'lazuli key status' shows which");
         }
         if (ring.generation() >= Ring.MAX_GENERATIONS) {
-            throw new ApiException(409, "TooManyMasterKeys", "a cloud can have " + Ring.MAX_GENERATIONS + " master keys in its life");
+            throw new ApiException(409, "TooManyMasterKeys",
+                    "a cloud can have " + Ring.MAX_GENERATIONS + " master keys in its life");
         }
         return ring.under(key, known.dataKeys(), needs.clock().epochMillis(), needs.random());
     }

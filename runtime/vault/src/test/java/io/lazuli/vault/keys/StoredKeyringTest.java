@@ -51,7 +51,8 @@ class StoredKeyringTest {
         assertEquals("pässword", await(node("two", OLD).open("a", stored)));
         assertFalse(store.text.contains(OLD.base64()));
         assertEquals(Reason.LOST, reason(one.open("b", stored)));
-        for (String damaged : List.of(stored.substring(0, 20), stored + "!", stored.replace(":1:", ":7:"), Keyring.SEALED_PREFIX)) {
+        for (String damaged :
+                List.of(stored.substring(0, 20), stored + "!", stored.replace(":1:", ":7:"), Keyring.SEALED_PREFIX)) {
             assertEquals(Reason.LOST, reason(one.open("a", damaged)), damaged);
         }
     }

@@ -38,7 +38,8 @@ public record AccountRoutes(AccountOperations accounts, BlobSettingsOperations b
         routes.serve(AccountApi.BLOB_SETTINGS,
                 request -> blobs.blobSettings(request.account()).thenApply(AccountRoutes::settings));
         routes.serve(AccountApi.SET_BLOB_SETTINGS, (request, call) -> fenced(call, request.account(), () -> blobs.setBlobSettings(
-                request.account(), Optional.ofNullable(request.versioning()), Optional.ofNullable(request.containerRetentionDays()))
+                request.account(), Optional.ofNullable(request.versioning()),
+                Optional.ofNullable(request.containerRetentionDays()))
                 .thenApply(AccountRoutes::settings)));
         routes.serve(AccountApi.LIFECYCLE, request -> blobs.lifecycle(request.account()).thenApply(ApiJson::tree));
         routes.serve(AccountApi.SET_LIFECYCLE, (request, call) -> fenced(call, request.account(),
@@ -53,7 +54,8 @@ public record AccountRoutes(AccountOperations accounts, BlobSettingsOperations b
     }
 
     private <T> CompletionStage<T> fenced(Call call, String account, Supplier<CompletionStage<T>> change) {
-        return call.admittedIn().isEmpty() ? change.get() : admitted(accounts, call).keys(account).thenCompose(own -> change.get());
+        return call.admittedIn().isEmpty() ? change.get()
+                : admitted(accounts, call).keys(account).thenCompose(own -> change.get());
     }
 
     /** It reads on until the page is full, so that the marker is the name of an account that the caller sees. */
