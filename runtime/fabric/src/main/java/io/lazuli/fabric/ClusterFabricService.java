@@ -2,29 +2,36 @@ package io.lazuli.fabric;
 
 import static io.lazuli.fabric.FabricActors.answering;
 
+import io.lazuli.api.Caller;
+import io.lazuli.api.Permission;
+import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.Requester;
 import io.lazuli.fabric.api.RestoreService;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
+import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
-import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.job.ClusterJobService;
+import io.lazuli.fabric.project.ProjectBook;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.FilledDisk;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.Route;
+import io.lazuli.host.Tenancy;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.FormatLevel;
@@ -39,11 +46,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.RecipientRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,22 +71,86 @@ final class ClusterFabricService implements FabricService {
     private final JobService jobs;
     private final PackageSource packages;
     private final StoredState storedState;
+    private final ProjectBook projects;
     private final Executor blocking;
+    private final Fabric.Needs needs;
 
-    ClusterFabricService(
-            ActorSystem<?> system, FabricSettings settings, ActorRef<Controller.Command> controller,
-            Function<String, RecipientRef<Deployment.Command>> deployments, PackageSource packages, StoredState storedState,
-            Executor blocking) {
-        this.storedState = storedState;
+    ClusterFabricService(ActorSystem<?> system, Fabric.Needs needs, FabricActors actors) {
+        this.needs = needs;
+        this.storedState = needs.storedState();
         this.system = system;
+        this.settings = needs.settings();
         this.asking = new FabricAsking(system, settings.requestTimeout());
-        this.settings = settings;
-        this.actors = new FabricActors(asking, FormatLevels.of(system), settings.askTimeout(), controller, deployments);
-        this.jobs = new ClusterJobService(asking, settings.askTimeout(), FormatLevels.of(system)::current, (name, request) ->
-                actors.ask(controller, replyTo -> new Controller.AskJobs(name, request, replyTo)));
-        this.updates = new ClusterUpdateService(actors, settings, packages);
-        this.packages = packages;
-        this.blocking = blocking;
+        this.actors = actors;
+        this.jobs = new ClusterJobService(asking, settings.askTimeout(), FormatLevels.of(system)::current, actors::askJobs);
+        this.packages = needs.packages();
+        this.updates = new ClusterUpdateService(actors, settings, packages, needs.secrets());
+        this.projects = needs.projects();
+        this.blocking = needs.blocking();
+    }
+
+    @Override
+    public FabricService as(Requester requester) {
+        return new ClusterFabricService(system, needs, actors.as(requester));
+    }
+
+    @Override
+    public CompletionStage<Tenure> tenure(String name) {
+        return answering(name, () -> actors.askDeployment(asking.deadlineNanos(), name, new DeploymentRequest.Get())
+                .thenApply(DeploymentState::tenure));
+    }
+
+    @Override
+    public CompletionStage<List<Holding>> holdings() {
+        return FormatLevels.of(system).hasReached(FormatLevel.TEAMS) ? holdings(Optional.empty())
+                : deployments().thenApply(all -> all.stream().map(info -> new Holding(info.name(),
+                        new Tenancy(info.project(), "", false), Holding.Standing.DEPLOYED, 0, 0, false)).toList());
+    }
+
+    private CompletionStage<List<Holding>> holdings(Optional<String> packageDigest) {
+        return FabricAsking.answering(() -> actors.reached(FormatLevel.TEAMS, "projects")
+                .thenCompose(level -> actors.askController(asking.deadlineNanos(), ControllerReply.Holdings.class,
+                        replyTo -> new Controller.ListHoldings(packageDigest, replyTo)))
+                .thenApply(ControllerReply.Holdings::holdings));
+    }
+
+    @Override
+    public CompletionStage<Void> setTenancy(String name, Tenancy tenancy) {
+        return actors.reached(FormatLevel.TEAMS, "projects")
+                .thenCompose(level -> change(name, new DeploymentRequest.SetTenancy(tenancy, false)));
+    }
+
+    @Override
+    public CompletionStage<Void> checkTenancy(String name, Tenancy tenancy) {
+        return answering(name, () -> actors.reached(FormatLevel.TEAMS, "projects")
+                .thenCompose(level -> actors.check(name, new DeploymentRequest.SetTenancy(tenancy, false)))
+                .thenApply(checked -> null));
+    }
+
+    @Override
+    public CompletionStage<Void> reserve(String name) {
+        Requester within = Requester.within(actors.requester().project());
+        return !FormatLevels.of(system).hasReached(FormatLevel.TEAMS) && within.project().equals(Resource.DEFAULT_PROJECT)
+                ? CompletableFuture.completedStage(null)
+                : answering(name, () -> projects.read().thenCompose(table -> actors.as(within)
+                        .change(name, new DeploymentRequest.SetTenancy(table.get(within.project()).tenancy(), true)))
+                        .thenApply(state -> null));
+    }
+
+    @Override
+    public CompletionStage<Void> noteUpload(String digest) {
+        Caller caller = actors.requester().caller();
+        return caller.mayInCloud(Permission.OPERATE) ? CompletableFuture.completedStage(null)
+                : projects.noteUpload(caller.principal(), digest).thenApply(noted -> null);
+    }
+
+    @Override
+    public CompletionStage<Boolean> mayUsePackage(String digest) {
+        Caller caller = actors.requester().caller();
+        return caller.mayInCloud(Permission.OPERATE) ? CompletableFuture.completedStage(true)
+                : projects.hasUploaded(caller.principal(), digest).thenCombine(holdings(Optional.of(digest)),
+                        (uploaded, users) -> uploaded || users.stream().anyMatch(
+                                user -> caller.may(Permission.OPERATE, Resource.deployment(user.name()), user.project())));
     }
 
     @Override
@@ -155,8 +224,7 @@ final class ClusterFabricService implements FabricService {
     @Override
     public CompletionStage<DeploymentInfo> scale(String name, Map<String, Integer> counts) {
         long deadline = asking.deadlineNanos();
-        return answering(name, () -> actors.askDeployment(deadline, name, new DeploymentRequest.Scale(counts))
-                .thenCompose(actors::tellController)
+        return answering(name, () -> actors.change(name, new DeploymentRequest.Scale(counts))
                 .thenCompose(state -> withReadiness(deadline, state).exceptionally(failure -> DeploymentInfos.withNothingReady(state))));
     }
 
@@ -193,6 +261,9 @@ final class ClusterFabricService implements FabricService {
 
     @Override
     public CompletionStage<StoredState.Fate> remove(String name, Disposal wanted) {
+        if (wanted == Disposal.PURGE) {
+            return answering(name, () -> actors.purge(name).thenApply(state -> StoredState.Fate.PURGED));
+        }
         // A node of an earlier version would forget the wish.
         Disposal disposal = FormatLevels.of(system).hasReached(FormatLevel.ROLE_STATE) ? wanted : Disposal.KEEP;
         return answering(name, () -> storedState.holdings(name).thenCompose(
@@ -219,9 +290,9 @@ final class ClusterFabricService implements FabricService {
         long deadline = asking.deadlineNanos();
         return answering(instance.deployment(), () -> actors.existing(deadline, instance.deployment())
                 .thenCompose(state -> actors.askController(
-                        deadline, ControllerReply.Located.class, replyTo -> new Controller.Locate(instance, replyTo)))
-                .thenCompose(located -> actors.ask(located.agent(), (ActorRef<NodeAgentProtocol.LogPage> replyTo) ->
-                        new NodeAgentProtocol.ReadLog(instance, offset, maxBytes, replyTo)))
+                                deadline, ControllerReply.Located.class, replyTo -> new Controller.Locate(instance, replyTo))
+                        .thenCompose(located -> actors.ask(located.agent(), (ActorRef<NodeAgentProtocol.LogPage> replyTo) ->
+                                new NodeAgentProtocol.ReadLog(instance, offset, maxBytes, replyTo, state.tenure().number()))))
                 .thenApply(page -> new LogText(page.key(), page.nextOffset(), page.text())));
     }
 

@@ -1,13 +1,18 @@
 package io.lazuli.fabric;
 
+import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.Requester;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.MemberWatch;
 import io.lazuli.fabric.deployment.Deployment;
+import io.lazuli.fabric.project.ProjectBook;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevels;
+import io.lazuli.service.keys.SecretValues;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -29,13 +34,22 @@ public final class Fabric {
     private static final Duration CONTROLLER_RESTART_MAX = Duration.ofSeconds(10);
     private static final double CONTROLLER_RESTART_JITTER = 0.2;
 
-    /**
-     * Starts this node's share of the deployments' entities and of the controller, which both live as long as the system.
-     *
-     * @param blocking runs the checks of packages, one each, and may block
-     */
+    /** @param blocking runs the checks of packages, one each, and may block */
+    public record Needs(FabricSettings settings, PackageSource packages, StoredState storedState, ProjectBook projects,
+            SecretValues secrets, Clock clock, Executor blocking) {}
+
+    /** Starts a fabric that has only the default project, and no secrets. */
     public static FabricService start(
             ActorSystem<?> system, FabricSettings settings, PackageSource packages, StoredState storedState, Clock clock, Executor blocking) {
+        return start(system, new Needs(settings, packages, storedState, ProjectBook.NONE, SecretValues.NONE, clock, blocking));
+    }
+
+    /** Starts this node's share of the deployments' entities and of the controller, which both live as long as the system. */
+    public static FabricService start(ActorSystem<?> system, Needs needs) {
+        FabricSettings settings = needs.settings();
+        PackageSource packages = needs.packages();
+        StoredState storedState = needs.storedState();
+        Clock clock = needs.clock();
         ClusterSharding sharding = ClusterSharding.get(system);
         sharding.init(Entity.of(Deployment.TYPE_KEY, entity -> Deployment.create(entity.getEntityId(), settings.maxInstancesPerRole(), clock))
                 .withMessageExtractor(new HashCodeMessageExtractor<>(settings.shards())));
@@ -44,7 +58,8 @@ public final class Fabric {
                 Behaviors.supervise(Controller.create(settings, clock, deployments, MemberWatch::create, packages, storedState)).onFailure(
                         SupervisorStrategy.restartWithBackoff(CONTROLLER_RESTART_MIN, CONTROLLER_RESTART_MAX, CONTROLLER_RESTART_JITTER)),
                 "fabric-controller"));
-        return new ClusterFabricService(system, settings, controller, deployments, packages, storedState, blocking);
+        return new ClusterFabricService(system, needs, new FabricActors(new FabricAsking(system, settings.requestTimeout()),
+                FormatLevels.of(system), settings, controller, deployments, needs.projects(), storedState, Requester.CLOUD));
     }
 
     private Fabric() {}

@@ -1,16 +1,30 @@
 package io.lazuli.fabric;
 
+import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.Quotas;
+import io.lazuli.fabric.api.Requester;
+import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
 import io.lazuli.fabric.deployment.Deployment;
+import io.lazuli.fabric.deployment.DeploymentEvent;
 import io.lazuli.fabric.deployment.DeploymentReply;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.Footprint;
+import io.lazuli.fabric.deployment.Owning;
+import io.lazuli.fabric.deployment.Terms;
+import io.lazuli.fabric.job.JobReply;
+import io.lazuli.fabric.job.JobRequest;
+import io.lazuli.fabric.project.ProjectBook;
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.FormatLevel;
-import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -19,25 +33,48 @@ import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.RecipientRef;
 
-/** How the services of a node ask the deployments' entities and the controller. Refusals become {@link FabricException}s. */
+/**
+ * How the services of a node ask the deployments' entities and the controller, on behalf of one requester. Refusals become
+ * {@link FabricException}s.
+ */
 final class FabricActors {
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
     private final FabricAsking asking;
     private final FormatLevel level;
-    private final Duration askTimeout;
+    private final FabricSettings settings;
     private final ActorRef<Controller.Command> controller;
     private final Function<String, RecipientRef<Deployment.Command>> deployments;
+    private final ProjectBook projects;
+    private final StoredState storedState;
+    private final Requester requester;
 
     FabricActors(
-            FabricAsking asking, FormatLevel level, Duration askTimeout, ActorRef<Controller.Command> controller,
-            Function<String, RecipientRef<Deployment.Command>> deployments) {
+            FabricAsking asking, FormatLevel level, FabricSettings settings, ActorRef<Controller.Command> controller,
+            Function<String, RecipientRef<Deployment.Command>> deployments, ProjectBook projects, StoredState storedState,
+            Requester requester) {
         this.asking = asking;
         this.level = level;
-        this.askTimeout = askTimeout;
+        this.settings = settings;
         this.controller = controller;
         this.deployments = deployments;
+        this.projects = projects;
+        this.storedState = storedState;
+        this.requester = requester;
+    }
+
+    FabricActors as(Requester other) {
+        return new FabricActors(asking, level, settings, controller, deployments, projects, storedState, other);
+    }
+
+    Requester requester() {
+        return requester;
+    }
+
+    /** The project of an existing deployment, or the one that a new deployment gets. */
+    String projectOf(DeploymentState state) {
+        return state.phase() == DeploymentState.Phase.ABSENT ? requester.project() : state.tenancy().project();
     }
 
     /** Does the work unless no deployment can have the name. */
@@ -64,20 +101,119 @@ final class FabricActors {
     /** @param storePackage is called once the name is registered, which protects the package */
     CompletionStage<DeploymentState> create(
             String name, DeployablePackage checked, String requestId, Supplier<CompletionStage<?>> storePackage) {
+        DeploymentRequest deploy = new DeploymentRequest.Deploy(requestId, checked.digest(), checked.roles(), checked.overrides());
         return reached(checked.formatLevel(), checked.feature())
-                .thenCompose(level -> askController(deadlineNanos(), ControllerReply.Registered.class,
+                // A deploy that is refused here leaves no registration behind.
+                .thenCompose(level -> asking.again(deadlineNanos(), () -> admit(name, deploy, Optional.empty())))
+                .thenCompose(admitted -> askController(deadlineNanos(), ControllerReply.Registered.class,
                         replyTo -> new Controller.Register(name, checked.digest(), replyTo, checked.webRoles(name))))
                 .thenCompose(registered -> storePackage.get().whenComplete((stored, failure) -> {
                     if (failure != null) {
                         controller.tell(new Controller.CancelRegistration(name, registered.registration()));
                     }
                 }))
-                .thenCompose(stored -> change(
-                        name, new DeploymentRequest.Deploy(requestId, checked.digest(), checked.roles(), checked.overrides())));
+                .thenCompose(stored -> change(name, deploy));
     }
 
+    /** Fails if another project has a host name that the package would get in the requester's project. */
+    CompletionStage<?> checkHosts(String name, DeployablePackage checked) {
+        DeploymentState free = DeploymentState.absent(name);
+        DeploymentState wanted = free.apply(new DeploymentEvent.TenancyChanged(new Tenancy(requester.project(), "", false), 0))
+                .apply(new DeploymentEvent.Deployed("", checked.digest(), checked.roles(), 0));
+        return admit(Optional.of(new Controller.Growth(name, Optional.empty(), 0, Footprint.of(free, settings.cloudDomain()),
+                Footprint.of(wanted, settings.cloudDomain()), Quotas.NONE)));
+    }
+
+    /** Has the request admitted, if it needs that, and carried out. */
     CompletionStage<DeploymentState> change(String name, DeploymentRequest request) {
-        return askDeployment(deadlineNanos(), name, request).thenCompose(this::tellController);
+        if (!Admission.isNeeded(request)) {
+            return askDeployment(deadlineNanos(), name, request).thenCompose(this::tellController);
+        }
+        String claim = UUID.randomUUID().toString();
+        return asking.again(deadlineNanos(), () -> admit(name, request, Optional.of(claim)).thenCompose(
+                        admission -> askOnce(name, request, admission.terms()).thenCompose(this::tellController).thenCompose(
+                                state -> admission.arrivesIn().isEmpty() ? CompletableFuture.completedStage(state)
+                                        : projects.arrived(name, isMove(request)).thenApply(told -> state))))
+                .whenComplete((state, failure) -> {
+                    if (failure != null && !FabricAsking.isUnavailable(failure) && level.hasReached(FormatLevel.TEAMS)) {
+                        controller.tell(new Controller.Withdraw(name, claim));
+                    }
+                });
+    }
+
+    private static boolean isMove(DeploymentRequest request) {
+        return request instanceof DeploymentRequest.SetTenancy wanted && !wanted.takesFreeName();
+    }
+
+    /** Fails as {@link #change} would now, and changes nothing. */
+    CompletionStage<?> check(String name, DeploymentRequest request) {
+        return asking.again(deadlineNanos(), () -> admit(name, request, Optional.empty()));
+    }
+
+    /**
+     * One attempt. A project that gets the name is read again behind the claim, and a removal of that project looks for claims
+     * after it has closed it. So one of the two sees the other.
+     */
+    private CompletionStage<Admission> admit(String name, DeploymentRequest request, Optional<String> claim) {
+        return get(name).thenCompose(state -> projects.read()
+                .thenApply(table -> Admission.of(state, request, requester, table, settings, claim))
+                .thenCompose(admission -> {
+                    Optional<String> team = admission.arrivesIn().filter(project -> !project.equals(Resource.DEFAULT_PROJECT));
+                    CompletionStage<?> admitted = admit(admission.growth());
+                    if (team.isPresent()) {
+                        admitted = admitted.thenCompose(claimed -> refuseOlderState(state))
+                                .thenCompose(free -> projects.read()).thenApply(table -> table.getOpen(team.get()));
+                    }
+                    if (claim.isPresent() && request instanceof DeploymentRequest.SetTenancy && admission.arrivesIn().isPresent()) {
+                        admitted = admitted.thenCompose(claimed -> registerIfAbsent(state));
+                    }
+                    return admitted.thenApply(done -> admission);
+                }));
+    }
+
+    private CompletionStage<?> admit(Optional<Controller.Growth> growth) {
+        return growth.isEmpty() || !level.hasReached(FormatLevel.TEAMS) ? CompletableFuture.completedStage(null)
+                : askController(deadlineNanos(), ControllerReply.Acknowledged.class,
+                        replyTo -> new Controller.Admit(growth.get(), replyTo));
+    }
+
+    private CompletionStage<?> refuseOlderState(DeploymentState state) {
+        return hasOlderState(state).thenAccept(found -> {
+            if (found) {
+                throw new FabricException(
+                        FabricErrorCode.OTHER_PROJECT, Owning.textOfKept(state.name(), Resource.DEFAULT_PROJECT));
+            }
+        });
+    }
+
+    /** A restore by an earlier version left state under a name whose entity knows nothing. It is the default project's. */
+    private CompletionStage<Boolean> hasOlderState(DeploymentState state) {
+        return state.revision() > 0 ? CompletableFuture.completedStage(false)
+                : storedState.holdings(state.name()).thenApply(StoredState.Holdings::any);
+    }
+
+    /** Removes the deployment if there is one, and frees its name. The controller may have forgotten that name. */
+    CompletionStage<DeploymentState> purge(String name) {
+        DeploymentRequest purge = new DeploymentRequest.Remove(StoredState.Disposal.PURGE);
+        return reached(FormatLevel.TEAMS, "purging").thenCompose(level -> asking.again(deadlineNanos(), () -> get(name)
+                        .thenCompose(state -> hasOlderState(state).thenCompose(found -> found && requester.admittedIn().isEmpty()
+                                ? change(name, new DeploymentRequest.SetTenancy(Tenancy.DEFAULT, true))
+                                : CompletableFuture.completedStage(state)))
+                        .thenCompose(state -> state.tenure().held() ? registerIfAbsent(state)
+                                : CompletableFuture.completedStage(state))
+                        .thenCompose(state -> askOnce(
+                                name, purge, Terms.within(requester.admittedIn()).at(state.revision(), state.tenancy())))))
+                .thenCompose(this::tellController);
+    }
+
+    private CompletionStage<DeploymentState> registerIfAbsent(DeploymentState state) {
+        return state.phase() != DeploymentState.Phase.ABSENT ? CompletableFuture.completedStage(state)
+                : askController(deadlineNanos(), ControllerReply.Registered.class,
+                        replyTo -> new Controller.Register(state.name(), "", replyTo)).thenApply(registered -> state);
+    }
+
+    private CompletionStage<DeploymentState> get(String name) {
+        return askOnce(name, new DeploymentRequest.Get(), Terms.within(requester.admittedIn()));
     }
 
     CompletionStage<DeploymentState> existing(long deadlineNanos, String name) {
@@ -96,11 +232,19 @@ final class FabricActors {
     }
 
     CompletionStage<DeploymentState> askDeployment(long deadlineNanos, String name, DeploymentRequest request) {
-        Function<ActorRef<DeploymentReply>, Deployment.Command> question = replyTo -> new Deployment.Ask(request, replyTo);
-        return asking.again(deadlineNanos, () -> ask(deployments.apply(name), question).thenApply(reply -> switch (reply) {
+        return asking.again(deadlineNanos, () -> askOnce(name, request, Terms.within(requester.admittedIn())));
+    }
+
+    private CompletionStage<DeploymentState> askOnce(String name, DeploymentRequest request, Terms terms) {
+        Function<ActorRef<DeploymentReply>, Deployment.Command> question = replyTo -> new Deployment.Ask(request, replyTo, terms);
+        return ask(deployments.apply(name), question).thenApply(reply -> switch (reply) {
             case DeploymentReply.Done done -> done.state();
             case DeploymentReply.Refused refused -> throw new FabricException(refused.code(), refused.message());
-        }));
+        });
+    }
+
+    CompletionStage<JobReply> askJobs(String name, JobRequest request) {
+        return ask(controller, replyTo -> new Controller.AskJobs(name, request, replyTo, requester.admittedIn()));
     }
 
     <T extends ControllerReply> CompletionStage<T> askController(
@@ -114,6 +258,6 @@ final class FabricActors {
     }
 
     <M, R> CompletionStage<R> ask(RecipientRef<M> recipient, Function<ActorRef<R>, M> question) {
-        return asking.ask(recipient, question, askTimeout);
+        return asking.ask(recipient, question, settings.askTimeout());
     }
 }

@@ -11,8 +11,11 @@ import io.lazuli.fabric.account.AccountsKnown;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.api.StoredState;
+import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.controller.Controller;
@@ -22,7 +25,9 @@ import io.lazuli.fabric.deployment.DeploymentReply;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.EndedNode;
+import io.lazuli.fabric.deployment.Footprint;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.Terms;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
@@ -106,6 +111,18 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1470, StoredState.Disposal.class)
                 .message(1471, DeploymentRequest.NoteNewEventType.class)
                 .message(1472, DeploymentRequest.Restore.class)
-                .message(1473, DeploymentRequest.SetStopped.class);
+                .message(1473, DeploymentRequest.SetStopped.class)
+                .message(1474, DeploymentRequest.SetTenancy.class)
+                .message(1475, Terms.class)
+                .message(1476, Tenure.class)
+                .message(1477, Footprint.class)
+                .message(1478, Quotas.class)
+                .message(1479, Controller.Growth.class)
+                .message(1480, Controller.Admit.class)
+                .message(1481, Controller.Withdraw.class)
+                .message(1482, Controller.ListHoldings.class)
+                .message(1483, ControllerReply.Holdings.class)
+                .message(1484, Holding.class)
+                .message(1499, Holding.Standing.class);
     }
 }

@@ -1,11 +1,13 @@
 package io.lazuli.fabric.api;
 
+import io.lazuli.api.Call;
 import io.lazuli.api.Resource;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.FilledDisk;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.Route;
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.NodeId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +42,46 @@ public interface FabricService {
     default CompletionStage<DeploymentInfo> deploy(
             String name, Path jar, Map<String, Integer> counts, Map<String, Map<String, String>> settings) {
         return deploy(name, jar, counts, settings, Map.of());
+    }
+
+    /**
+     * The same service on behalf of another. It creates deployments in the requester's project, and refuses to touch a name of
+     * another project than the one that admitted the request. Without this, it acts for the cloud.
+     */
+    FabricService as(Requester requester);
+
+    default FabricService on(Call call) {
+        return as(Requester.of(call));
+    }
+
+    /** Who has the name, as its one writer knows it. */
+    CompletionStage<Tenure> tenure(String name);
+
+    /** What the projects have, as the controller knows it. The removed deployments of the default project are left out. */
+    CompletionStage<List<Holding>> holdings();
+
+    /** Moves a deployment, also a removed one, or changes its sandbox. Its instances start anew. */
+    CompletionStage<Void> setTenancy(String name, Tenancy tenancy);
+
+    /** Fails as {@link #setTenancy} would now, and changes nothing. */
+    CompletionStage<Void> checkTenancy(String name, Tenancy tenancy);
+
+    /** Gives a name to the requester's project without a deployment. It fails if another project has the name. */
+    CompletionStage<Void> reserve(String name);
+
+    /** The requester has sent all bytes of the package, and may name it by its digest for a while. */
+    CompletionStage<Void> noteUpload(String digest);
+
+    /** Whether the requester operates the cloud or a deployment that has the package, or has sent the package lately. */
+    CompletionStage<Boolean> mayUsePackage(String digest);
+
+    /** Fails as for a package that is not stored, unless the requester {@linkplain #mayUsePackage may use it}. */
+    default CompletionStage<Void> checkPackage(String digest) {
+        return mayUsePackage(digest).thenAccept(allowed -> {
+            if (!allowed) {
+                throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "no package " + digest + " is stored; send it first");
+            }
+        });
     }
 
     UpdateService updates();
@@ -77,7 +119,10 @@ public interface FabricService {
      */
     CompletionStage<Boolean> noteFilledDisk(FilledDisk filled);
 
-    /** Ends the deployment; its name is free when all its instances have stopped. The first removal decides on its state. */
+    /**
+     * Ends the deployment; its project can use the name again when all its instances have stopped. The first removal decides on
+     * its state, but a purge may follow at any time.
+     */
     CompletionStage<StoredState.Fate> remove(String name, StoredState.Disposal disposal);
 
     /** Desired instances with what is known of them, and those that are still stopping, in the order of their keys. */

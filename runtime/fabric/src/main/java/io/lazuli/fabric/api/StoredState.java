@@ -10,11 +10,13 @@ public interface StoredState {
         KEEP,
         /** Spares persistence ids that were adopted from an earlier release, whose removals kept everything. */
         DELETE,
-        DELETE_ALL
+        DELETE_ALL,
+        /** Also deletes the logs, and takes the name from its project. From the format level {@code TEAMS} on. */
+        PURGE
     }
 
     /** What becomes of it. */
-    enum Fate { NONE, KEPT, DELETED, ADOPTED_KEPT }
+    enum Fate { NONE, KEPT, DELETED, ADOPTED_KEPT, PURGED }
 
     /** @param adopted whether any of it is from an earlier release */
     record Holdings(boolean any, boolean adopted) {
@@ -22,7 +24,7 @@ public interface StoredState {
             return !any ? Fate.NONE : switch (disposal) {
                 case KEEP -> Fate.KEPT;
                 case DELETE -> adopted ? Fate.ADOPTED_KEPT : Fate.DELETED;
-                case DELETE_ALL -> Fate.DELETED;
+                case DELETE_ALL, PURGE -> Fate.DELETED;
             };
         }
     }

@@ -2,6 +2,7 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.controller.ControllerReply.Acknowledged;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
@@ -9,6 +10,8 @@ import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.fabric.deployment.Footprint;
+import io.lazuli.fabric.deployment.Owning;
 import io.lazuli.fabric.job.JobBooks;
 import io.lazuli.fabric.job.JobReply;
 import io.lazuli.fabric.job.JobRequest;
@@ -55,7 +58,10 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     public sealed interface Command {}
 
-    /** Says that somebody is about to deploy under this name: answered Registered or Refused. */
+    /**
+     * Says that somebody is about to deploy under this name: answered Registered or Refused. Without a digest, the name is about
+     * to be purged or given to a project while it has no deployment.
+     */
     public record Register(String name, String packageDigest, ActorRef<ControllerReply> replyTo, List<WebRoleInfo> webRoles)
             implements Command, WireMessage {
         public Register(String name, String packageDigest, ActorRef<ControllerReply> replyTo) {
@@ -65,6 +71,25 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     /** Says that an update is about to give a deployment these routes: answered Acknowledged or Refused. */
     public record ClaimRoutes(String name, List<WebRoleInfo> webRoles, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
+
+    /**
+     * What a request would make of a deployment.
+     *
+     * @param claim names the request; empty to ask only whether it would be admitted
+     * @param revision to which alone the change will be made
+     * @param quotas of the project that it has afterwards
+     */
+    public record Growth(String name, Optional<String> claim, long revision, Footprint before, Footprint after, Quotas quotas) {}
+
+    /** Answered Acknowledged or Refused. This and the next two from the format level {@code TEAMS} on. */
+    public record Admit(Growth growth, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
+
+    /** The request has failed for good, so its routes and its share of the quotas are free. */
+    public record Withdraw(String name, String claim) implements Command, WireMessage {}
+
+    /** @param packageDigest lists only the deployments that need this package */
+    public record ListHoldings(Optional<String> packageDigest, ActorRef<ControllerReply> replyTo)
+            implements Command, WireMessage {}
 
     /** Answered Acknowledged when it is durable, or Refused. */
     public record SetDrained(NodeId node, boolean drained, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
@@ -82,7 +107,14 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     /** Answered Located or Refused. */
     public record Locate(InstanceKey instance, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
 
-    public record AskJobs(String deployment, JobRequest request, ActorRef<JobReply> replyTo) implements Command, WireMessage {}
+    /** @param admittedIn the request is refused if another project has the name */
+    public record AskJobs(String deployment, JobRequest request, ActorRef<JobReply> replyTo, Optional<String> admittedIn)
+            implements Command, WireMessage {
+
+        public AskJobs(String deployment, JobRequest request, ActorRef<JobReply> replyTo) {
+            this(deployment, request, replyTo, Optional.empty());
+        }
+    }
 
     private record JobsHeard(JobBooks.Notice notice) implements Command {}
 
@@ -187,6 +219,10 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         switch (command) {
             case Register register -> onRegister(register);
             case ClaimRoutes claim -> claim.replyTo().tell(stage == Stage.LOADING ? starting() : names.claimRoutes(claim));
+            case Admit admit -> admit.replyTo().tell(stage == Stage.LOADING ? starting() : names.admit(admit.growth()));
+            case Withdraw withdraw -> names.withdraw(withdraw);
+            case ListHoldings list -> list.replyTo().tell(
+                    stage == Stage.LOADING ? starting() : new ControllerReply.Holdings(names.holdings(list.packageDigest())));
             case UpdateAnswered answered -> {
                 updates.onAnswered(answered.name());
                 answered.state().ifPresent(this::takeNote);
@@ -198,6 +234,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case ListInstances list -> list.replyTo().tell(
                     stage == Stage.LOADING ? starting() : new ControllerReply.Instances(fleet.instanceInfos(list.deployment())));
             case Locate locate -> locate.replyTo().tell(stage == Stage.LOADING ? starting() : locate(locate.instance()));
+            case AskJobs ask when Owning.isForeign(fleet.deployment(ask.deployment()), ask.admittedIn()) -> ask.replyTo()
+                    .tell(new JobReply.Refused(FabricErrorCode.OTHER_PROJECT, Owning.textOfForeign(ask.deployment())));
             case AskJobs ask -> jobs.ask(fleet.deployment(ask.deployment()), ask.request(), ask.replyTo());
             case JobsHeard(JobBooks.Notice notice) -> {
                 notice.verdict().ifPresent(verdict -> updates.ask(notice.deployment(), verdict));
@@ -237,6 +275,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private void onRegister(Register register) {
         if (stage == Stage.LOADING) {
             register.replyTo().tell(starting());
+        } else if (confirmingRemoval.contains(register.name()) && fleet.deployment(register.name()).phase() == Phase.ABSENT) {
+            // The end of the removal would forget the new registration.
+            register.replyTo().tell(Names.beingFreed());
         } else {
             names.register(register);
         }

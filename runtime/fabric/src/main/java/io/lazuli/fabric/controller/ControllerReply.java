@@ -3,6 +3,7 @@ package io.lazuli.fabric.controller;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.api.Holding;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.List;
@@ -27,6 +28,8 @@ public sealed interface ControllerReply extends WireMessage {
             instances = List.copyOf(instances);
         }
     }
+
+    record Holdings(List<Holding> holdings) implements ControllerReply {}
 
     /** The agent of the node that an instance runs on. */
     record Located(ActorRef<NodeAgentProtocol.Command> agent) implements ControllerReply {}

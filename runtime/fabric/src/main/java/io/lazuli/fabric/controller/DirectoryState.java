@@ -55,7 +55,8 @@ public record DirectoryState(long epoch, long registrations, Map<String, Entry> 
             case ABSENT -> {
                 if (entry == null && entries.size() >= maxDeployments) {
                     yield refused(FabricErrorCode.TOO_MANY_DEPLOYMENTS,
-                            "there are " + maxDeployments + " deployments already, which is the limit; remove one first");
+                            "there are " + maxDeployments + " deployments already, which is the limit; remove one first"
+                                    + " (outside of the project 'default' with --purge)");
                 }
                 if (entry != null && !entry.packageDigest().equals(packageDigest) && nowMillis - entry.registeredAtMillis() < lockMillis) {
                     yield refused(FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, "somebody else is deploying '" + name + "' right now");

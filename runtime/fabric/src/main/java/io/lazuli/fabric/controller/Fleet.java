@@ -75,6 +75,10 @@ final class Fleet {
         return deployments.getOrDefault(name, DeploymentState.absent(name));
     }
 
+    Collection<DeploymentState> deployments() {
+        return deployments.values();
+    }
+
     List<DeploymentState> deploymentsBeingUpdated() {
         return deployments.values().stream().filter(state -> state.update().isPresent()).toList();
     }

@@ -2,6 +2,7 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.controller.Controller.AbsenceChecked;
 import io.lazuli.fabric.controller.Controller.CancelRegistration;
 import io.lazuli.fabric.controller.Controller.Command;
@@ -18,6 +19,7 @@ import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.kernel.Clock;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +42,7 @@ final class Names {
     private final ActorRef<Directory.Command> directory;
     private final ObjLongConsumer<String> checkAbsence;
     private final RouteClaims routeClaims;
+    private final Shares shares;
     private final Set<String> checkingAbsence = new HashSet<>();
     private final Set<String> forgetting = new HashSet<>();
     /** The registrations of names that nobody deploys any more and that are only to be forgotten yet. */
@@ -57,6 +60,7 @@ final class Names {
         this.directory = directory;
         this.checkAbsence = checkAbsence;
         this.routeClaims = new RouteClaims(settings.cloudDomain(), settings.registrationLock());
+        this.shares = new Shares(settings.cloudDomain(), settings.registrationLock());
     }
 
     void start(DirectoryState state) {
@@ -72,19 +76,49 @@ final class Names {
     }
 
     void register(Register register) {
-        Optional<Refused> refusal = remembered.refusal(
-                register.name(), register.packageDigest(), fleet.deployment(register.name()).phase(), settings.maxDeployments(),
-                settings.registrationLock().toMillis(), clock.epochMillis())
-                .or(() -> routeClaims.claim(register.name(), register.webRoles(), fleet.claimedRoles(), clock.nanos()));
+        Optional<Refused> refusal = refusal(register);
         if (refusal.isPresent()) {
             register.replyTo().tell(isEnding(register.name()) && fleet.deployment(register.name()).phase() == Phase.ABSENT
-                    ? new Refused(FabricErrorCode.UNAVAILABLE, "the name is being freed; try again") : refusal.get());
+                    ? beingFreed() : refusal.get());
             return;
         }
         context.ask(
                 DirectoryState.class, directory, settings.askTimeout(),
                 replyTo -> new Directory.Register(register.name(), register.packageDigest(), replyTo),
                 (state, failure) -> state == null ? new RegisteringFailed(register) : new NameRegistered(state, register));
+    }
+
+    private Optional<Refused> refusal(Register register) {
+        DeploymentState known = fleet.deployment(register.name());
+        if (register.packageDigest().isEmpty()) {
+            return known.phase() == Phase.ABSENT ? Optional.empty() : Optional.of(beingFreed());
+        }
+        // The entry of a name that a project keeps, or has just given up, does not show that somebody is deploying.
+        boolean kept = known.tenure().isOfTeam()
+                || Optional.ofNullable(remembered.entries().get(register.name())).filter(entry -> entry.packageDigest().isEmpty())
+                        .isPresent();
+        return remembered.refusal(register.name(), register.packageDigest(), known.phase(), settings.maxDeployments(),
+                        kept ? Long.MIN_VALUE : settings.registrationLock().toMillis(), clock.epochMillis())
+                .or(() -> routeClaims.claim(register.name(), register.webRoles(), fleet.claimedRoles(), clock.nanos()));
+    }
+
+    static Refused beingFreed() {
+        return new Refused(FabricErrorCode.UNAVAILABLE, "the name is being freed; try again");
+    }
+
+    ControllerReply admit(Controller.Growth growth) {
+        return shares.admit(growth, fleet.deployments(), clock.nanos())
+                .map(ControllerReply.class::cast).orElseGet(ControllerReply.Acknowledged::new);
+    }
+
+    void withdraw(Controller.Withdraw withdraw) {
+        shares.withdraw(withdraw.claim());
+        routeClaims.release(withdraw.name());
+    }
+
+    List<Holding> holdings(Optional<String> packageDigest) {
+        return packageDigest.map(digest -> fleet.deployments().stream().filter(state -> state.packagesNeeded().contains(digest))
+                .map(Shares::holding).toList()).orElseGet(() -> shares.holdings(fleet.deployments(), clock.nanos()));
     }
 
     ControllerReply claimRoutes(Controller.ClaimRoutes claim) {
@@ -94,6 +128,7 @@ final class Names {
 
     /** From now on the fleet knows the routes of a deployment that exists. */
     void onChanged(DeploymentState state) {
+        shares.onChanged(state);
         if (state.phase() != Phase.ABSENT) {
             routeClaims.release(state.name());
         }
@@ -115,14 +150,16 @@ final class Names {
         Entry entry = remembered.entries().get(cancel.name());
         if (entry != null && entry.registration() == cancel.registration()) {
             routeClaims.release(cancel.name());
-            ending.put(cancel.name(), entry.registration());
+            if (!isKept(cancel.name())) {
+                ending.put(cancel.name(), entry.registration());
+            }
             forgetIfAbsent(cancel.name(), entry);
         }
     }
 
     /** That nothing has been heard of a deployment does not mean that there is none: its entity is asked first. */
     private void forgetIfAbsent(String name, Entry entry) {
-        if (fleet.deployment(name).phase() == Phase.ABSENT && checkingAbsence.add(name)) {
+        if (fleet.deployment(name).phase() == Phase.ABSENT && !isKept(name) && checkingAbsence.add(name)) {
             checkAbsence.accept(name, entry.registration());
         }
     }
@@ -142,7 +179,7 @@ final class Names {
 
     void forget(String name) {
         Entry entry = remembered.entries().get(name);
-        if (entry != null && forgetting.add(name)) {
+        if (entry != null && !isKept(name) && forgetting.add(name)) {
             ending.put(name, entry.registration());
             context.ask(
                     DirectoryState.class, directory, settings.askTimeout(), replyTo -> new Directory.Forget(name, entry.registration(), replyTo),
@@ -171,6 +208,11 @@ final class Names {
                 forgetIfAbsent(name, entry);
             }
         });
+    }
+
+    /** A name that a project keeps stays in the directory, so that its project can be listed with it. */
+    private boolean isKept(String name) {
+        return fleet.deployment(name).tenure().isOfTeam();
     }
 
     private boolean isEnding(String name) {

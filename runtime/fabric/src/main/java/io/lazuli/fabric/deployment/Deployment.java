@@ -1,6 +1,5 @@
 package io.lazuli.fabric.deployment;
 
-import io.lazuli.fabric.deployment.DeploymentState.Decision;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.wire.WireMessage;
 import java.time.Duration;
@@ -38,7 +37,17 @@ public final class Deployment
 
     public sealed interface Command extends WireMessage {}
 
-    public record Ask(DeploymentRequest request, ActorRef<DeploymentReply> replyTo) implements Command {}
+    public record Ask(DeploymentRequest request, ActorRef<DeploymentReply> replyTo, Terms terms) implements Command {
+
+        public Ask {
+            // A node of an earlier version sends none.
+            terms = terms == null ? Terms.NONE : terms;
+        }
+
+        public Ask(DeploymentRequest request, ActorRef<DeploymentReply> replyTo) {
+            this(request, replyTo, Terms.NONE);
+        }
+    }
 
     private final String name;
     private final int maxInstancesPerRole;
@@ -71,12 +80,12 @@ public final class Deployment
     }
 
     private ReplyEffect<DeploymentEvent, DeploymentState> onAsk(DeploymentState state, Ask ask) {
-        Decision decision = state.decide(ask.request(), maxInstancesPerRole, clock.epochMillis());
+        Owning.Outcome decision = Owning.decide(state, ask.request(), ask.terms(), maxInstancesPerRole, clock.epochMillis());
         if (decision.refusal().isPresent()) {
             return Effect().reply(ask.replyTo(), decision.refusal().get());
         }
-        if (decision.event().isPresent()) {
-            return Effect().persist(decision.event().get()).thenReply(ask.replyTo(), DeploymentReply.Done::new);
+        if (!decision.events().isEmpty()) {
+            return Effect().persist(decision.events()).thenReply(ask.replyTo(), DeploymentReply.Done::new);
         }
         return Effect().reply(ask.replyTo(), new DeploymentReply.Done(state));
     }

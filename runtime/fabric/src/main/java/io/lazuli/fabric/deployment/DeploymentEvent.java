@@ -5,6 +5,7 @@ import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.host.Tenancy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +89,9 @@ public sealed interface DeploymentEvent extends DurableRecord {
         }
     }
 
-    /** All instances have stopped and the name is free. */
+    /** The project that has the name from now on. From the format level {@code TEAMS} on. */
+    record TenancyChanged(Tenancy tenancy, long atMillis) implements DeploymentEvent {}
+
+    /** All instances have stopped, and the name can be deployed again. */
     record Removed(long atMillis) implements DeploymentEvent {}
 }

@@ -24,7 +24,7 @@ public final class DeploymentInfos {
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles,
-                state.stopped(), state.missingSettings());
+                state.stopped(), state.missingSettings(), state.tenancy().project());
     }
 
     public static DeploymentInfo withNothingReady(DeploymentState state) {

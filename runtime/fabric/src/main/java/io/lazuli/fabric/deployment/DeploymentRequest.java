@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdatePolicy;
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,13 @@ public sealed interface DeploymentRequest extends WireMessage {
 
     /** The controller's word that no instance runs any more. @param revision the one whose removal it carried out */
     record ConfirmRemoved(long revision) implements DeploymentRequest {}
+
+    /**
+     * Moves the deployment, or changes its sandbox. From the format level {@code TEAMS} on.
+     *
+     * @param takesFreeName whether a name that nobody has goes to the project too
+     */
+    record SetTenancy(Tenancy tenancy, boolean takesFreeName) implements DeploymentRequest {}
 
     record Get() implements DeploymentRequest {}
 }

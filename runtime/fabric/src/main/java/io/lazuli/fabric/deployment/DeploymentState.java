@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.StoredState.Disposal;
+import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.deployment.DeploymentEvent.Deployed;
 import io.lazuli.fabric.deployment.DeploymentEvent.InstanceEndedNode;
@@ -14,6 +15,8 @@ import io.lazuli.fabric.deployment.DeploymentEvent.Scaled;
 import io.lazuli.fabric.deployment.DeploymentReply.Refused;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,17 +46,19 @@ import java.util.stream.Stream;
  * <p>An instance whose code has ended so many nodes by calling exit, or has filled the disk of one, is barred: it runs
  * nowhere until a person restarts it.
  *
- * @param revision number of events so far
+ * @param revision number of events so far; a change of tenancy that restarts instances counts twice
  * @param requestId of the request that deployed it
  * @param deployedRevision with the package, the roles, {@code restarts} and {@code endedNodes} the {@link #current} version
  * @param disposal of what its roles have stored, while it is being removed
  * @param stopped whether it wants no instances and no scheduled runs
  * @param missingSettings keys of {@link Overrides} that a restore has left out, and that were not set since; only while stopped
+ * @param tenure outlives a removal, unless that purges ({@link Owning})
  */
 public record DeploymentState(
         Phase phase, long revision, String name, String requestId, String packageDigest, long createdAtMillis,
         long deployedRevision, List<RoleSpec> roles, Map<String, Long> restarts, Map<String, List<EndedNode>> endedNodes,
-        Versions versions, Disposal disposal, boolean stopped, List<String> missingSettings) implements WireMessage {
+        Versions versions, Disposal disposal, boolean stopped, List<String> missingSettings, Tenure tenure)
+        implements WireMessage {
 
     public enum Phase { ABSENT, ACTIVE, REMOVING }
 
@@ -80,18 +85,19 @@ public record DeploymentState(
         // Earlier releases send and store none.
         disposal = disposal == null ? Disposal.KEEP : disposal;
         missingSettings = missingSettings == null ? List.of() : List.copyOf(missingSettings);
+        tenure = tenure == null ? Tenure.implied(revision) : tenure;
         if (versions == null) {
             versions = phase == Phase.ABSENT ? Versions.NONE : Versions.first(requestId, packageDigest, Overrides.UNKNOWN, createdAtMillis);
         }
     }
 
     public static DeploymentState absent(String name) {
-        return absent(name, 0);
+        return absent(name, 0, Tenure.implied(0));
     }
 
-    private static DeploymentState absent(String name, long revision) {
+    private static DeploymentState absent(String name, long revision, Tenure tenure) {
         return new DeploymentState(Phase.ABSENT, revision, name, "", "", 0, 0, List.of(), Map.of(), Map.of(), Versions.NONE,
-                Disposal.KEEP, false, List.of());
+                Disposal.KEEP, false, List.of(), tenure);
     }
 
     public Decision decide(DeploymentRequest request, int maxInstancesPerRole, long nowMillis) {
@@ -106,6 +112,10 @@ public record DeploymentState(
             case DeploymentRequest.Scale scale -> scale(scale, maxInstancesPerRole, nowMillis);
             case DeploymentRequest.RestartInstance restart -> restart(restart, nowMillis);
             case DeploymentRequest.NoteNodeEnded ended -> note(ended);
+            case DeploymentRequest.SetTenancy wanted -> Owning.decide(this, wanted, nowMillis);
+            case DeploymentRequest.Remove remove when remove.disposal() == Disposal.PURGE && tenure.held() ->
+                    disposal == Disposal.PURGE ? Decision.nothing()
+                            : Decision.persist(new RemovalRequested(nowMillis, Disposal.PURGE));
             case DeploymentRequest.Remove remove -> switch (phase) {
                 case ABSENT -> notFound();
                 case REMOVING -> Decision.nothing();
@@ -200,13 +210,15 @@ public record DeploymentState(
             case Deployed e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.packageDigest(), e.atMillis(), next, e.roles(),
                     Map.of(), Map.of(), Versions.first(e.requestId(), e.packageDigest(), e.overrides(), e.atMillis()), disposal,
-                    false, List.of());
+                    false, List.of(), tenure.heldBy(tenancy()));
             case DeploymentEvent.Restored e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.history().getLast().packageDigest(), e.createdAtMillis(), next,
-                    e.roles(), Map.of(), Map.of(), Versions.of(e.history()), disposal, true, e.missingSettings());
+                    e.roles(), Map.of(), Map.of(), Versions.of(e.history()), disposal, true, e.missingSettings(),
+                    tenure.heldBy(tenancy()));
             case DeploymentEvent.StoppedChanged e -> new DeploymentState(
                     phase, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                    versions, disposal, e.stopped(), missingSettings);
+                    versions, disposal, e.stopped(), missingSettings, tenure);
+            case DeploymentEvent.TenancyChanged e -> heldBy(e.tenancy());
             case Scaled e -> changeVersions(version -> version.scaled(e.counts()));
             case InstanceRestarted e -> {
                 long generation = primaryCopy(new InstanceKey(name, e.role(), e.index())).map(copy -> copy.spec().generation()).orElse(0L);
@@ -216,13 +228,34 @@ public record DeploymentState(
                     version -> version.withEndedNode(e.role(), e.index(), new EndedNode(e.node(), e.atMillis(), e.filledDisk())));
             case DeploymentEvent.UpdateStarted e when phase == Phase.ABSENT -> new DeploymentState(
                     Phase.ACTIVE, revision, name, e.requestId(), e.update().target().packageDigest(), e.atMillis(), next, List.of(),
-                    Map.of(), Map.of(), Versions.NONE, disposal, false, List.of()).apply(e);
+                    Map.of(), Map.of(), Versions.NONE, disposal, false, List.of(), tenure.heldBy(tenancy())).apply(e);
             case DeploymentEvent.UpdateEvent e -> new Updating(this).apply(e);
             case RemovalRequested e -> new DeploymentState(
                     Phase.REMOVING, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                    versions, e.disposal(), stopped, missingSettings);
-            case Removed e -> absent(name, next);
+                    versions, e.disposal(), stopped, missingSettings, tenure);
+            case Removed e ->
+                    absent(name, next, disposal == Disposal.PURGE ? new Tenure(Tenancy.DEFAULT, revision, false) : tenure);
         };
+    }
+
+    /** All instances start anew. Copies of two versions need two new generations, which the revision must cover. */
+    private DeploymentState heldBy(Tenancy other) {
+        if (phase == Phase.ABSENT) {
+            return absent(name, revision + 1, tenure.heldBy(other));
+        }
+        DeploymentState restarted = changeVersions(version -> Owning.restarted(version, current(), revision + 1));
+        return new DeploymentState(
+                phase, revision + 2, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarted.restarts,
+                restarted.endedNodes, restarted.versions, disposal, stopped, missingSettings, tenure.heldBy(other));
+    }
+
+    public Tenancy tenancy() {
+        return tenure.tenancy();
+    }
+
+    /** Whether a role of any version has {@code isolation = node}. */
+    public boolean runsInNode() {
+        return allVersions().flatMap(version -> version.roles().stream()).anyMatch(role -> role.isolation() == Isolation.NODE);
     }
 
     /** In all versions that share the copy. @param generation 0 for that of the current version */
@@ -241,7 +274,7 @@ public record DeploymentState(
         return new DeploymentState(
                 phase, revision + 1, name, requestId, current.packageDigest(), createdAtMillis, deployedRevision, current.roles(),
                 current.generations(), current.endedNodes(), others.withCurrent(current), disposal, stopped,
-                Stopping.stillMissing(missingSettings, current));
+                Stopping.stillMissing(missingSettings, current), tenure);
     }
 
     /** During an update, the version before it. */
@@ -290,6 +323,11 @@ public record DeploymentState(
         if (phase != Phase.ACTIVE || stopped) {
             return List.of();
         }
+        return copies().stream().map(copy -> new DesiredCopy(copy.spec().withTenancy(tenancy()).withTenure(tenure.number()),
+                copy.version(), copy.use(), copy.watched(), copy.endedNodes())).toList();
+    }
+
+    private List<DesiredCopy> copies() {
         return update().map(update -> new Rollout(name, current(), update).copies()).orElseGet(() -> Stream.concat(
                 current().copies(name).stream(),
                 versions.staged().stream().flatMap(staged -> Rollout.web(staged.copies(name), DesiredCopy.Use.STAGED, false))).toList());

@@ -60,6 +60,7 @@ final class DurableFormat {
             case InstanceEndedNode e -> "instance-ended-node/1";
             case RemovalRequested e -> "removal-requested/1";
             case Removed e -> "removed/1";
+            case DeploymentEvent.TenancyChanged e -> "tenancy-changed/1";
             case DeploymentEvent.UpdateEvent e -> UpdateFormat.manifest(e);
             case DeploymentSnapshot s -> "deployment/1";
             case EpochRaised e -> "epoch-raised/1";
@@ -100,6 +101,7 @@ final class DurableFormat {
             case DeploymentEvent.UpdateEvent e -> UpdateFormat.write(json, e);
             case RemovalRequested e -> disposal(json.put("atMillis", e.atMillis()), e.disposal());
             case Removed e -> json.put("atMillis", e.atMillis());
+            case DeploymentEvent.TenancyChanged e -> TenancyFormat.write(json.put("atMillis", e.atMillis()), e.tenancy());
             case DeploymentSnapshot s -> deployment(json, s.state());
             case EpochRaised e -> json.put("epoch", e.epoch());
             case NameRegistered e -> json.put("name", e.name()).put("packageDigest", e.packageDigest())
@@ -132,6 +134,7 @@ final class DurableFormat {
                     json.path("generation").asLong(), json.path("filledDisk").asBoolean());
             case "removal-requested/1" -> new RemovalRequested(number(json, "atMillis"), disposal(json));
             case "removed/1" -> new Removed(number(json, "atMillis"));
+            case "tenancy-changed/1" -> new DeploymentEvent.TenancyChanged(TenancyFormat.tenancy(json), number(json, "atMillis"));
             case "deployment/1" -> new DeploymentSnapshot(deployment(json));
             case "epoch-raised/1" -> new EpochRaised(number(json, "epoch"));
             case "name-registered/1" -> new NameRegistered(
@@ -166,6 +169,7 @@ final class DurableFormat {
         UpdateFormat.writeVersions(json, s.versions());
         disposal(json, s.disposal());
         RestoreFormat.writeStopped(json, s);
+        TenancyFormat.writeTenure(json, s);
     }
 
     private static void disposal(ObjectNode json, Disposal disposal) {
@@ -211,7 +215,7 @@ final class DurableFormat {
                 text(json, "packageDigest"), number(json, "createdAtMillis"), number(json, "deployedRevision"),
                 roles(field(json, "roles")), generations(json), endedNodes(json.path("endedNodes")),
                 json.has("versions") ? UpdateFormat.versions(json.get("versions")) : null, disposal(json),
-                json.path("stopped").asBoolean(), RestoreFormat.missingSettings(json));
+                json.path("stopped").asBoolean(), RestoreFormat.missingSettings(json), TenancyFormat.tenure(json));
     }
 
     /** Optional: there are none in most deployments, and in none that an older version has written. */

@@ -72,7 +72,7 @@ public final class RoleState implements StoredState {
     @Override
     public CompletionStage<Void> dispose(String deployment, long revision, Disposal disposal) {
         return disposal == Disposal.KEEP ? CompletableFuture.completedFuture(null)
-                : new JournalRemoval(store, executor, deployment).delete(revision, disposal == Disposal.DELETE_ALL,
+                : new JournalRemoval(store, executor, deployment).delete(revision, disposal != Disposal.DELETE,
                         fence -> CompletableFuture.allOf(others.get().stream()
                                 .map(other -> other.delete(deployment, fence).toCompletableFuture())
                                 .toArray(CompletableFuture<?>[]::new)));

@@ -1,0 +1,115 @@
+package io.lazuli.fabric;
+
+import io.lazuli.api.Permission;
+import io.lazuli.api.Resource;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.fabric.api.Quotas;
+import io.lazuli.fabric.api.Requester;
+import io.lazuli.fabric.controller.Controller;
+import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.Footprint;
+import io.lazuli.fabric.deployment.Owning;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.Terms;
+import io.lazuli.fabric.project.ProjectEntry;
+import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.host.Isolation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the rules of projects say to one request for one revision of a deployment. Pure.
+ *
+ * @param terms under which the entity may carry the request out
+ * @param growth what the controller has yet to admit; empty if the deployment needs nothing that it lacks
+ * @param arrivesIn the project that gets a name or a deployment by the request
+ */
+record Admission(Terms terms, Optional<Controller.Growth> growth, Optional<String> arrivesIn) {
+
+    /** Whether the request can give a deployment code, instances, host names or a project that it does not have. */
+    static boolean isNeeded(DeploymentRequest request) {
+        return request instanceof DeploymentRequest.Deploy || request instanceof DeploymentRequest.Restore
+                || request instanceof DeploymentRequest.StartUpdate || request instanceof DeploymentRequest.Scale
+                || request instanceof DeploymentRequest.SetTenancy
+                || (request instanceof DeploymentRequest.SetStopped wanted && !wanted.stopped());
+    }
+
+    /**
+     * @param claim as in {@link Controller.Growth}
+     * @throws FabricException if the request is refused
+     */
+    static Admission of(DeploymentState state, DeploymentRequest request, Requester requester, ProjectTable projects,
+            FabricSettings settings, Optional<String> claim) {
+        boolean creates = Owning.creates(state, request);
+        checkProject(state, request, requester, creates);
+        Terms terms = Terms.within(requester.admittedIn())
+                .at(state.revision(), creates ? projects.getOpen(requester.project()).tenancy() : state.tenancy());
+        Owning.Outcome outcome = Owning.decide(state, request, terms, settings.maxInstancesPerRole(), 0);
+        if (outcome.events().isEmpty()) {
+            // The entity gives the same answer, or finds that it has changed.
+            return new Admission(terms, Optional.empty(), Optional.empty());
+        }
+        DeploymentState next = outcome.appliedTo(state);
+        String name = next.tenancy().project();
+        boolean arrives = creates || !next.tenure().project().equals(state.tenure().project());
+        // After a recovery a deployment may have a project that is not stored. It stays manageable.
+        Optional<ProjectEntry> project = arrives ? Optional.of(projects.getOpen(name)) : projects.find(name);
+        boolean sandbox = project.map(ProjectEntry::sandbox).orElse(next.tenancy().sandbox());
+        checkIsolation(newCode(next, request, arrives), name, sandbox,
+                request instanceof DeploymentRequest.SetTenancy || requester.caller().mayInCloud(Permission.OPERATE));
+
+        Quotas quotas = project.map(ProjectEntry::quotas).orElse(Quotas.NONE);
+        Footprint before = Footprint.of(state, settings.cloudDomain());
+        Footprint after = Footprint.of(next, settings.cloudDomain());
+        boolean grows = arrives || !before.hosts().containsAll(after.hosts())
+                || (!quotas.equals(Quotas.NONE) && after.isLargerThan(before));
+        return new Admission(terms,
+                Optional.of(new Controller.Growth(state.name(), claim, state.revision(), before, after, quotas))
+                        .filter(growth -> grows),
+                Optional.of(name).filter(owner -> arrives));
+    }
+
+    /** A deploy that names a project must not update another project's deployment, nor create one where it has no grant. */
+    private static void checkProject(DeploymentState state, DeploymentRequest request, Requester requester, boolean creates) {
+        String name = state.name();
+        String wanted = requester.project();
+        String owner = state.tenure().project().orElse(wanted);
+        if (creates && !owner.equals(wanted)) {
+            throw new FabricException(FabricErrorCode.OTHER_PROJECT, Owning.textOfKept(name, owner));
+        }
+        if (creates && !requester.caller().may(Permission.OPERATE, Resource.deployment(name), wanted)) {
+            throw new FabricException(FabricErrorCode.FORBIDDEN, "this needs the role operator in project '" + wanted + "'");
+        }
+        boolean deploys = request instanceof DeploymentRequest.StartUpdate start
+                && (start.cause() == Cause.DEPLOY || start.cause() == Cause.STAGE);
+        if (deploys && requester.named().isPresent() && !owner.equals(wanted)) {
+            throw new FabricException(FabricErrorCode.OTHER_PROJECT, "deployment '" + name + "' belongs to project '" + owner
+                    + "', not to '" + wanted + "'; deploy with --project " + owner + ", or choose another --name");
+        }
+    }
+
+    /** The roles that the request brings into the project. */
+    private static List<RoleSpec> newCode(DeploymentState next, DeploymentRequest request, boolean arrives) {
+        if (request instanceof DeploymentRequest.StartUpdate start) {
+            return start.target().roles();
+        }
+        return arrives ? next.allVersions().flatMap(version -> version.roles().stream()).toList() : List.of();
+    }
+
+    private static void checkIsolation(List<RoleSpec> roles, String project, boolean sandbox, boolean trusted) {
+        roles.stream().filter(role -> role.isolation() == Isolation.NODE).findFirst().ifPresent(role -> {
+            String cause = "role '" + role.name() + "' has isolation = node and would run inside the nodes";
+            if (sandbox) {
+                throw new FabricException(FabricErrorCode.SANDBOX_IMPOSSIBLE,
+                        cause + ", but the code of project '" + project + "' runs in a sandbox; use isolation = service");
+            }
+            if (!trusted) {
+                throw new FabricException(FabricErrorCode.FORBIDDEN, cause + "; this needs the role operator in the cloud");
+            }
+        });
+    }
+}

@@ -1,0 +1,7 @@
+package io.lazuli.fabric.api;
+
+/** What the deployments of a project may have together. A limit of 0 is none. */
+public record Quotas(int maxInstances, long maxMemoryMib) {
+
+    public static final Quotas NONE = new Quotas(0, 0);
+}

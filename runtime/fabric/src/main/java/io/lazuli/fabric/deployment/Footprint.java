@@ -1,0 +1,75 @@
+package io.lazuli.fabric.deployment;
+
+import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.Route;
+import io.lazuli.host.Tenancy;
+import io.lazuli.host.WebRoleInfo;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a deployment takes of its project's quotas, and the host names that no other project may have. No step of an update,
+ * no swap and no way back makes it grow, so only the requests of people need to be admitted.
+ *
+ * @param memoryMib the memory of each instance's role, added up
+ */
+public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<String> hosts) {
+
+    public static Footprint of(DeploymentState state, String cloudDomain) {
+        return new Footprint(state.tenancy(), instances(state), memoryMib(state), hosts(state, cloudDomain));
+    }
+
+    public static int instances(DeploymentState state) {
+        return (int) sum(state, RoleSpec::instances);
+    }
+
+    public static long memoryMib(DeploymentState state) {
+        return sum(state, role -> (long) role.instances() * role.memoryMib());
+    }
+
+    public String project() {
+        return tenancy.project();
+    }
+
+    /** A role counts with its larger version, but a staged web role runs beside the live one. */
+    private static long sum(DeploymentState state, ToLongFunction<RoleSpec> measure) {
+        if (state.phase() != DeploymentState.Phase.ACTIVE || state.stopped()) {
+            return 0;
+        }
+        boolean beside = state.update().map(update -> update.cause() == Cause.STAGE || update.cause() == Cause.SWAP).orElse(true);
+        Map<String, Long> byRole = new HashMap<>();
+        state.allVersions().flatMap(version -> version.roles().stream()).filter(role -> role.kind() != RoleKind.JOB)
+                .forEach(role -> byRole.merge(role.name(), measure.applyAsLong(role),
+                        beside && role.kind() == RoleKind.WEB ? Long::sum : Math::max));
+        return byRole.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** The default names go with the name of the deployment, and those for staging count before anything is staged. */
+    private static Set<String> hosts(DeploymentState state, String cloudDomain) {
+        if (!state.tenure().held()) {
+            return Set.of();
+        }
+        return Stream.concat(
+                        Stream.of(new WebRoleInfo(state.name(), WebRoleInfo.MAIN_ROLE, List.of(), "")),
+                        state.allVersions().flatMap(version -> version.webRoles(state.name()).stream()))
+                .flatMap(role -> Stream.of(role, role.asStaged())).flatMap(role -> role.allRoutes(cloudDomain).stream())
+                .map(Route::host).collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Whether this needs more instances or memory of its project than the other does. */
+    public boolean isLargerThan(Footprint other) {
+        Footprint had = other.within(project());
+        return instances > had.instances || memoryMib > had.memoryMib;
+    }
+
+    /** What of it the project has. */
+    public Footprint within(String project) {
+        return project().equals(project) ? this : new Footprint(tenancy, 0, 0, Set.of());
+    }
+}

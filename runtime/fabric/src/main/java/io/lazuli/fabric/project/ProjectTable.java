@@ -1,0 +1,137 @@
+package io.lazuli.fabric.project;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.Resource;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.Quotas;
+import io.lazuli.fabric.project.ProjectEntry.Phase;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** All projects, as their one document holds them. Pure. A refusal is a {@link FabricException}. */
+public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
+
+    /** The name of the document. */
+    public static final String DOCUMENT = "projects";
+    public static final int MAX_PROJECTS = 500;
+
+    /** Of a cloud that does not use projects. */
+    public static final ProjectTable INITIAL = new ProjectTable(new TreeMap<>()).with(ProjectEntry.DEFAULT);
+
+    public ProjectTable {
+        entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
+    }
+
+    public static ProjectTable of(Optional<String> document) {
+        if (document.isEmpty()) {
+            return INITIAL;
+        }
+        SortedMap<String, ProjectEntry> entries = new TreeMap<>();
+        for (JsonNode json : StoredJson.parse(document.get()).required("projects")) {
+            ProjectEntry entry = entry(json.required("name").asText(), json)
+                    .in(Phase.valueOf(json.required("phase").asText()), json.required("removal").asText());
+            entries.put(entry.name(), entry);
+        }
+        return new ProjectTable(entries);
+    }
+
+    String text() {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        ArrayNode projects = root.putArray("projects");
+        entries.values().forEach(entry -> projects.add(
+                json(entry).put("name", entry.name()).put("phase", entry.phase().name()).put("removal", entry.removal())));
+        return root.toString();
+    }
+
+    /** The fields that backups hold too. */
+    static ObjectNode json(ProjectEntry entry) {
+        return JsonNodeFactory.instance.objectNode().put("account", entry.account()).put("sandbox", entry.sandbox())
+                .put("maxInstances", entry.quotas().maxInstances()).put("maxMemoryMib", entry.quotas().maxMemoryMib())
+                .put("createdAtMillis", entry.createdAtMillis());
+    }
+
+    static ProjectEntry entry(String name, JsonNode json) {
+        return ProjectEntry.open(name, json.required("account").asText(), json.required("sandbox").asBoolean(),
+                new Quotas(json.required("maxInstances").asInt(), json.required("maxMemoryMib").asLong()),
+                json.required("createdAtMillis").asLong());
+    }
+
+    /** Those that are not removed, sorted by name. */
+    public List<ProjectEntry> listed() {
+        return entries.values().stream().filter(entry -> entry.phase() != Phase.REMOVED).toList();
+    }
+
+    public Optional<ProjectEntry> find(String name) {
+        return Optional.ofNullable(entries.get(name)).filter(entry -> entry.phase() != Phase.REMOVED);
+    }
+
+    public ProjectEntry get(String name) {
+        return find(name).orElseThrow(() -> new FabricException(FabricErrorCode.PROJECT_NOT_FOUND,
+                "there is no project named '" + name + "'; 'lazuli project list' shows the projects"));
+    }
+
+    /** The project, if it may get a deployment now. */
+    public ProjectEntry getOpen(String name) {
+        ProjectEntry entry = get(name);
+        if (entry.phase() != Phase.OPEN) {
+            throw new FabricException(FabricErrorCode.UNAVAILABLE, "somebody is removing project '" + name + "'; try again");
+        }
+        return entry;
+    }
+
+    ProjectTable added(ProjectEntry entry) {
+        String name = entry.name();
+        if (entries.containsKey(name)) {
+            throw new FabricException(FabricErrorCode.PROJECT_ALREADY_EXISTS, find(name).isPresent()
+                    ? "a project named '" + name + "' exists already"
+                    : "the storage of the removed project '" + name + "' is still being deleted; try again later");
+        }
+        if (entries.size() >= MAX_PROJECTS) {
+            throw new FabricException(FabricErrorCode.TOO_MANY_PROJECTS,
+                    "there are " + MAX_PROJECTS + " projects already, which is the limit; remove one first");
+        }
+        entries.values().stream().filter(other -> other.account().equals(entry.account())).findAny().ifPresent(other -> {
+            throw new FabricException(FabricErrorCode.ACCOUNT_ALREADY_EXISTS, "'" + entry.account()
+                    + "' is the account of project '" + other.name() + "'; name another one with --account");
+        });
+        return with(entry);
+    }
+
+    ProjectTable changed(String name, UnaryOperator<ProjectEntry> change) {
+        return with(change.apply(get(name)));
+    }
+
+    /** From now on the project gets nothing new, so that the removal can see what it owns. */
+    ProjectTable closing(String name, String removal) {
+        if (name.equals(Resource.DEFAULT_PROJECT)) {
+            throw new FabricException(FabricErrorCode.INVALID_NAME, "the project '" + name + "' cannot be removed");
+        }
+        return changed(name, entry -> entry.in(Phase.CLOSING, removal));
+    }
+
+    /** Ends the closing, unless it has been ended or taken over since. */
+    ProjectTable closed(String name, String removal, Phase next) {
+        return find(name).filter(entry -> entry.removal().equals(removal)).map(entry -> with(entry.in(next, ""))).orElse(this);
+    }
+
+    /** Frees the name of a removed project. */
+    ProjectTable without(ProjectEntry removed) {
+        SortedMap<String, ProjectEntry> changed = new TreeMap<>(entries);
+        changed.remove(removed.name(), removed);
+        return new ProjectTable(changed);
+    }
+
+    private ProjectTable with(ProjectEntry entry) {
+        SortedMap<String, ProjectEntry> changed = new TreeMap<>(entries);
+        changed.put(entry.name(), entry);
+        return new ProjectTable(changed);
+    }
+}
