@@ -1,5 +1,6 @@
 package io.lazuli.entity;
 
+import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.state.ActorJournals;
 import io.lazuli.fabric.state.RoleState;
@@ -46,9 +47,9 @@ public final class Entities implements NodeServices {
     private final EntityShortcut shortcut;
     private volatile PackageClasses packages;
 
-    public Entities(ActorSystem<?> system, NodeId node, RoleState state, UpdateService updates, Clock clock) {
+    public Entities(ActorSystem<?> system, NodeId node, RoleState state, FabricService fabric, Clock clock) {
         this.state = state;
-        this.updates = updates;
+        this.updates = fabric.updates();
         ShardRegion region = new ShardRegion(system, new ShardActor.Needs(
                 hosts, new ShardRows.Needs(state.journals(), state.requests(), clock, system.executionContext()), node,
                 lanes(system, "entity-relay-", ShardRelay.create())));
@@ -60,7 +61,7 @@ public final class Entities implements NodeServices {
         this.calls = new EntityCalls(lanes(system, "entity-router-", ShardRouter.create(
                 new ShardRouter.Needs(region::tell, shard -> isReachable(cluster, shard), located, clock))), clock);
         this.shortcut = new GatewayCommands(calls, located);
-        this.operations = new ManagedEntities(system, updates, calls, region, new StoredKeys(state.journals()));
+        this.operations = new ManagedEntities(system, fabric, calls, region, new StoredKeys(state.journals()));
     }
 
     /** For the management API. */

@@ -1,5 +1,6 @@
 package io.lazuli.entity;
 
+import io.lazuli.api.Call;
 import io.lazuli.fabric.state.StoredKey;
 import io.lazuli.host.CallableRole;
 import io.lazuli.support.link.Reply;
@@ -28,6 +29,9 @@ public interface EntityOperations {
         public static final Listing EMPTY = new Listing(0, 0, List.of());
         public static final Listing UNSERVED = new Listing(0, 1, List.of());
     }
+
+    /** The same operations, which find no role in another project than the one that admitted the call. */
+    EntityOperations on(Call call);
 
     /** Fails with a {@code FabricException} if there is none. */
     CompletionStage<CallableRole> role(String deployment, String name);

@@ -33,7 +33,7 @@ public record EntityRoutes(EntityOperations entities) {
     private CompletionStage<EntityApi.Answered> ask(EntityApi.Ask request, Call call) {
         long beganNanos = System.nanoTime();
         long allowedMillis = call.timeoutMillis() - RESERVE_MILLIS;
-        return entities.role(request.name(), request.role()).thenCompose(role -> {
+        return entities.on(call).role(request.name(), request.role()).thenCompose(role -> {
             long leftMillis = allowedMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
             if (leftMillis < 1) {
                 throw ApiException.busy("the deployment has answered too late");
@@ -47,20 +47,20 @@ public record EntityRoutes(EntityOperations entities) {
         });
     }
 
-    private CompletionStage<EntityApi.Keys> list(EntityApi.ListKeys request) {
-        return entityRole(request.name(), request.role()).thenCompose(role -> entities.list(role, request.key()).thenCompose(
-                listing -> request.state() ? withState(listing, role, request.key())
+    private CompletionStage<EntityApi.Keys> list(EntityApi.ListKeys request, Call call) {
+        return entityRole(request.name(), request.role(), call).thenCompose(role -> entities.list(role, request.key())
+                .thenCompose(listing -> request.state() ? withState(listing, role, request.key())
                         : CompletableFuture.completedFuture(keys(listing, null, null))));
     }
 
-    private CompletionStage<EntityApi.Stored> stored(EntityApi.ReadStored request) {
+    private CompletionStage<EntityApi.Stored> stored(EntityApi.ReadStored request, Call call) {
         try {
             EntityLimits.key(request.key());
         } catch (IllegalArgumentException e) {
             throw ApiException.invalid(e.getMessage());
         }
         long beforeSequenceNr = Objects.requireNonNullElse(request.before(), Long.MAX_VALUE);
-        return entityRole(request.name(), request.role())
+        return entityRole(request.name(), request.role(), call)
                 .thenCompose(role -> entities.stored(role, request.key(), beforeSequenceNr, request.events()))
                 .thenApply(StoredKeyReply::of).exceptionally(failure -> {
                     throw Failures.cause(failure) instanceof StoreUnavailableException away
@@ -69,8 +69,8 @@ public record EntityRoutes(EntityOperations entities) {
                 });
     }
 
-    private CompletionStage<CallableRole> entityRole(String deployment, String name) {
-        return entities.role(deployment, name).thenApply(role -> {
+    private CompletionStage<CallableRole> entityRole(String deployment, String name, Call call) {
+        return entities.on(call).role(deployment, name).thenApply(role -> {
             if (role.kind() != RoleKind.ENTITY) {
                 throw ApiException.invalid("'" + role.role() + "' is an actor role; 'lazuli ps' shows its instances");
             }

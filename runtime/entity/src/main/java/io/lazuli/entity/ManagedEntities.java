@@ -1,9 +1,10 @@
 package io.lazuli.entity;
 
+import io.lazuli.api.Call;
 import io.lazuli.entity.EntityOperations.LiveKey;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
-import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.state.StoredKey;
 import io.lazuli.host.CallableRole;
 import io.lazuli.kernel.Asking;
@@ -18,15 +19,20 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Entities for the management API. It asks the deployment for its roles, since a node without instances is told none. */
-record ManagedEntities(ActorSystem<?> system, UpdateService updates, EntityCalls calls, ShardRegion region, StoredKeys storedKeys)
+record ManagedEntities(ActorSystem<?> system, FabricService fabric, EntityCalls calls, ShardRegion region, StoredKeys storedKeys)
         implements EntityOperations {
 
     private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(3);
     private static final int MAX_LISTED = 100;
 
     @Override
+    public EntityOperations on(Call call) {
+        return new ManagedEntities(system, fabric.on(call), calls, region, storedKeys);
+    }
+
+    @Override
     public CompletionStage<CallableRole> role(String deployment, String name) {
-        return updates.callableRoles(deployment).thenApply(roles -> roles.stream()
+        return fabric.updates().callableRoles(deployment).thenApply(roles -> roles.stream()
                 .filter(role -> role.hasKeys() && role.role().equals(name))
                 .findFirst().orElseThrow(() -> new FabricException(FabricErrorCode.ROLE_NOT_FOUND, "deployment '" + deployment
                         + "' has no entity or actor role '" + name + "'; it has "

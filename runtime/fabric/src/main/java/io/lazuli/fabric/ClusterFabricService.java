@@ -145,12 +145,17 @@ final class ClusterFabricService implements FabricService {
     }
 
     @Override
-    public CompletionStage<Boolean> mayUsePackage(String digest) {
+    public CompletionStage<Void> checkPackage(String digest) {
         Caller caller = actors.requester().caller();
-        return caller.mayInCloud(Permission.OPERATE) ? CompletableFuture.completedStage(true)
-                : projects.hasUploaded(caller.principal(), digest).thenCombine(holdings(Optional.of(digest)),
-                        (uploaded, users) -> uploaded || users.stream().anyMatch(
-                                user -> caller.may(Permission.OPERATE, Resource.deployment(user.name()), user.project())));
+        if (caller.mayInCloud(Permission.OPERATE)) {
+            return CompletableFuture.completedStage(null);
+        }
+        return projects.hasUploaded(caller.principal(), digest).thenAcceptBoth(holdings(Optional.of(digest)), (sent, users) -> {
+            if (!sent && users.stream().noneMatch(
+                    user -> caller.may(Permission.OPERATE, Resource.deployment(user.name()), user.project()))) {
+                throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "no package " + digest + " is stored; send it first");
+            }
+        });
     }
 
     @Override

@@ -15,6 +15,9 @@ public record WorkflowAccess(String connectionString, String token) {
 
         /** @param endpoint the URL of a workflow port, without a path */
         WorkflowAccess of(String deployment, String endpoint);
+
+        /** The same for a hub in the account that the roles get, with a token that is signed with their key. */
+        WorkflowAccess of(InstanceSpec spec, StorageAccess storage, String endpoint);
     }
 
     /** Without the token. */

@@ -40,7 +40,7 @@ final class WorkflowLinks implements NodeServices.OfWorkflows {
     @Override
     public Endpoint connect(InstanceSpec instance, Link link) {
         String deployment = instance.key().deployment();
-        HubName hub = names.nameOf(deployment);
+        HubName hub = names.nameOf(instance);
         RoleCalls calls = new RoleCalls(hubs, hub, () -> roles.getOrDefault(deployment, List.of()));
         RoleSession session = new RoleSession(hubs, hub, instance, link);
         return request -> switch (request) {

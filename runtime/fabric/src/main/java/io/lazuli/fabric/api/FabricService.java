@@ -72,17 +72,11 @@ public interface FabricService {
     /** The requester has sent all bytes of the package, and may name it by its digest for a while. */
     CompletionStage<Void> noteUpload(String digest);
 
-    /** Whether the requester operates the cloud or a deployment that has the package, or has sent the package lately. */
-    CompletionStage<Boolean> mayUsePackage(String digest);
-
-    /** Fails as for a package that is not stored, unless the requester {@linkplain #mayUsePackage may use it}. */
-    default CompletionStage<Void> checkPackage(String digest) {
-        return mayUsePackage(digest).thenAccept(allowed -> {
-            if (!allowed) {
-                throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "no package " + digest + " is stored; send it first");
-            }
-        });
-    }
+    /**
+     * Fails as for a package that is not stored, unless the requester operates the cloud or a deployment that has the package,
+     * or has sent the package lately.
+     */
+    CompletionStage<Void> checkPackage(String digest);
 
     UpdateService updates();
 

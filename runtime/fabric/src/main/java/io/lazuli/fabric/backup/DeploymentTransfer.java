@@ -1,5 +1,6 @@
 package io.lazuli.fabric.backup;
 
+import io.lazuli.api.Resource;
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.api.backup.Content;
@@ -11,9 +12,11 @@ import io.lazuli.fabric.SavedDeployments;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Requester;
 import io.lazuli.fabric.api.RestoreService;
 import io.lazuli.fabric.api.SavedDeployment;
 import io.lazuli.fabric.api.StoredState;
+import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.packages.StoredPackages;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.service.backup.AttemptRows;
@@ -41,7 +44,8 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * write    journals into new partitions, noted in {@link AttemptRows}
- * finish   check the package ▶ remove what has the name ▶ publish the journals ▶ create the deployment, stopped
+ * finish   check the package ▶ give the name to its project ▶ remove what has the name ▶ publish the journals
+ *          ▶ create the deployment, stopped
  * </pre>
  *
  * A handle is the attempt, a slash and the deployment's name.
@@ -104,8 +108,35 @@ public final class DeploymentTransfer implements ItemTransfer {
         List<Item> items = names.stream().map(frozen::deployment)
                 .filter(state -> SavedDeployments.of(state).isPresent() || (state.disposal() == StoredState.Disposal.KEEP
                         && (hasJournals(rows.store(), state.name()) || hasOtherState.test(rows, state.name()))))
-                .map(state -> DeploymentJson.item(state.name(), SavedDeployments.of(state))).toList();
+                .map(DeploymentTransfer::item).toList();
         return new Page<>(items, names.size() < PAGE_DEPLOYMENTS ? "" : names.getLast());
+    }
+
+    private static Item item(DeploymentState state) {
+        Item item = DeploymentJson.item(state.name(), SavedDeployments.of(state));
+        if (state.tenure().isOfTeam()) {
+            item.properties().put(Item.PROJECT, state.tenancy().project());
+        }
+        return item;
+    }
+
+    /** Backups of earlier versions name no project. */
+    private static String projectOf(Item item) {
+        return item.properties().path(Item.PROJECT).asText(Resource.DEFAULT_PROJECT);
+    }
+
+    private FabricService fabricOf(Item item) {
+        return fabric.as(Requester.within(projectOf(item)));
+    }
+
+    /** Not even a replacing restore takes a name from another project, whose logs would come with it. */
+    private void requireOwnName(Item item) {
+        FabricCalls.await(fabric.tenure(item.name())).project().filter(owner -> !owner.equals(projectOf(item)))
+                .ifPresent(owner -> {
+                    throw new BackupException(Reason.FAILED, "'" + item.name() + "' belongs to project '" + owner
+                            + "' here, and to '" + projectOf(item) + "' in the backup; first move it, or free the name with "
+                            + "'lazuli rm " + item.name() + " --purge'");
+                });
     }
 
     @Override
@@ -149,8 +180,9 @@ public final class DeploymentTransfer implements ItemTransfer {
     /** The roles and their routes come from the package, so nothing is known of them before that is stored. */
     @Override
     public void check(Item item, RestoreOptions options) {
+        requireOwnName(item);
         DeploymentJson.saved(item, options.id()).filter(saved -> packages.keepIfStored(saved.current().packageDigest()))
-                .ifPresent(saved -> FabricCalls.await(fabric.restores().check(item.name(), saved)));
+                .ifPresent(saved -> FabricCalls.await(fabricOf(item).restores().check(item.name(), saved)));
     }
 
     @Override
@@ -191,10 +223,12 @@ public final class DeploymentTransfer implements ItemTransfer {
         JournalImport journals = new JournalImport(store, name, attempt.notes());
         Optional<SavedDeployment> saved = DeploymentJson.saved(item, parsed.attempt());
         if (attempt.progress().phase() == AttemptRows.Phase.FILLING) {
+            requireOwnName(item);
             saved.ifPresent(deployment -> {
                 packages.keep(deployment.current().packageDigest());
-                FabricCalls.await(fabric.restores().check(name, deployment));
+                FabricCalls.await(fabricOf(item).restores().check(name, deployment));
             });
+            FabricCalls.await(fabricOf(item).reserve(name));
             attempt.advance(AttemptRows.Phase.PUBLISHING, free(name, attempt, journals, options));
         }
         if (attempt.progress().phase() == AttemptRows.Phase.PUBLISHING) {
@@ -203,17 +237,17 @@ public final class DeploymentTransfer implements ItemTransfer {
                 if (!isHalfPublished(attempt.progress(), status) || !journals.publish()) {
                     throw new BackupException(Reason.EXISTS, "'" + name + "' was deployed while it was being restored");
                 }
-                saved.ifPresent(deployment -> create(name, parsed.attempt(), deployment));
+                saved.ifPresent(deployment -> create(fabricOf(item), name, parsed.attempt(), deployment));
             }
             attempt.advance(AttemptRows.Phase.FINISHED, 0);
         }
         journals.discard(false);
     }
 
-    private void create(String name, String requestId, SavedDeployment saved) {
+    private void create(FabricService inProject, String name, String requestId, SavedDeployment saved) {
         packages.keep(saved.current().packageDigest());
         try {
-            FabricCalls.await(fabric.restores().restore(name, requestId, saved));
+            FabricCalls.await(inProject.restores().restore(name, requestId, saved));
         } catch (BackupException e) {
             // The controller may not have heard yet that the name is free. The next call sees whether it is.
             throw e.reason() == Reason.EXISTS ? new BackupException(Reason.BUSY, e.getMessage(), e) : e;

@@ -26,7 +26,7 @@ public record FabricRows(RowStore store) {
                 (state, stored) -> stored instanceof AccountEvent event ? state.apply(event) : (AccountBookState) stored);
     }
 
-    DeploymentState deployment(String name) {
+    public DeploymentState deployment(String name) {
         return replay(Deployment.persistenceId(name).id(), DeploymentState.absent(name), (state, stored) ->
                 stored instanceof DeploymentEvent event ? state.apply(event) : ((DeploymentSnapshot) stored).state());
     }

@@ -197,7 +197,8 @@ final class Fleet {
         });
         List<ComputeNode> now = nodes.values().stream()
                 .map(node -> new ComputeNode(node.node(), node.faultDomain(), presence(node),
-                        Optional.ofNullable(reports.get(node.node())).map(NodeReport::maxInstances).orElse(0)))
+                        Optional.ofNullable(reports.get(node.node())).map(NodeReport::maxInstances).orElse(0),
+                        Optional.ofNullable(reports.get(node.node())).map(NodeReport::sandboxProblem).orElse("")))
                 .toList();
         // What is wanted again while it still stops stays on its node, whose agent keeps its id unique.
         Map<InstanceKey, NodeId> current = Healing.adopt(reports.values());

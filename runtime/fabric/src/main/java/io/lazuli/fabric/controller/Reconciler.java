@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** From what shall run, where it runs now, and the nodes there are, to what each node shall run: a pure function. */
 public final class Reconciler {
@@ -30,7 +31,9 @@ public final class Reconciler {
     public static Plan plan(Collection<InstanceSpec> desired, Map<InstanceKey, NodeId> current, Collection<ComputeNode> nodes) {
         SortedMap<InstanceKey, List<InstanceSpec>> byKey = new TreeMap<>();
         desired.forEach(spec -> byKey.computeIfAbsent(spec.key(), key -> new ArrayList<>()).add(spec));
-        Placement.Result result = Placement.place(new TreeSet<>(byKey.keySet()), Healing.keep(current, nodes), nodes);
+        Placement.Result result = Placement.place(new TreeSet<>(byKey.keySet()),
+                desired.stream().filter(spec -> spec.tenancy().sandbox()).map(InstanceSpec::key).collect(Collectors.toSet()),
+                Healing.keep(current, nodes), nodes);
         SortedMap<NodeId, List<InstanceSpec>> assignments = new TreeMap<>();
         nodes.forEach(node -> assignments.put(node.node(), new ArrayList<>()));
         byKey.forEach((key, copies) -> {

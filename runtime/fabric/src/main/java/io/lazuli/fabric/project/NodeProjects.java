@@ -1,17 +1,54 @@
 package io.lazuli.fabric.project;
 
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.fabric.account.AccountOwners;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.routes.ProjectRoutes;
+import io.lazuli.fabric.service.ComputeNodes;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.RowKind;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.projects.Departure;
+import io.lazuli.service.projects.DeploymentAccounts;
+import io.lazuli.service.projects.Ownership;
+import io.lazuli.service.projects.Projects;
+import java.time.Duration;
 
 /** The projects of the cloud. */
 public final class NodeProjects implements Service {
 
+    private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(5);
+    private static final String ADMIN_TOKEN = "lazuli.admin.token";
+
     @Override
     public Descriptor describe() {
-        return Descriptor.named("projects");
+        return Descriptor.named("projects")
+                .storing(RowKind.documents(ProjectTable.DOCUMENT, new RowKind.BackedUp(ItemKind.PROJECT)),
+                        RowKind.documents(Uploads.DOCUMENT, new RowKind.Transient("a client sends its package again")))
+                .backingUp(ItemKind.PROJECT);
     }
 
     @Override
-    public void start(ServiceContext node) {}
+    public void start(ServiceContext node) {
+        FabricService fabric = node.require(FabricService.class);
+        CloudProjects projects = new CloudProjects(node.require(StoredProjects.class), fabric, node.require(AccountOwners.class),
+                node.require(ConfiguredAccounts.class).home().account());
+        ProjectChanges changes = new ProjectChanges(projects, new ComputeNodes(node.system()), new AccountContents(node),
+                node.config().hasPath(ADMIN_TOKEN) && !node.config().getString(ADMIN_TOKEN).isEmpty());
+        ProjectUpkeep upkeep = new ProjectUpkeep(changes);
+        node.provide(Projects.class, projects);
+        node.provide(DeploymentAccounts.class, new EntityAccounts(fabric));
+        node.repeat(new Periodic.OnLeader("project-upkeep", UPKEEP_INTERVAL, FormatLevel.TEAMS, upkeep::run, upkeep::resign));
+        node.metrics("projects", upkeep::sample);
+        node.backup(ItemKind.PROJECT, new ProjectTransfer(projects));
+        node.routes(routes -> {
+            routes.findOwnersBy(() -> projects.ownership().thenApply(Ownership::projects));
+            Moves moves = new Moves(projects, () -> node.all(Departure.class));
+            new ProjectRoutes(new ClusterProjectService(projects, changes, moves)).addTo(routes);
+        });
+    }
 }

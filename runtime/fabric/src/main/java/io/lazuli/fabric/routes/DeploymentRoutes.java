@@ -2,6 +2,7 @@ package io.lazuli.fabric.routes;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Name;
 import io.lazuli.api.RequestReader;
@@ -34,39 +35,44 @@ public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<
         FabricErrors.addTo(routes);
         routes.serve(DeploymentApi.LIST, request -> fabric.deployments()
                 .thenApply(all -> new DeploymentApi.Deployments(all.stream().map(this::deployment).toList())));
-        routes.serve(DeploymentApi.SHOW, request -> fabric.deployment(request.name()).thenApply(this::deployment));
+        routes.serve(DeploymentApi.SHOW,
+                (request, call) -> fabric.on(call).deployment(request.name()).thenApply(this::deployment));
         routes.serve(DeploymentApi.REMOVE, this::remove);
-        routes.serve(DeploymentApi.START, request -> fabric.setStopped(request.name(), false).thenApply(Empty::after));
-        routes.serve(DeploymentApi.STOP, request -> fabric.setStopped(request.name(), true).thenApply(Empty::after));
+        routes.serve(DeploymentApi.START,
+                (request, call) -> fabric.on(call).setStopped(request.name(), false).thenApply(Empty::after));
+        routes.serve(DeploymentApi.STOP,
+                (request, call) -> fabric.on(call).setStopped(request.name(), true).thenApply(Empty::after));
         routes.serve(DeploymentApi.SCALE,
-                request -> fabric.scale(request.name(), request.counts().byRole()).thenApply(this::deployment));
-        routes.serve(DeploymentApi.RESTART, request ->
-                fabric.restart(new InstanceKey(request.name(), request.role(), request.index())).thenApply(Empty::after));
+                (request, call) -> fabric.on(call).scale(request.name(), request.counts().byRole()).thenApply(this::deployment));
+        routes.serve(DeploymentApi.RESTART, (request, call) -> fabric.on(call)
+                .restart(new InstanceKey(request.name(), request.role(), request.index())).thenApply(Empty::after));
         routes.serve(DeploymentApi.LOG, this::log);
-        routes.serve(DeploymentApi.INSTANCES, request -> fabric.instances(Optional.ofNullable(request.deployment()))
+        routes.serve(DeploymentApi.INSTANCES, (request, call) -> fabric.on(call)
+                .instances(Optional.ofNullable(request.deployment()))
                 .thenApply(all -> new DeploymentApi.Instances(all.stream().filter(info -> info.staged() == request.staged())
                         .map(DeploymentRoutes::instance).toList())));
     }
 
-    private CompletionStage<DeploymentApi.Removal> remove(DeploymentApi.Remove request) {
+    private CompletionStage<DeploymentApi.Removal> remove(DeploymentApi.Remove request, Call call) {
         Disposal disposal = switch (request.state()) {
             case "keep" -> Disposal.KEEP;
             case "delete" -> Disposal.DELETE;
             case "delete-all" -> Disposal.DELETE_ALL;
-            default -> throw ApiException.invalid("'state' must be keep, delete or delete-all");
+            case "purge" -> Disposal.PURGE;
+            default -> throw ApiException.invalid("'state' must be keep, delete, delete-all or purge");
         };
-        return fabric.remove(request.name(), disposal).thenApply(
+        return fabric.on(call).remove(request.name(), disposal).thenApply(
                 fate -> new DeploymentApi.Removal(fate == StoredState.Fate.NONE ? null : ApiJson.word(fate).replace('_', '-')));
     }
 
-    private CompletionStage<DeploymentApi.Log> log(DeploymentApi.ReadLog request) {
+    private CompletionStage<DeploymentApi.Log> log(DeploymentApi.ReadLog request, Call call) {
         String[] parts = request.instance().split("/", -1);
         if (parts.length != 2) {
             throw ApiException.invalid("'instance' must be role/index");
         }
         InstanceKey instance = new InstanceKey(
                 request.name(), Name.ROLE.checked(parts[0]), (int) RequestReader.number("index", parts[1], 0, Integer.MAX_VALUE));
-        return fabric.readLog(instance, request.offset(), request.maxBytes())
+        return fabric.on(call).readLog(instance, request.offset(), request.maxBytes())
                 .thenApply(log -> new DeploymentApi.Log(log.instance().toString(), log.nextOffset(), log.text()));
     }
 

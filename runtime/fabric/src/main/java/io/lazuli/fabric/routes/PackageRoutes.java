@@ -2,12 +2,13 @@ package io.lazuli.fabric.routes;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
+import io.lazuli.api.Permission;
 import io.lazuli.api.Routes;
 import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
-import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
@@ -26,7 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /** What the API does with packages, which it names by their digest. */
-public record PackageRoutes(PackageSource packages, UpdateService updates) {
+public record PackageRoutes(PackageSource packages, FabricService fabric) {
 
     /** A platform thread for each upload, of which the server admits few: it computes for long. */
     private static final Executor HASHING = task -> Thread.ofPlatform().name("package-digest").daemon().start(task);
@@ -34,20 +35,33 @@ public record PackageRoutes(PackageSource packages, UpdateService updates) {
     public void addTo(Routes routes) {
         FabricErrors.addTo(routes);
         routes.serve(PackageApi.STORE, (request, call) -> store(digest(request.digest()), call));
-        routes.serve(PackageApi.FIND, request -> find(digest(request.digest())));
-        routes.serve(PackageApi.NAME, request -> updates.nameOf(digest(request.digest())).thenApply(PackageApi.PackageName::new));
-        routes.serve(PackageApi.SETTINGS,
-                request -> explained(packages.manifest(digest(request.digest())), "read").thenApply(PackageRoutes::settings));
+        routes.serve(PackageApi.FIND, (request, call) -> find(digest(request.digest()), call));
+        routes.serve(PackageApi.NAME, (request, call) ->
+                usable(request, call).thenCompose(fabric.updates()::nameOf).thenApply(PackageApi.PackageName::new));
+        routes.serve(PackageApi.SETTINGS, (request, call) -> usable(request, call)
+                .thenCompose(digest -> explained(packages.manifest(digest), "read")).thenApply(PackageRoutes::settings));
+    }
+
+    private CompletionStage<String> usable(PackageApi.OfPackage request, Call call) {
+        String digest = digest(request.digest());
+        return fabric.on(call).checkPackage(digest).thenApply(allowed -> digest);
     }
 
     private CompletionStage<PackageApi.Stored> store(String digest, Call call) {
         return call.upload(file -> CompletableFuture.runAsync(() -> verify(file, digest), HASHING)
-                .thenCompose(whole -> explained(packages.store(file), "stored")).thenApply(PackageApi.Stored::new));
+                .thenCompose(whole -> explained(packages.store(file), "stored"))
+                .thenCompose(stored -> call.caller().mayInCloud(Permission.OPERATE) ? CompletableFuture.completedStage(null)
+                        : fabric.on(call).noteUpload(digest))
+                .thenApply(noted -> new PackageApi.Stored(digest)));
     }
 
     /** A package that is found stays for the grace time, so that the client can rely on the answer. */
-    private CompletionStage<PackageApi.Stored> find(String digest) {
-        return explained(packages.keep(digest), "looked up").thenApply(stored -> {
+    private CompletionStage<PackageApi.Stored> find(String digest, Call call) {
+        CompletionStage<Boolean> found = fabric.on(call).checkPackage(digest)
+                .thenCompose(allowed -> explained(packages.keep(digest), "looked up"))
+                .exceptionallyCompose(failure -> FabricAsking.isUnavailable(failure) ? CompletableFuture.failedStage(failure)
+                        : CompletableFuture.completedStage(false));
+        return found.thenApply(stored -> {
             if (!stored) {
                 throw new ApiException(404, "PackageNotFound", "no package " + digest + " is stored");
             }

@@ -6,8 +6,11 @@ import io.lazuli.fabric.Fabric;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.backup.DeploymentTransfer;
 import io.lazuli.fabric.packages.StoredPackages;
+import io.lazuli.fabric.project.PurgingState;
+import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.routes.DeploymentRoutes;
 import io.lazuli.fabric.routes.DrainRoutes;
 import io.lazuli.fabric.routes.JobRoutes;
@@ -28,6 +31,8 @@ import io.lazuli.service.Salvage;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.UploadDirectory;
+import io.lazuli.service.keys.SecretValues;
+import io.lazuli.service.projects.ProjectData;
 import io.lazuli.storage.journal.LostJournals;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.partition.Partitions;
@@ -61,7 +66,13 @@ public final class NodeFabric implements Service {
                 NodeRoles.hostDirectory(node), node.formatLevel()::current));
         RoleState state = new RoleState(node.system(), node.rows(), leaders, () -> node.all(Hooks.DeploymentData.class));
         FabricSettings settings = FabricSettings.of(node.config());
-        FabricService fabric = Fabric.start(node.system(), settings, packages, state, node.clock(), node.blocking());
+        StoredProjects projects =
+                new StoredProjects(node.documents(), node.formatLevel(), node.clock(), () -> node.all(ProjectData.class));
+        FabricService fabric = Fabric.start(node.system(), new Fabric.Needs(
+                settings, packages, new PurgingState(state, projects, new ComputeNodes(node.system())), projects,
+                node.all(SecretValues.class).stream().findAny().orElse(SecretValues.NONE), node.clock(), node.blocking()));
+        node.provide(StoredProjects.class, projects);
+        node.provide(ComputeNodes.Tenures.class, name -> fabric.tenure(name).thenApply(Tenure::number));
         node.provide(PackageSource.class, packages);
         node.provide(RoleState.class, state);
         node.provide(FabricService.class, fabric);
@@ -80,7 +91,7 @@ public final class NodeFabric implements Service {
             WebUrls urls = node.require(WebUrls.class);
             new DeploymentRoutes(fabric, urls::of).addTo(routes);
             new UpdateRoutes(fabric, packages, urls::of).addTo(routes);
-            new PackageRoutes(packages, fabric.updates()).addTo(routes);
+            new PackageRoutes(packages, fabric).addTo(routes);
             new JobRoutes(fabric.jobs()).addTo(routes);
             new DrainRoutes(fabric, node.require(Hooks.CloudNodes.class)::list,
                     (id, drained) -> node.runAll(Hooks.Drain.class, hook -> hook.setDrained(id, drained))).addTo(routes);

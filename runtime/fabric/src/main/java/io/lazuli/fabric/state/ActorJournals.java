@@ -2,6 +2,7 @@ package io.lazuli.fabric.state;
 
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Turns;
 import io.lazuli.storage.journal.RoleJournal;
 import io.lazuli.storage.journal.RoleJournals;
@@ -54,6 +55,8 @@ public final class ActorJournals {
         if (!trusted && id.length() > MAX_ID_CHARS) {
             return RequestException.failed("a persistence id has at most " + MAX_ID_CHARS + " characters, not " + id.length());
         }
+        // What earlier versions have stored is the default project's.
+        boolean mayAdopt = instance.tenancy().project().equals(Tenancy.DEFAULT.project());
         boolean recovers = request instanceof JournalRequest.LoadSnapshot
                 || (request instanceof JournalRequest.ReadEvents read && read.recover());
         return turns.run(id, () -> {
@@ -62,7 +65,7 @@ public final class ActorJournals {
             }
             RoleJournal known = open.get(id);
             return known != null && !recovers ? requests.serve(known, request)
-                    : journals.recover(instance.key().deployment(), id, trusted).thenCompose(journal -> {
+                    : journals.recover(instance.key().deployment(), id, trusted, mayAdopt).thenCompose(journal -> {
                         open.put(id, journal);
                         return requests.serve(journal, request);
                     });

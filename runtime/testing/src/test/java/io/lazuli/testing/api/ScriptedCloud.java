@@ -98,7 +98,7 @@ final class ScriptedCloud implements AutoCloseable {
         new DrainRoutes(deployments, () -> StatusRoutes.nodesOf(view), deployments::setDrained).addTo(routes);
         new DeploymentRoutes(deployments, gateways::urls).addTo(routes);
         new UpdateRoutes(deployments, packages, gateways::urls).addTo(routes);
-        new PackageRoutes(packages, deployments.updates()).addTo(routes);
+        new PackageRoutes(packages, deployments).addTo(routes);
         new JobRoutes(deployments.jobs()).addTo(routes);
         new GatewayRoutes(gateways).addTo(routes);
         new EntityRoutes(fabric.entities()).addTo(routes);

@@ -51,6 +51,11 @@ public final class RoleJournals {
      * @param trusted whether the code may use the shared ids while nodes of an earlier version do
      */
     public CompletionStage<RoleJournal> recover(String deployment, String persistenceId, boolean trusted) {
+        return recover(deployment, persistenceId, trusted, true);
+    }
+
+    /** @param mayAdopt whether the deployment may get what any role has stored under that id before format level 6 */
+    public CompletionStage<RoleJournal> recover(String deployment, String persistenceId, boolean trusted, boolean mayAdopt) {
         PartitionId locator = JournalLocation.ofId(deployment, persistenceId);
         PartitionId shared = PersistencePartition.of(persistenceId);
         return claim(locator, () -> {
@@ -58,7 +63,7 @@ public final class RoleJournals {
                 return trusted ? CompletableFuture.completedFuture(shared) : CompletableFuture.failedFuture(
                         new IllegalStateException("not every node is known to support persistence; upgrade and start all"));
             }
-            return adopts(deployment, shared).thenCompose(adopted ->
+            return (mayAdopt ? adopts(deployment, shared) : CompletableFuture.completedStage(false)).thenCompose(adopted ->
                     settle(locator, adopted ? new JournalLocation(shared, persistenceId) : fresh(deployment, persistenceId)));
         }).thenCompose(this::open);
     }

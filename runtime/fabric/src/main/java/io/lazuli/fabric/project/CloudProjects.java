@@ -1,0 +1,70 @@
+package io.lazuli.fabric.project;
+
+import io.lazuli.api.Resource;
+import io.lazuli.fabric.account.AccountOwners;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.Holding;
+import io.lazuli.fabric.api.Tenure;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.projects.Ownership;
+import io.lazuli.service.projects.Project;
+import io.lazuli.service.projects.Projects;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Reads projects from their document, and what they own from its writers. It keeps nothing.
+ *
+ * @param homeAccount the one that the roles of the default project get
+ */
+record CloudProjects(StoredProjects stored, FabricService fabric, AccountOwners accounts, String homeAccount)
+        implements Projects {
+
+    @Override
+    public CompletionStage<List<Project>> list() {
+        return table().thenApply(table -> table.listed().stream()
+                .map(entry -> new Project(entry.name(), accountOf(entry), entry.sandbox(), entry.createdAtMillis())).toList());
+    }
+
+    CompletionStage<ProjectTable> table() {
+        return stored.level().hasReached(FormatLevel.TEAMS) ? stored.read()
+                : CompletableFuture.completedStage(ProjectTable.INITIAL);
+    }
+
+    String accountOf(ProjectEntry entry) {
+        return entry.account().isEmpty() ? homeAccount : entry.account();
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> of(Resource resource) {
+        return switch (resource.kind()) {
+            case CLOUD -> CompletableFuture.completedStage(Optional.empty());
+            case PROJECT -> CompletableFuture.completedStage(Optional.of(resource.name()));
+            case DEPLOYMENT -> fabric.tenure(resource.name()).thenApply(Tenure::project);
+            case ACCOUNT -> accounts.of(resource.name());
+        };
+    }
+
+    @Override
+    public CompletionStage<Ownership> ownership() {
+        return fabric.holdings().thenCombine(accounts.all(), (holdings, ofAccounts) -> {
+            Map<Resource, String> owners = new HashMap<>();
+            holdings.stream().filter(holding -> holding.standing() != Holding.Standing.ARRIVING)
+                    .forEach(holding -> owners.put(Resource.deployment(holding.name()), holding.project()));
+            ofAccounts.forEach((account, project) -> owners.put(Resource.account(account), project));
+            return new Ownership(owners);
+        });
+    }
+
+    /** All projects with what they own. */
+    CompletionStage<Inventory> inventory() {
+        CompletionStage<Map<String, String>> ofAccounts = accounts.all();
+        CompletionStage<List<Holding>> ofDeployments = fabric.holdings();
+        return table().thenCompose(
+                table -> ofDeployments.thenCombine(ofAccounts, (holdings, owners) -> new Inventory(table, holdings, owners)));
+    }
+}

@@ -1,0 +1,54 @@
+package io.lazuli.fabric.project;
+
+import io.lazuli.api.Call;
+import io.lazuli.api.Caller;
+import io.lazuli.api.View;
+import io.lazuli.api.project.ProjectApi;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** The projects as one node offers them. */
+record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Moves moves) implements ProjectService {
+
+    @Override
+    public CompletionStage<List<ProjectApi.Project>> list(Caller caller) {
+        View view = new View(caller, Optional.empty(), Map.of());
+        return projects.inventory().thenApply(inventory -> inventory.table().listed().stream()
+                .flatMap(entry -> inventory.describe(entry, projects.accountOf(entry), view).stream()).toList());
+    }
+
+    @Override
+    public CompletionStage<ProjectApi.Project> show(String project) {
+        return projects.inventory().thenApply(inventory -> {
+            ProjectEntry entry = inventory.table().get(project);
+            return inventory.describe(entry, projects.accountOf(entry), View.ALL).orElseThrow();
+        });
+    }
+
+    @Override
+    public CompletionStage<List<String>> create(ProjectApi.Create request) {
+        return changes.create(request);
+    }
+
+    @Override
+    public CompletionStage<List<String>> change(ProjectApi.Change request) {
+        return changes.change(request);
+    }
+
+    @Override
+    public CompletionStage<Void> remove(String project, boolean deleteData) {
+        return changes.remove(project, deleteData);
+    }
+
+    @Override
+    public CompletionStage<ProjectApi.Moved> moveDeployment(String name, String to, Call call) {
+        return moves.deployment(name, to, call);
+    }
+
+    @Override
+    public CompletionStage<ProjectApi.Moved> moveAccount(String name, String to, Call call) {
+        return moves.account(name, to, call);
+    }
+}

@@ -1,0 +1,73 @@
+package io.lazuli.fabric.project;
+
+import io.lazuli.api.Resource;
+import io.lazuli.api.View;
+import io.lazuli.api.project.ProjectApi;
+import io.lazuli.fabric.api.Holding;
+import io.lazuli.fabric.api.Holding.Standing;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The projects and what they own. Pure.
+ *
+ * @param accounts the project of each
+ */
+record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String> accounts) {
+
+    private static final int MAX_NAMED = 5;
+
+    Stream<Holding> holdingsOf(String project) {
+        return holdings.stream().filter(holding -> holding.project().equals(project));
+    }
+
+    Stream<String> accountsOf(String project) {
+        return accounts.keySet().stream().filter(account -> accounts.get(account).equals(project));
+    }
+
+    /** Empty if the caller sees neither the project nor anything in it. */
+    Optional<ProjectApi.Project> describe(ProjectEntry entry, String account, View view) {
+        String name = entry.name();
+        List<String> deployments = seen(deployments(name, Standing.DEPLOYED), Resource::deployment, name, view);
+        List<String> removed = seen(deployments(name, Standing.REMOVED), Resource::deployment, name, view);
+        List<String> ownAccounts = seen(accountsOf(name), Resource::account, name, view);
+        boolean whole = view.sees(Resource.project(name), name);
+        if (!whole && deployments.isEmpty() && removed.isEmpty() && ownAccounts.isEmpty()) {
+            return Optional.empty();
+        }
+        ProjectApi.Quota instances =
+                new ProjectApi.Quota(holdingsOf(name).mapToLong(Holding::instances).sum(), entry.quotas().maxInstances());
+        ProjectApi.Quota memoryMib =
+                new ProjectApi.Quota(holdingsOf(name).mapToLong(Holding::memoryMib).sum(), entry.quotas().maxMemoryMib());
+        return Optional.of(new ProjectApi.Project(name, account, entry.sandbox(), entry.createdAtMillis(), deployments, removed,
+                ownAccounts, whole ? instances : null, whole ? memoryMib : null));
+    }
+
+    /** Why the project cannot be removed, if it owns anything beside its own account. */
+    Optional<String> obstacleToRemoval(ProjectEntry entry) {
+        String name = entry.name();
+        List<String> owned = Stream.concat(
+                holdingsOf(name).map(holding -> (holding.standing() == Standing.REMOVED ? "the name of the removed " : "")
+                        + "deployment " + holding.name()),
+                accountsOf(name).filter(account -> !account.equals(entry.account())).map(account -> "account " + account))
+                .sorted().toList();
+        return owned.isEmpty() ? Optional.empty() : Optional.of("project '" + name + "' still owns " + some(owned)
+                + "; move them to another project, or remove them with 'lazuli rm NAME --purge' and 'lazuli account delete'");
+    }
+
+    static String some(List<String> things) {
+        return String.join(", ", things.stream().limit(MAX_NAMED).toList())
+                + (things.size() > MAX_NAMED ? " and " + (things.size() - MAX_NAMED) + " more" : "");
+    }
+
+    private Stream<String> deployments(String project, Standing standing) {
+        return holdingsOf(project).filter(holding -> holding.standing() == standing).map(Holding::name);
+    }
+
+    private static List<String> seen(Stream<String> names, Function<String, Resource> kind, String project, View view) {
+        return names.filter(name -> view.sees(kind.apply(name), project)).sorted().toList();
+    }
+}

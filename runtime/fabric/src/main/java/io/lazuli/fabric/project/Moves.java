@@ -1,0 +1,79 @@
+package io.lazuli.fabric.project;
+
+import io.lazuli.api.Call;
+import io.lazuli.api.Permission;
+import io.lazuli.api.Resource;
+import io.lazuli.api.project.ProjectApi.Moved;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.Holding;
+import io.lazuli.fabric.api.Requester;
+import io.lazuli.service.projects.Departure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Takes deployments and accounts to another project. Grants that name them go first, so no crash leaves one in the new one. */
+record Moves(CloudProjects projects, Supplier<List<Departure>> departures) {
+
+    CompletionStage<Moved> deployment(String name, String to, Call call) {
+        projects.stored().requireLevel();
+        return origin(Resource.deployment(name), FabricErrorCode.DEPLOYMENT_NOT_FOUND, to, call).thenCompose(from ->
+                from.equals(to) ? CompletableFuture.completedStage(new Moved(from, to, List.of()))
+                        : projects.inventory().thenCompose(inventory -> move(name, from, inventory.table().get(to), inventory)));
+    }
+
+    private CompletionStage<Moved> move(String name, String from, ProjectEntry to, Inventory inventory) {
+        FabricService fabric = projects.fabric().as(Requester.within(from));
+        Optional<Holding> deployed = inventory.holdingsOf(from)
+                .filter(holding -> holding.name().equals(name) && holding.standing() == Holding.Standing.DEPLOYED).findAny();
+        CompletionStage<?> ready = fabric.checkTenancy(name, to.tenancy());
+        if (deployed.isPresent()) {
+            ready = ready.thenCompose(possible -> fabric.jobs().list(name)).thenAccept(jobs -> refuse(jobs.runs().stream()
+                    .filter(run -> !run.result().hasEnded()).findFirst()
+                    .map(run -> "a run of '" + name + "/" + run.role() + "' has not ended; wait for it, or stop it")));
+        }
+        boolean running = deployed.filter(holding -> holding.instances() > 0).isPresent();
+        for (Departure departure : departures.get()) {
+            ready = ready.thenCompose(possible -> departure.prepare(name, running)).thenAccept(Moves::refuse);
+        }
+        List<String> warnings = new ArrayList<>(List.of("its roles now get the storage account '" + projects.accountOf(to)
+                + "'; their blobs, queues and tables stay in the account of project '" + from + "'"));
+        if (!to.sandbox() && deployed.filter(holding -> holding.tenancy().sandbox()).isPresent()) {
+            warnings.add("project '" + to.name() + "' has no sandbox");
+        }
+        return ready.thenCompose(possible -> projects.stored().forget(Resource.deployment(name)))
+                .thenCompose(forgotten -> fabric.setTenancy(name, to.tenancy()))
+                .thenApply(moved -> new Moved(from, to.name(), warnings));
+    }
+
+    CompletionStage<Moved> account(String name, String to, Call call) {
+        projects.stored().requireLevel();
+        return origin(Resource.account(name), FabricErrorCode.ACCOUNT_NOT_FOUND, to, call).thenCompose(from -> projects.accounts()
+                .move(name, to, Optional.of(from)).thenApply(moved -> new Moved(from, to, from.equals(to) ? List.of()
+                        : List.of("whoever knows a key of the account can still use it; roll both keys to end that"))));
+    }
+
+    /** The project that has the resource. Fails unless the caller owns both projects. */
+    private CompletionStage<String> origin(Resource resource, FabricErrorCode notFound, String to, Call call) {
+        call.note("to project " + to);
+        return projects.of(resource).thenApply(owner -> {
+            String from = owner.orElseThrow(() -> new FabricException(notFound, "there is no " + resource));
+            if (!call.caller().mayInProject(Permission.OWN, from) || !call.caller().mayInProject(Permission.OWN, to)) {
+                throw new FabricException(FabricErrorCode.FORBIDDEN,
+                        "a move needs the role owner in both projects, '" + from + "' and '" + to + "'");
+            }
+            return from;
+        });
+    }
+
+    private static void refuse(Optional<String> obstacle) {
+        obstacle.ifPresent(cause -> {
+            throw new FabricException(FabricErrorCode.MOVE_REFUSED, cause);
+        });
+    }
+}

@@ -1,0 +1,172 @@
+package io.lazuli.fabric.project;
+
+import io.lazuli.api.Name;
+import io.lazuli.api.Resource;
+import io.lazuli.api.project.ProjectApi;
+import io.lazuli.fabric.api.FabricAsking;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.Holding;
+import io.lazuli.fabric.api.Quotas;
+import io.lazuli.fabric.api.Requester;
+import io.lazuli.fabric.project.ProjectEntry.Phase;
+import io.lazuli.fabric.service.ComputeNodes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates, changes and removes projects. It keeps no state: a step that a crash has left out is made by repeating the request,
+ * or by {@link ProjectUpkeep}. Results are warnings for people.
+ *
+ * <pre>
+ * create   make the account ▶ store the project
+ * change   store it ▶ tell each deployment of a new sandbox
+ * remove   close it ▶ look at what it owns ▶ store that it is removed ▶ forget its data, delete its account ▶ free the name
+ * </pre>
+ *
+ * @param hasAdminToken whether {@code lazuli.admin.token} is set
+ */
+record ProjectChanges(CloudProjects projects, ComputeNodes nodes, AccountContents contents, boolean hasAdminToken) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProjectChanges.class);
+    private static final int MIN_ACCOUNT_CHARS = 3;
+    private static final int MAX_ACCOUNT_CHARS = 24;
+
+    CompletionStage<List<String>> create(ProjectApi.Create request) {
+        StoredProjects stored = projects.stored();
+        stored.requireLevel();
+        ProjectEntry entry = ProjectEntry.open(
+                request.project(), Objects.requireNonNullElseGet(request.account(), () -> accountFor(request.project())),
+                request.sandbox(), new Quotas(request.maxInstances(), request.maxMemoryMib()), stored.clock().epochMillis());
+        return stored.read().thenApply(table -> table.added(entry))
+                .thenCompose(possible -> projects.accounts().of(entry.account()))
+                .thenCompose(owner -> {
+                    if (owner.isPresent() && !owner.get().equals(entry.name())) {
+                        throw new FabricException(FabricErrorCode.ACCOUNT_ALREADY_EXISTS, "project '" + entry.name()
+                                + "' needs a new storage account, but '" + entry.account()
+                                + "' exists already; name another one with --account");
+                    }
+                    return checkNodes(entry.sandbox(), "; or create the project with --no-sandbox");
+                })
+                .thenCompose(warnings -> projects.accounts().create(entry.account(), entry.name())
+                        .thenCompose(made -> stored.change(table -> table.added(entry)))
+                        .thenApply(table -> withWarningsOf(entry, warnings)));
+    }
+
+    /** The project's name, as far as an account can have it. */
+    static String accountFor(String project) {
+        String letters = project.replace("-", "");
+        return Name.ACCOUNT.checked(letters.length() < MIN_ACCOUNT_CHARS ? letters + "data"
+                : letters.substring(0, Math.min(letters.length(), MAX_ACCOUNT_CHARS)));
+    }
+
+    private List<String> withWarningsOf(ProjectEntry entry, List<String> ofNodes) {
+        List<String> warnings = new ArrayList<>(ofNodes);
+        if (!entry.sandbox()) {
+            warnings.add("project '" + entry.name() + "' has no sandbox: its code runs as the nodes' user, so whoever "
+                    + "operates it can own the cloud");
+        }
+        if (!hasAdminToken) {
+            warnings.add("lazuli.admin.token is not set, so every program on loopback owns the cloud, and roles are on "
+                    + "loopback too; set it on all nodes to keep projects apart");
+        }
+        return warnings;
+    }
+
+    /** Fails if no compute node can run a sandbox, and warns of each that cannot. */
+    private CompletionStage<List<String>> checkNodes(boolean sandbox, String remedy) {
+        return !sandbox ? CompletableFuture.completedStage(List.of()) : nodes.sandboxProblems().thenApply(byNode -> {
+            List<String> problems = byNode.entrySet().stream().filter(node -> !node.getValue().isEmpty())
+                    .map(node -> node.getKey().value() + " cannot run a sandbox: " + node.getValue()).toList();
+            if (byNode.isEmpty()) {
+                return List.of("no compute node has told whether it can run a sandbox; instances wait for one that can");
+            }
+            if (problems.size() == byNode.size()) {
+                throw new FabricException(FabricErrorCode.SANDBOX_IMPOSSIBLE, problems.getFirst() + remedy);
+            }
+            return problems.stream().map(problem -> problem + "; it gets no instances of this project").toList();
+        });
+    }
+
+    CompletionStage<List<String>> change(ProjectApi.Change request) {
+        projects.stored().requireLevel();
+        String name = request.project();
+        return projects.inventory().thenCompose(inventory -> {
+            boolean turnsOn = !inventory.table().get(name).sandbox() && Boolean.TRUE.equals(request.sandbox());
+            List<String> inNode = inventory.holdingsOf(name).filter(Holding::runsInNode).map(Holding::name).toList();
+            if (turnsOn && !inNode.isEmpty()) {
+                throw new FabricException(FabricErrorCode.SANDBOX_IMPOSSIBLE, "roles with isolation = node cannot run in a "
+                        + "sandbox; first update, move or remove " + Inventory.some(inNode));
+            }
+            return checkNodes(turnsOn, "");
+        }).thenCompose(warnings -> projects.stored().change(table -> table.changed(name, entry -> changed(entry, request)))
+                .thenCompose(table -> request.sandbox() == null ? CompletableFuture.completedStage(warnings)
+                        : projects.inventory().thenCompose(this::align)
+                                .thenApply(aligned -> withWarningsOf(table.get(name), warnings))));
+    }
+
+    private static ProjectEntry changed(ProjectEntry entry, ProjectApi.Change request) {
+        return entry.with(Objects.requireNonNullElse(request.sandbox(), entry.sandbox()), new Quotas(
+                Objects.requireNonNullElse(request.maxInstances(), entry.quotas().maxInstances()),
+                Objects.requireNonNullElse(request.maxMemoryMib(), entry.quotas().maxMemoryMib())));
+    }
+
+    /** Gives each deployment the sandbox and the account that its project has now. One that fails stops no other. */
+    CompletionStage<Void> align(Inventory inventory) {
+        return CompletableFuture.allOf(inventory.table().listed().stream().flatMap(entry -> inventory.holdingsOf(entry.name())
+                        .filter(one -> one.standing() == Holding.Standing.DEPLOYED && !one.tenancy().equals(entry.tenancy()))
+                        .map(one -> projects.fabric().as(Requester.within(entry.name())).setTenancy(one.name(), entry.tenancy())))
+                .map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new));
+    }
+
+    CompletionStage<Void> remove(String name, boolean deleteData) {
+        StoredProjects stored = projects.stored();
+        String removal = UUID.randomUUID().toString();
+        // The first look spares a project that stays the time of being closed.
+        return requireEmpty(name, deleteData).thenCompose(empty -> stored.change(table -> table.closing(name, removal)))
+                .thenCompose(closed -> requireEmpty(name, deleteData).exceptionallyCompose(failure -> stored
+                        .change(table -> table.closed(name, removal, Phase.OPEN))
+                        .thenCompose(reopened -> CompletableFuture.failedStage(failure))))
+                .thenCompose(empty -> stored.change(table -> table.closed(name, removal, Phase.REMOVED)))
+                .thenCompose(table -> {
+                    if (table.find(name).isPresent()) {
+                        throw new FabricException(FabricErrorCode.UNAVAILABLE, "project '" + name + "' has changed; try again");
+                    }
+                    return table.entries().containsKey(name) ? clearAway(table.entries().get(name))
+                            : CompletableFuture.completedStage(null);
+                });
+    }
+
+    private CompletionStage<Void> requireEmpty(String name, boolean deleteData) {
+        return projects.inventory().thenCompose(inventory -> {
+            ProjectEntry entry = inventory.table().closing(name, "").get(name);
+            inventory.obstacleToRemoval(entry).ifPresent(obstacle -> {
+                throw new FabricException(FabricErrorCode.PROJECT_NOT_EMPTY, obstacle);
+            });
+            return name.equals(inventory.accounts().get(entry.account())) ? contents.requireDeletable(entry, deleteData)
+                    : CompletableFuture.completedStage(null);
+        });
+    }
+
+    /** Deletes what a removed project has left. It never fails, because the upkeep repeats it until the name is free. */
+    CompletionStage<Void> clearAway(ProjectEntry removed) {
+        return projects.stored().forget(Resource.project(removed.name()))
+                .thenCompose(forgotten -> projects.accounts().deleteWithProject(removed.account(), removed.name()))
+                .thenCompose(deleting -> projects.accounts().all())
+                .thenCompose(owners -> owners.containsValue(removed.name()) ? CompletableFuture.completedStage(null)
+                        : projects.stored().change(table -> table.without(removed)))
+                .handle((done, failure) -> {
+                    if (failure != null) {
+                        LOG.warn("the data of the removed project '{}' are not deleted yet: {}", removed.name(),
+                                FabricAsking.rootMessage(failure));
+                    }
+                    return null;
+                });
+    }
+}

@@ -1,0 +1,27 @@
+package io.lazuli.fabric.project;
+
+import io.lazuli.api.Call;
+import io.lazuli.api.Caller;
+import io.lazuli.api.project.ProjectApi;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** What the management API does with projects. */
+public interface ProjectService {
+
+    /** Those in which the caller sees something, with what the caller sees of them. */
+    CompletionStage<List<ProjectApi.Project>> list(Caller caller);
+
+    CompletionStage<ProjectApi.Project> show(String project);
+
+    /** The result is warnings for people, as that of {@link #change}. */
+    CompletionStage<List<String>> create(ProjectApi.Create request);
+
+    CompletionStage<List<String>> change(ProjectApi.Change request);
+
+    CompletionStage<Void> remove(String project, boolean deleteData);
+
+    CompletionStage<ProjectApi.Moved> moveDeployment(String name, String to, Call call);
+
+    CompletionStage<ProjectApi.Moved> moveAccount(String name, String to, Call call);
+}

@@ -1,0 +1,112 @@
+package io.lazuli.fabric.project;
+
+import io.lazuli.api.Name;
+import io.lazuli.api.Resource;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.backup.TransferJson;
+import io.lazuli.fabric.backup.FabricCalls;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.backup.FrozenRows;
+import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.documents.StoredDocuments;
+import java.util.List;
+import java.util.Optional;
+
+/** Projects, each an item without entries. The default project has one only if it was changed. Accounts are items of their own. */
+record ProjectTransfer(CloudProjects projects) implements ItemTransfer {
+
+    private static final int PAGE_PROJECTS = 100;
+
+    @Override
+    public boolean isInUse(FrozenRows rows) {
+        return !stored(rows).isEmpty();
+    }
+
+    @Override
+    public Page<Item> items(FrozenRows rows, String account, String cursor) {
+        List<Item> items = stored(rows).stream().filter(entry -> entry.name().compareTo(cursor) > 0).limit(PAGE_PROJECTS)
+                .map(entry -> new Item(ItemKind.PROJECT, "", entry.name(), ProjectTable.json(entry), TransferJson.object(), ""))
+                .toList();
+        return new Page<>(items, items.size() < PAGE_PROJECTS ? "" : items.getLast().name());
+    }
+
+    private static List<ProjectEntry> stored(FrozenRows rows) {
+        return ProjectTable.of(Blocking.await(new StoredDocuments(rows.store(), Runnable::run).read(ProjectTable.DOCUMENT)))
+                .listed().stream().filter(entry -> !entry.equals(ProjectEntry.DEFAULT)).toList();
+    }
+
+    @Override
+    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
+        return Page.last(List.of());
+    }
+
+    @Override
+    public boolean exists(Item item) {
+        return present(FabricCalls.await(projects.table()), item.name()).isPresent();
+    }
+
+    private static Optional<ProjectEntry> present(ProjectTable table, String name) {
+        return table.find(name).filter(entry -> !entry.equals(ProjectEntry.DEFAULT));
+    }
+
+    @Override
+    public void check(Item item, RestoreOptions options) {
+        if (!projects.stored().level().hasReached(FormatLevel.TEAMS)) {
+            throw new BackupException(Reason.FAILED, "not all nodes know projects; upgrade them first");
+        }
+        ProjectEntry saved = entry(item);
+        ProjectTable table = FabricCalls.await(projects.table().thenApply(now -> restored(now, saved, options)));
+        String account = table.get(saved.name()).account();
+        Optional<String> owner = account.isEmpty() ? Optional.empty() : FabricCalls.await(projects.accounts().of(account));
+        if (owner.isPresent() && !owner.get().equals(saved.name())) {
+            throw new BackupException(Reason.FAILED, "project '" + saved.name() + "' needs the account '" + account
+                    + "', which project '" + owner.get() + "' has here; delete that account first");
+        }
+    }
+
+    @Override
+    public String begin(Item item, RestoreOptions options) {
+        check(item, options);
+        return item.name();
+    }
+
+    @Override
+    public void write(String handle, List<Entry> entries) {
+        if (!entries.isEmpty()) {
+            throw new BackupException(Reason.FAILED, "a project has no entries");
+        }
+    }
+
+    @Override
+    public void finish(String handle, Item item, RestoreOptions options) {
+        ProjectEntry saved = entry(item);
+        FabricCalls.await(projects.stored().change(table -> restored(table, saved, options)));
+    }
+
+    /** A project that exists keeps its account, and also its sandbox and quotas unless they are to be replaced. */
+    private static ProjectTable restored(ProjectTable table, ProjectEntry saved, RestoreOptions options) {
+        if (table.find(saved.name()).isEmpty()) {
+            return table.added(saved);
+        }
+        return present(table, saved.name()).isPresent() && !options.replace() ? table
+                : table.changed(saved.name(), entry -> entry.with(saved.sandbox(), saved.quotas()));
+    }
+
+    @Override
+    public void abort(String handle) {}
+
+    private static ProjectEntry entry(Item item) {
+        ProjectEntry entry = ProjectTable.entry(Name.PROJECT.checked(item.name()), item.properties());
+        if (!entry.name().equals(Resource.DEFAULT_PROJECT)) {
+            Name.ACCOUNT.checked(entry.account());
+        }
+        return entry;
+    }
+}
