@@ -1,6 +1,7 @@
 package io.lazuli.admin;
 
 import io.lazuli.admin.access.AdminAccess;
+import io.lazuli.admin.access.Authority;
 import io.lazuli.admin.access.SecurityHeaders;
 import io.lazuli.admin.live.LiveStreams;
 import io.lazuli.admin.proxy.StorageProxy;
@@ -40,12 +41,12 @@ public final class AdminApi {
     private IntFunction<Future<HttpServer>> bind;
     private Context serverLoop;
 
-    private AdminApi(
-            Vertx vertx, AdminSettings settings, String host, RouteTable routes, MetricsEndpoint metrics, ConsoleSetup console) {
+    private AdminApi(Vertx vertx, AdminSettings settings, String host, RouteTable routes, MetricsEndpoint metrics,
+            ConsoleSetup console, Authority authority) {
         this.settings = settings;
         this.storage = new StorageProxy(vertx, console, host);
-        this.live = new LiveStreams(settings, routes.sources());
-        this.router = new ApiRouter(vertx, settings, console, routes, new ApiRouter.Parts(metrics, storage, live));
+        this.live = new LiveStreams(settings, routes);
+        this.router = new ApiRouter(vertx, settings, console, routes, new ApiRouter.Parts(metrics, storage, live), authority);
     }
 
     /**
@@ -57,10 +58,10 @@ public final class AdminApi {
      */
     public static CompletionStage<AdminApi> start(
             Vertx vertx, AdminSettings settings, String host, int port, RouteTable routes, MetricsEndpoint metrics,
-            ConsoleSetup console) {
+            ConsoleSetup console, Authority authority) {
         AdminAccess.checkBinding(settings, host);
         routes.seal();
-        AdminApi api = new AdminApi(vertx, settings, host, routes, metrics, console);
+        AdminApi api = new AdminApi(vertx, settings, host, routes, metrics, console, authority);
         HttpServerOptions options = new HttpServerOptions()
                 .setMaxInitialLineLength(MAX_URI_BYTES)
                 .setMaxHeaderSize(MAX_HEADER_BYTES)

@@ -1,5 +1,7 @@
 package io.lazuli.admin;
 
+import io.lazuli.admin.access.Recorder;
+import io.lazuli.admin.access.Visit;
 import io.lazuli.api.Answer;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
@@ -11,12 +13,15 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The one place where replies and failures become HTTP. What is the node's own fault is logged and answered without detail. */
-record Answers(RouteTable routes) {
+/**
+ * The one place where replies and failures become HTTP. Each outcome goes to the audit log first, also if the client has gone.
+ * What is the node's own fault is logged and answered without detail.
+ */
+record Answers(RouteTable routes, Recorder recorder) {
 
     static final long NO_TIMEOUT = Long.MAX_VALUE;
 
@@ -24,15 +29,20 @@ record Answers(RouteTable routes) {
 
     /** Answers on the request's own event loop, whatever thread the result comes from. */
     <R> void send(RoutingContext context, CompletionStage<Answer<R>> result, long timeoutMillis) {
-        CompletionStage<Answer<R>> bounded = timeoutMillis == NO_TIMEOUT ? result
-                : result.toCompletableFuture().copy().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS);
-        Future.fromCompletionStage(bounded, context.vertx().getOrCreateContext())
-                .andThen(done -> {
-                    if (done.succeeded()) {
-                        send(context, done.result());
-                    }
-                })
-                .onFailure(failure -> fail(context, failure));
+        Future<Answer<R>> outcome = Future.fromCompletionStage(result, context.vertx().getOrCreateContext());
+        if (timeoutMillis != NO_TIMEOUT && !outcome.isComplete()) {
+            // The handler goes on after the time-out, so the log gets its outcome as a second entry.
+            long timer = context.vertx().setTimer(timeoutMillis, late -> {
+                fail(context, new TimeoutException());
+                Visit.of(context).note("it has ended after its answer");
+            });
+            outcome.onComplete(done -> context.vertx().cancelTimer(timer));
+        }
+        send(context, outcome);
+    }
+
+    <R> void send(RoutingContext context, Future<Answer<R>> outcome) {
+        outcome.map(answer -> send(context, answer, "")).onFailure(failure -> fail(context, failure));
     }
 
     void fail(RoutingContext context, Throwable failure) {
@@ -40,16 +50,20 @@ record Answers(RouteTable routes) {
             LOG.error("a management request has failed", failure);
             return new ApiException(500, "InternalError", "the node failed to handle the request; its log says why");
         });
-        send(context, new Answer<>(error.status(), error.reply()));
+        send(context, new Answer<>(error.status(), error.reply()), error.code());
     }
 
-    static void send(RoutingContext context, Answer<?> answer) {
-        HttpServerResponse response = context.response();
-        if (response.ended() || response.closed()) {
-            return;
-        }
+    private Future<Void> send(RoutingContext context, Answer<?> answer, String code) {
         boolean json = !(answer.reply() instanceof byte[]);
         byte[] body = json ? ApiJson.write(answer.reply()) : (byte[]) answer.reply();
+        return recorder.record(context, answer.status(), code).onComplete(recorded -> write(context, answer, json, body));
+    }
+
+    private static void write(RoutingContext context, Answer<?> answer, boolean json, byte[] body) {
+        HttpServerResponse response = context.response();
+        if (response.headWritten() || response.closed()) {
+            return;
+        }
         if (answer.status() == 401) {
             response.putHeader("WWW-Authenticate", "Bearer");
         }

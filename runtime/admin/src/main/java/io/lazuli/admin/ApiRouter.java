@@ -2,7 +2,13 @@ package io.lazuli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.admin.access.AdminAccess;
+import io.lazuli.admin.access.Authority;
+import io.lazuli.admin.access.Gate;
+import io.lazuli.admin.access.Places;
+import io.lazuli.admin.access.Query;
+import io.lazuli.admin.access.Recorder;
 import io.lazuli.admin.access.SessionRoutes;
+import io.lazuli.admin.access.Visit;
 import io.lazuli.admin.live.LiveStreams;
 import io.lazuli.admin.proxy.StorageProxy;
 import io.lazuli.admin.proxy.StorageTarget;
@@ -15,11 +21,16 @@ import io.lazuli.api.Endpoint;
 import io.lazuli.api.Endpoint.Transport;
 import io.lazuli.api.Feed;
 import io.lazuli.api.Permission;
+import io.lazuli.api.Resource;
 import io.lazuli.api.RouteTable;
+import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.gateway.GatewayApi;
+import io.lazuli.api.monitor.VisibleMetrics;
 import io.lazuli.api.openapi.OpenApi;
 import io.lazuli.api.server.ServerApi;
 import io.lazuli.console.ConsoleFiles;
+import io.lazuli.service.audit.AuditEntry;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -32,21 +43,23 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Leads each request through the check of its permission and the limits to its handler. Every route is made by {@link #route},
- * which wants the permission. For one event loop.
+ * Leads each request through the {@link Gate} and the limits to its handler. Every route names its permission. For one event
+ * loop.
  */
 final class ApiRouter implements Handler<HttpServerRequest> {
 
     /** The key under which a route keeps its {@link Permission}. */
     static final String PERMISSION = "permission";
-    static final String MALFORMED = "the request is malformed; check how its path and query are encoded";
 
     /** The key under which a request keeps the limit of its body. */
     private static final String BODY_LIMIT = "body-limit";
@@ -58,29 +71,42 @@ final class ApiRouter implements Handler<HttpServerRequest> {
 
     private final AdminSettings settings;
     private final AdminAccess access;
+    private final Recorder recorder;
+    private final Gate gate;
     private final Answers answers;
+    private final Places requests;
+    private final PackageUploads uploads;
+    private final ConsoleSetup console;
     private final Router router;
     private final List<Endpoint<?, ?>> endpoints = new ArrayList<>();
     private CompletionStage<Answer<JsonNode>> description;
-    private int requests;
 
-    ApiRouter(Vertx vertx, AdminSettings settings, ConsoleSetup console, RouteTable services, Parts parts) {
+    ApiRouter(
+            Vertx vertx, AdminSettings settings, ConsoleSetup console, RouteTable services, Parts parts, Authority authority) {
         this.settings = settings;
-        this.access = new AdminAccess(settings.token(), settings.port(), console);
-        this.answers = new Answers(services);
+        this.access = new AdminAccess(settings.token(), settings.port(), console, authority);
+        this.recorder = new Recorder(authority, settings, console.clock());
+        this.gate = new Gate(access, authority, recorder);
+        this.answers = new Answers(services, recorder);
+        this.requests = new Places(settings.maxRequests(),
+                count -> "this node is already handling " + count + " management requests");
+        this.uploads = new PackageUploads(vertx, settings);
+        this.console = console;
         this.router = Router.router(vertx);
         if (settings.port().security().requiresTls()) {
             router.route().putMetadata(PERMISSION, Permission.NONE).handler(step(this::requireHttps));
         }
         router.route().putMetadata(PERMISSION, Permission.NONE)
                 .handler(step(context -> access.pace(context.request(), context::next)));
-        addMetricsAndStorage(parts);
-        addConsole(new SessionRoutes(access, console.clock()));
+        addMetrics(parts.metrics(), services);
+        addStorage(parts.storage());
+        addConsole(new SessionRoutes(access, authority.signOuts(), console.clock()));
         endpoint(ServerApi.LIVE).handler(step(parts.live()::open));
-        PackageUploads uploads = new PackageUploads(vertx, settings);
         List<Feed<?>> feeds = services.sources().stream().<Feed<?>>map(RouteTable.Source::feed).toList();
-        addService(new RouteTable.Route<>(ServerApi.OPENAPI, (request, call) -> describe(vertx, feeds)), uploads, console);
-        services.routes().forEach(service -> addService(service, uploads, console));
+        addService(new RouteTable.Route<>(ServerApi.OPENAPI, (request, call) -> describe(vertx, feeds)));
+        addService(new RouteTable.Route<>(AccessApi.WHOAMI, (request, call) ->
+                CompletableFuture.completedStage(new Answer<>(200, ((HttpCall) call).visit().identity()))));
+        services.routes().forEach(this::addService);
         addRefusals();
     }
 
@@ -97,37 +123,63 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         return router.getRoutes();
     }
 
-    private void addMetricsAndStorage(Parts parts) {
-        endpoints.addAll(List.of(ServerApi.METRICS, ServerApi.READ_STORAGE, ServerApi.WRITE_STORAGE));
-        // It makes the check itself, because it knows a further token and has a port of its own too.
-        router.route(ServerApi.METRICS.path()).putMetadata(PERMISSION, ServerApi.METRICS.permission())
-                .handler(context -> parts.metrics().handle(context.request()));
-        // It goes by the path as it was sent: the router would normalise the names of blobs.
-        router.route().putMetadata(PERMISSION, ServerApi.READ_STORAGE.permission()).handler(step(context -> {
-            HttpServerRequest request = context.request();
-            if (request.path() instanceof String path && path.startsWith(StorageTarget.PREFIX)) {
-                boolean reads = request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
-                access.check(request, (reads ? ServerApi.READ_STORAGE : ServerApi.WRITE_STORAGE).permission());
-                parts.storage().serve(context).onFailure(failure -> answers.fail(context, failure));
-            } else {
-                context.next();
+    /** The endpoint checks the configured tokens itself, because it knows a further one and has a port of its own too. */
+    private void addMetrics(MetricsEndpoint metrics, RouteTable services) {
+        endpoints.add(ServerApi.METRICS);
+        Places scrapes = new Places(MetricsEndpoint.MAX_SCRAPES, count -> "this node is already answering " + count + " scrapes");
+        router.route(ServerApi.METRICS.path()).putMetadata(PERMISSION, ServerApi.METRICS.permission()).handler(context -> {
+            Visit visit = Visit.of(context);
+            visit.aimsAt(ServerApi.METRICS);
+            if (!metrics.isNamed(context.request())) {
+                metrics.handle(context.request(), refused -> recorder.record(context, refused.status(), refused.code()));
+                return;
             }
-        }));
+            admit(context, demandOf(ServerApi.METRICS, context), admitted -> {
+                scrapes.hold(context);
+                metrics.scrape(context.request(), text ->
+                        services.view(visit.caller(), visit.project()).thenApply(view -> VisibleMetrics.visibleIn(view, text)));
+            });
+        });
+    }
+
+    /** It goes by the path as it was sent: the router would normalise the names of blobs. */
+    private void addStorage(StorageProxy storage) {
+        endpoints.addAll(List.of(ServerApi.READ_STORAGE, ServerApi.WRITE_STORAGE));
+        router.route().putMetadata(PERMISSION, ServerApi.READ_STORAGE.permission()).handler(context -> {
+            HttpServerRequest request = context.request();
+            if (!(request.path() instanceof String path && path.startsWith(StorageTarget.PREFIX))) {
+                context.next();
+                return;
+            }
+            boolean reads = request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
+            Endpoint<?, ?> endpoint = reads ? ServerApi.READ_STORAGE : ServerApi.WRITE_STORAGE;
+            Supplier<StorageTarget> parsed = () -> StorageTarget.parse(path, request.query());
+            Visit.of(context).aimsAt(endpoint);
+            Gate.Demand demand =
+                    new Gate.Demand(endpoint.permission(), project -> Optional.of(Resource.account(parsed.get().account())), false);
+            admit(context, demand, admitted -> {
+                StorageTarget target = parsed.get();
+                if (!reads) {
+                    Visit.of(context).recordAs(target.isOfWhole() ? AuditEntry.Kind.CHANGE : AuditEntry.Kind.DATA);
+                }
+                storage.serve(context, target, recorder).onFailure(failure -> answers.fail(context, failure));
+            });
+        });
     }
 
     private void addConsole(SessionRoutes sessions) {
         ConsoleFiles files = new ConsoleFiles();
         endpoints.addAll(List.of(ServerApi.HOME, ServerApi.CONSOLE));
-        route("/", ServerApi.HOME.permission()).handler(guard(access::checkHost)).handler(files);
-        route("/console/*", ServerApi.CONSOLE.permission()).handler(guard(access::checkHost)).handler(files);
-        route(ServerApi.SESSION.path(), ServerApi.SESSION.permission()).handler(guard(access::checkOrigin));
+        open("/").handler(guard(access::checkHost)).handler(files);
+        open("/console/*").handler(guard(access::checkHost)).handler(files);
+        open(ServerApi.SESSION.path()).handler(guard(access::checkOrigin));
         BodyHandler tokens = BodyHandler.create(false).setBodyLimit(SessionRoutes.MAX_BODY_BYTES);
         endpoint(ServerApi.SESSION).handler(json(sessions::show));
         endpoint(ServerApi.SIGN_IN).handler(tokens::handle).handler(json(sessions::signIn));
         endpoint(ServerApi.SIGN_OUT).handler(json(sessions::signOut));
     }
 
-    private <Q extends Record, R> void addService(RouteTable.Route<Q, R> service, PackageUploads uploads, ConsoleSetup console) {
+    private <Q extends Record, R> void addService(RouteTable.Route<Q, R> service) {
         Endpoint<Q, R> endpoint = service.endpoint();
         long timeoutMillis = switch (endpoint.transport()) {
             case BUFFERED -> settings.requestTimeoutMillis();
@@ -140,7 +192,11 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         Route route = endpoint(endpoint);
         if (endpoint.permission() != Permission.NONE) {
             // Strangers must not use up the places, and a load balancer must get its answer.
-            route.handler(step(this::admit));
+            route.handler(step(context -> {
+                requests.hold(context);
+                Recorder.kindOf(endpoint).ifPresent(Visit.of(context)::recordAs);
+                context.next();
+            }));
         }
         route.handler(context -> {
             if (endpoint.transport() == Transport.BUFFERED && (endpoint.method().equals("POST") || endpoint.hasBody())) {
@@ -150,19 +206,19 @@ final class ApiRouter implements Handler<HttpServerRequest> {
                 context.next();
             }
         }).handler(context -> {
-            HttpCall call = new HttpCall(context, timeoutMillis, uploads, console);
+            HttpCall call = callOf(context, timeoutMillis);
             answers.send(context, service.handle(call, call), timeoutMillis);
         });
     }
 
-    /** What is not served is told only to those who may read, apart from the paths that are open to all. */
+    /** What is not served is told only to those who have a token, apart from the paths that are open to all. */
     private void addRefusals() {
         endpoints.stream()
                 .filter(known -> known.path().startsWith(Endpoint.BASE) && known.transport() != Transport.OPAQUE)
                 .collect(Collectors.groupingBy(Endpoint::path, LinkedHashMap::new, Collectors.toList()))
                 .forEach(this::refuseOtherMethods);
-        route(null, Permission.READ);
-        router.errorHandler(400, context -> answers.fail(context, ApiException.invalid(MALFORMED)));
+        forAnyToken(null);
+        router.errorHandler(400, context -> answers.fail(context, ApiException.invalid(Query.MALFORMED)));
         router.errorHandler(404, context -> answers.fail(context, ApiException.nothingAt(context.request().path())));
         router.errorHandler(413, context -> answers.fail(context, new ApiException(413, "RequestBodyTooLarge",
                 "the request body is too large: at most " + context.get(BODY_LIMIT, settings.maxBodyBytes())
@@ -173,7 +229,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     private void refuseOtherMethods(String path, List<Endpoint<?, ?>> served) {
         String allow = served.stream().map(Endpoint::method).sorted().collect(Collectors.joining(", "));
         boolean open = served.stream().allMatch(known -> known.permission() == Permission.NONE);
-        route(path, open ? Permission.NONE : Permission.READ).handler(context -> {
+        (open ? open(path) : forAnyToken(path)).handler(context -> {
             context.response().putHeader(HttpHeaders.ALLOW, allow);
             if (served.getFirst().transport() == Transport.STREAM) {
                 context.response().setStatusCode(405).end();
@@ -184,19 +240,51 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         });
     }
 
+    /** A route whose further handlers get only the requests that the endpoint's declaration admits. */
     private Route endpoint(Endpoint<?, ?> endpoint) {
         endpoints.add(endpoint);
-        return route(endpoint.path(), endpoint.permission()).method(HttpMethod.valueOf(endpoint.method()));
+        return route(endpoint.path(), endpoint.permission()).method(HttpMethod.valueOf(endpoint.method())).handler(context -> {
+            Visit.of(context).aimsAt(endpoint);
+            if (endpoint.permission() == Permission.NONE) {
+                context.next();
+            } else {
+                admit(context, demandOf(endpoint, context), RoutingContext::next);
+            }
+        });
     }
 
-    /**
-     * A route whose further handlers get only the requests that have the permission.
-     *
-     * @param path null for all
-     */
+    private Route open(String path) {
+        return route(path, Permission.NONE);
+    }
+
+    private Route forAnyToken(String path) {
+        return route(path, Permission.READ).handler(context -> admit(context, Gate.Demand.ANY_TOKEN, RoutingContext::next));
+    }
+
+    /** @param path null for all */
     private Route route(String path, Permission permission) {
         Route route = path == null ? router.route() : router.route(path.replace('{', ':').replace("}", ""));
-        return route.putMetadata(PERMISSION, permission).handler(guard(request -> access.check(request, permission)));
+        return route.putMetadata(PERMISSION, permission);
+    }
+
+    private Gate.Demand demandOf(Endpoint<?, ?> endpoint, RoutingContext context) {
+        return endpoint.equals(AccessApi.WHOAMI) ? Gate.Demand.ANY_TOKEN : new Gate.Demand(endpoint.permission(),
+                project -> endpoint.resourceOf(callOf(context, Answers.NO_TIMEOUT), project), endpoint.target().creates());
+    }
+
+    /** A client may have gone while the decision waited. Nothing would give back the places of its request. */
+    private void admit(RoutingContext context, Gate.Demand demand, Handler<RoutingContext> admitted) {
+        Handler<Throwable> refuse = failure -> answers.fail(context, failure);
+        gate.admit(context, demand, refuse).map(decided -> {
+            if (!context.response().closed()) {
+                admitted.handle(context);
+            }
+            return decided;
+        }).onFailure(refuse);
+    }
+
+    private HttpCall callOf(RoutingContext context, long timeoutMillis) {
+        return new HttpCall(context, Visit.of(context), timeoutMillis, uploads, console);
     }
 
     /** Made at its first use and on a worker thread, so that neither a node's start nor other requests wait for it. */
@@ -222,17 +310,8 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         }
     }
 
-    private void admit(RoutingContext context) {
-        if (requests >= settings.maxRequests()) {
-            throw ApiException.busy("this node is already handling " + requests + " management requests");
-        }
-        requests++;
-        context.addEndHandler(end -> requests--);
-        context.next();
-    }
-
-    private Handler<RoutingContext> json(Function<RoutingContext, Record> reply) {
-        return step(context -> Answers.send(context, new Answer<>(200, reply.apply(context))));
+    private Handler<RoutingContext> json(Function<RoutingContext, Future<ServerApi.Session>> reply) {
+        return step(context -> answers.send(context, reply.apply(context).map(state -> new Answer<>(200, state))));
     }
 
     private Handler<RoutingContext> guard(Consumer<HttpServerRequest> check) {

@@ -1,17 +1,19 @@
 package io.lazuli.admin;
 
 import io.lazuli.admin.access.ConsoleOrigin;
+import io.lazuli.admin.access.Query;
+import io.lazuli.admin.access.Visit;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.admin.upload.PackageUploads;
 import io.lazuli.admin.upload.RequestStream;
-import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
 import io.lazuli.api.Caller;
 import io.lazuli.api.RawRequest;
+import io.lazuli.api.Resource;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.security.StorageService;
+import io.lazuli.service.audit.AuditEntry;
 import io.vertx.ext.web.RoutingContext;
-import io.vertx.ext.web.handler.HttpException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
@@ -22,22 +24,37 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** A request of Vert.x as a service's handler sees it. */
-record HttpCall(RoutingContext context, long timeoutMillis, PackageUploads uploads, ConsoleSetup setup)
+record HttpCall(RoutingContext context, Visit visit, long timeoutMillis, PackageUploads uploads, ConsoleSetup setup)
         implements RawRequest, Call {
 
     @Override
     public Caller caller() {
-        return Caller.ADMIN;
+        return visit.caller();
     }
 
     @Override
     public Optional<String> project() {
-        return queryValues("project").stream().findFirst();
+        return visit.project();
     }
 
     @Override
     public Optional<String> admittedIn() {
-        return Optional.empty();
+        return visit.admittedIn();
+    }
+
+    @Override
+    public void note(String detail) {
+        visit.note(detail);
+    }
+
+    @Override
+    public void disclose() {
+        visit.recordAs(AuditEntry.Kind.DISCLOSURE);
+    }
+
+    @Override
+    public void actsOn(Resource resource, String project) {
+        visit.actsOn(resource, project);
     }
 
     @Override
@@ -47,11 +64,7 @@ record HttpCall(RoutingContext context, long timeoutMillis, PackageUploads uploa
 
     @Override
     public List<String> queryValues(String name) {
-        try {
-            return context.queryParam(name);
-        } catch (HttpException e) {
-            throw ApiException.invalid(ApiRouter.MALFORMED);
-        }
+        return Query.values(context, name);
     }
 
     @Override
@@ -73,7 +86,7 @@ record HttpCall(RoutingContext context, long timeoutMillis, PackageUploads uploa
 
     @Override
     public <T> CompletionStage<T> upload(Function<Path, CompletionStage<T>> use) {
-        return uploads.receive(context.request(), use);
+        return uploads.receive(context.request(), visit.tenant(), use);
     }
 
     @Override

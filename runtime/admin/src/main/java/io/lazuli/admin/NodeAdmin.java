@@ -2,9 +2,12 @@ package io.lazuli.admin;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import io.lazuli.admin.access.Authority;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.admin.tokens.AccessStore;
 import io.lazuli.api.RouteTable;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.SettingsReader;
@@ -21,7 +24,11 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.Steps;
 import io.lazuli.service.StopStage;
 import io.lazuli.service.UploadDirectory;
+import io.lazuli.service.audit.AuditTrail;
+import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.projects.Projects;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -38,6 +45,7 @@ public final class NodeAdmin implements Service {
     static final Port CONSOLE = Port.http("console", 10_081).derivedBy(NodeAdmin::consolePort);
     private static final String UPLOADS = "lazuli.admin.upload-directory";
     private static final long BIND_TIMEOUT_MILLIS = 10_000;
+    private static final Duration SIGN_OUT_RETRY = Duration.ofSeconds(2);
 
     @Override
     public Descriptor describe() {
@@ -46,10 +54,19 @@ public final class NodeAdmin implements Service {
 
     @Override
     public void start(ServiceContext node) {
-        node.afterAllStarted(() -> listen(node));
+        Authority authority =
+                new Authority(node.require(AccessStore.class), node.require(Projects.class), node.require(AuditTrail.class));
+        node.metrics("admin", samples -> {
+            authority.refusals().addTo(samples);
+            samples.counter("lazuli.admin.token.reads", "Reads of the tokens and grants from the store",
+                    authority.tokens().reads());
+        });
+        node.repeat(new Periodic.OnEveryNode(
+                "store-sign-outs", SIGN_OUT_RETRY, () -> Blocking.await(authority.signOuts().flush())));
+        node.afterAllStarted(() -> listen(node, authority));
     }
 
-    private static void listen(ServiceContext node) {
+    private static void listen(ServiceContext node, Authority authority) {
         Config config = node.config().getString(UPLOADS).isEmpty()
                 ? node.config().withValue(
                         UPLOADS, ConfigValueFactory.fromAnyRef(node.require(UploadDirectory.class).path().toString()))
@@ -68,7 +85,8 @@ public final class NodeAdmin implements Service {
         int port = ADMIN.number(config);
         AdminSettings settings = AdminSettings.of(config, security.of(ADMIN.name()));
         AdminApi admin = Steps.await(AdminApi.start(node.require(Vertx.class), settings, place.bindHost(), port,
-                routes, node.require(MetricsEndpoint.class), console), BIND_TIMEOUT_MILLIS, "the management API at port " + port);
+                routes, node.require(MetricsEndpoint.class), console, authority), BIND_TIMEOUT_MILLIS,
+                "the management API at port " + port);
         node.onStop(StopStage.UNBIND, admin::stop);
         if (CONSOLE.number(config) != 0) {
             openToBrowsers(admin, CONSOLE.number(config));

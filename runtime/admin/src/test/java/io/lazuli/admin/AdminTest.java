@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.admin.access.Authority;
 import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.api.RouteTable;
 import io.lazuli.kernel.Clock;
 import io.lazuli.net.listen.Listeners;
 import io.vertx.core.Vertx;
@@ -49,6 +51,8 @@ abstract class AdminTest {
     Path uploads;
 
     final FakeCloud cloud = new FakeCloud();
+    final FakeAuthority store = new FakeAuthority();
+    Authority authority;
     AdminApi api;
 
     @BeforeAll
@@ -74,8 +78,14 @@ abstract class AdminTest {
     private static final AdminPort PORT = AdminPort.plain(ConfigFactory.load());
 
     AdminApi start(AdminSettings settings) throws Exception {
-        return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, cloud.routes(),
-                new MetricsEndpoint(List.of(), PORT, Clock.system(), () -> CompletableFuture.completedStage("up 1\n")), console()));
+        authority = store.ofNode(console().clock());
+        return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, routes(),
+                new MetricsEndpoint(List.of(), PORT, Clock.system(), () -> CompletableFuture.completedStage("up 1\n")), console(),
+                authority));
+    }
+
+    RouteTable routes() {
+        return cloud.routes();
     }
 
     ConsoleSetup console() {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** What a handler can know of a request beside its record. Its methods are for the thread that calls the handler. */
+/** What a handler can know of a request beside its record. Only the thread that calls the handler may use its body. */
 public interface Call {
 
     /** After so long the server answers 503, which clients repeat. */
@@ -23,7 +23,7 @@ public interface Call {
 
     /**
      * The project in which the request was admitted. Its resource may have changed hands since, so the resource's one writer
-     * compares. It is empty if a grant on the cloud has admitted the request.
+     * compares. It is empty if a grant on the cloud has admitted the request, and for {@link Target#ANY}.
      */
     Optional<String> admittedIn();
 
@@ -35,6 +35,14 @@ public interface Call {
 
     /** Has the request recorded as the reading of a key or secret. Any thread, until the handler's stage completes. */
     default void disclose() {}
+
+    /**
+     * Tells the audit log what the request acts on, where its endpoint's target does not. The owners of that resource see the
+     * entry. Any thread, until the handler's stage completes.
+     *
+     * @param project owns the resource; empty for the cloud
+     */
+    default void actsOn(Resource resource, String project) {}
 
     /** Where this client reaches the service {@code blob}, {@code queue} or {@code table} of an account. */
     URI storageEndpoint(String service, String account);

@@ -3,41 +3,44 @@ package io.lazuli.admin.access;
 import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.admin.tokens.AccessCopy;
+import io.lazuli.admin.tokens.AccessStore;
+import io.lazuli.admin.tokens.AccessTable;
+import io.lazuli.admin.tokens.TokenCaller;
+import io.lazuli.admin.tokens.TokenText;
 import io.lazuli.api.ApiException;
-import io.lazuli.api.ApiJson;
-import io.lazuli.api.Permission;
+import io.lazuli.api.Caller;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.SettingsException;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.HostAndPort;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.List;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * Who may use the API. With a token: whoever has it, and the console with a session. Without: programs on this machine, so
- * the API is bound to loopback alone. What a web page of somebody else makes a browser send is refused in both cases.
+ * Finds out who sends a request: the holder of the admin token or of a named one, or the console with a session. Without an admin
+ * token, a program on this machine that presents nothing owns the cloud, so the API is bound to loopback alone. What a web page
+ * of somebody else makes a browser send is refused in all cases. For one event loop.
  */
 public final class AdminAccess {
 
     private final BearerTokens tokens;
     private final AdminPort port;
-    private final Optional<Sessions> sessions;
+    private final Sessions sessions;
+    private final Authority authority;
+    private final Clock clock;
 
-    /** Without sessions. Each of the tokens is enough. */
-    public AdminAccess(List<String> tokens, AdminPort port, Clock clock) {
-        this.tokens = new BearerTokens(tokens, port, clock);
-        this.port = port;
-        this.sessions = Optional.empty();
-    }
-
-    public AdminAccess(Optional<String> token, AdminPort port, ConsoleSetup console) {
+    public AdminAccess(Optional<String> token, AdminPort port, ConsoleSetup console, Authority authority) {
         this.tokens = new BearerTokens(token.stream().toList(), port, console.clock());
         this.port = port;
-        this.sessions = token.map(secret -> new Sessions(secret, console.cloudName(), console.clock()));
+        this.sessions = new Sessions(token.orElse(""), console.cloudName(), console.clock());
+        this.authority = authority;
+        this.clock = console.clock();
     }
 
     /** @throws SettingsException if the API must not be bound to this host with these settings */
@@ -72,31 +75,111 @@ public final class AdminAccess {
         tokens.pace(request, go);
     }
 
-    /**
-     * The one check of every route.
-     *
-     * @throws ApiException 401 or 403 if the request lacks the permission
-     */
-    public void check(HttpServerRequest request, Permission needed) {
-        if (needed != Permission.NONE && !permissionOf(request).includes(needed)) {
-            throw new ApiException(403, "Forbidden", "this request needs the permission '" + ApiJson.word(needed) + "'");
+    /** @throws ApiException 401 if the request presents nothing that can be right, 403 if a foreign page has caused it */
+    Credential credentialOf(HttpServerRequest request) {
+        if (tokens.isCarriedBy(request)) {
+            return Credential.Owner.TOKEN;
         }
-    }
-
-    /** There is one token, and it has all permissions. So has whoever needs none. */
-    private Permission permissionOf(HttpServerRequest request) {
-        if (hasToken(request)) {
-            return Permission.OWN;
+        Optional<Credential> named = BearerTokens.presentedBy(request).flatMap(AdminAccess::named);
+        if (named.isPresent()) {
+            return named.get();
         }
-        if (tokens.exist() && !hasSession(request)) {
-            throw new ApiException(401, "Unauthorized", "the cloud needs the token that lazuli.admin.token of its nodes"
+        Optional<Credential.Session> session = sessionOf(request);
+        if (tokens.exist() && session.isEmpty()) {
+            throw unauthorized("the cloud needs the token that lazuli.admin.token of its nodes"
                     + " names: give it with --token, or as the header 'Authorization: Bearer TOKEN'");
         }
         checkOrigin(request);
-        if (tokens.exist() && !request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+        if (session.isEmpty()) {
+            return Credential.Owner.LOOPBACK;
+        }
+        if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
             ConsoleOrigin.require(request);
         }
-        return Permission.OWN;
+        return session.get();
+    }
+
+    /**
+     * Of a token that somebody signs in with.
+     *
+     * @throws ApiException 401 if it cannot be right
+     */
+    Credential credentialOf(String token) {
+        if (tokens.contains(token)) {
+            return Credential.Owner.TOKEN;
+        }
+        Optional<Credential> named = named(token.strip());
+        if (named.isEmpty() && tokens.exist()) {
+            throw unauthorized("this is not the token that lazuli.admin.token of the nodes names");
+        }
+        return named.orElse(Credential.Owner.LOOPBACK);
+    }
+
+    private static Optional<Credential> named(String token) {
+        if (TokenText.isMeant(token) && !TokenText.isWhole(token)) {
+            throw unauthorized("this token is not complete, or has wrong characters; copy it again");
+        }
+        return Optional.of(token).filter(TokenText::isMeant).map(whole -> new Credential.NamedToken(TokenText.hash(whole)));
+    }
+
+    /** Tells the visit too. Fails with 401, or with 503 if this node cannot tell. */
+    Future<Caller> callerOf(Credential credential, Visit visit) {
+        Future<Caller> caller = switch (credential) {
+            case Credential.Owner owner -> Future.succeededFuture(Caller.ADMIN);
+            case Credential.NamedToken(String hash) -> holder(copy -> copy.withHash(hash), visit);
+            case Credential.Session session -> callerIn(session, visit);
+        };
+        return caller.map(found -> {
+            visit.identified(credential, found);
+            return found;
+        });
+    }
+
+    private Future<Caller> holder(Function<AccessCopy, Optional<TokenCaller>> find, Visit visit) {
+        return OnLoop.of(authority.tokens().leased())
+                .compose(copy -> find.apply(copy).isPresent() ? Future.succeededFuture(copy)
+                        : OnLoop.of(authority.tokens().newest()))
+                .map(copy -> {
+                    TokenCaller holder = find.apply(copy)
+                            .orElseThrow(() -> unauthorized("the cloud has no such token; it may have been revoked"));
+                    visit.isFrom(holder.principal());
+                    if (holder.token().hasEndedAt(clock.epochMillis())) {
+                        throw unauthorized("the token '" + holder.token().name() + "' has expired at "
+                                + Instant.ofEpochMilli(holder.token().expiresAtMillis()));
+                    }
+                    return holder;
+                });
+    }
+
+    private Future<Caller> callerIn(Credential.Session session, Visit visit) {
+        if (!session.tokenId().equals(AccessTable.ADMIN)) {
+            return holder(copy -> unended(session, copy, visit).withId(session.tokenId()), visit);
+        }
+        visit.isFrom(Caller.ADMIN.principal());
+        // Whoever signs in during an outage must get in. An older session may have been signed out, which this node cannot know.
+        long beganMillis = session.endMillis() - Sessions.LIFETIME_MILLIS;
+        return OnLoop.of(authority.tokens().leased(outageMillis -> beganMillis > outageMillis - AccessStore.MAX_AGE_MILLIS))
+                .recover(failure -> Future.failedFuture(
+                        unauthorized("this node cannot check your session while the cloud has no majority; sign in again")))
+                .map(copy -> unended(session, copy, visit)).map(Caller.ADMIN);
+    }
+
+    private AccessCopy unended(Credential.Session session, AccessCopy copy, Visit visit) {
+        if (!sessions.isCurrent(session)
+                || authority.signOuts().hasEnded(copy, session.tokenId(), session.endMillis(), sessions.latestEndMillis())) {
+            copy.withId(session.tokenId()).ifPresent(holder -> visit.isFrom(holder.principal()));
+            throw unauthorized("this session has ended; sign in again");
+        }
+        return copy;
+    }
+
+    private static ApiException unauthorized(String message) {
+        return new ApiException(401, "Unauthorized", message);
+    }
+
+    /** Counts a token that was refused among the guesses of its address. */
+    void refused(HttpServerRequest request) {
+        tokens.refused(request);
     }
 
     /** @throws ApiException 403 if there is a sign that a page of another origin has caused this request */
@@ -108,21 +191,16 @@ public final class AdminAccess {
         }
     }
 
-    /** Empty if there is no sign-in. */
-    Optional<Sessions> sessions() {
+    boolean hasAdminToken() {
+        return tokens.exist();
+    }
+
+    Sessions sessions() {
         return sessions;
     }
 
-    boolean hasSession(HttpServerRequest request) {
-        return sessions.isPresent() && sessions.get().isSignedIn(request.headers().getAll(HttpHeaders.COOKIE));
-    }
-
-    boolean hasToken(HttpServerRequest request) {
-        return tokens.isCarriedBy(request);
-    }
-
-    boolean isToken(String given) {
-        return tokens.contains(given);
+    Optional<Credential.Session> sessionOf(HttpServerRequest request) {
+        return sessions.find(request.headers().getAll(HttpHeaders.COOKIE));
     }
 
     String clientOf(HttpServerRequest request) {
@@ -131,20 +209,9 @@ public final class AdminAccess {
 
     /** @throws ApiException 403 if there is no token and the request is not from this machine's own pages or programs */
     public void checkHost(HttpServerRequest request) {
-        if (tokens.exist()) {
-            return;
-        }
-        HostAndPort authority = request.authority();
-        String origin = request.getHeader(HttpHeaders.ORIGIN);
-        boolean foreign = origin != null && (authority == null || !origin.equals(request.scheme() + "://" + authority));
-        if (foreign || authority == null || !isLocalName(authority.host())) {
+        if (!tokens.exist() && !ConsoleOrigin.isLocal(request)) {
             throw new ApiException(403, "Forbidden",
                     "the management API answers only programs on its own machine until lazuli.admin.token is set on the nodes");
         }
-    }
-
-    private static boolean isLocalName(String host) {
-        return host.equals("localhost") || host.endsWith(".localhost") || host.equals("[::1]") || host.equals("::1")
-                || host.matches("127(\\.[0-9]{1,3}){3}");
     }
 }

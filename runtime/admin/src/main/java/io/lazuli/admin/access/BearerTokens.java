@@ -1,6 +1,7 @@
 package io.lazuli.admin.access;
 
 import io.lazuli.admin.settings.AdminPort;
+import io.lazuli.admin.tokens.TokenText;
 import io.lazuli.api.ApiException;
 import io.lazuli.kernel.Clock;
 import io.vertx.core.Vertx;
@@ -8,13 +9,11 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedSet;
 
 /**
@@ -84,39 +83,44 @@ final class BearerTokens {
         return true;
     }
 
+    static Optional<String> presentedBy(HttpServerRequest request) {
+        return Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION))
+                .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+                .map(header -> header.substring(BEARER.length()).strip());
+    }
+
+    /** A wrong token counts as a guess at once, unless it may be a named one. */
     synchronized boolean isCarriedBy(HttpServerRequest request) {
-        String header = Objects.requireNonNullElse(request.getHeader(HttpHeaders.AUTHORIZATION), "");
-        if (!exist() || !header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+        Optional<String> given = presentedBy(request).filter(token -> exist());
+        if (given.isEmpty() || !wrong.isEmpty() && wrong.contains(attempt(request, given.get()))) {
             return false;
         }
-        String given = header.substring(BEARER.length());
-        Wrong attempt = new Wrong(port.clientOf(request), Arrays.hashCode(digest(given)));
-        if (wrong.contains(attempt)) {
-            return false;
-        }
-        if (contains(given)) {
+        if (contains(given.get())) {
             return true;
         }
-        if (attempts.allows(attempt.client(), clock.nanos())) {
-            attempts.failed(attempt.client(), clock.nanos());
-        }
-        wrong.add(attempt);
-        if (wrong.size() > MAX_REMEMBERED) {
-            wrong.removeFirst();
+        if (!TokenText.isWhole(given.get())) {
+            refused(request);
         }
         return false;
+    }
+
+    synchronized void refused(HttpServerRequest request) {
+        presentedBy(request).map(given -> attempt(request, given)).filter(wrong::add).ifPresent(attempt -> {
+            if (attempts.allows(attempt.client(), clock.nanos())) {
+                attempts.failed(attempt.client(), clock.nanos());
+            }
+            if (wrong.size() > MAX_REMEMBERED) {
+                wrong.removeFirst();
+            }
+        });
+    }
+
+    private Wrong attempt(HttpServerRequest request, String token) {
+        return new Wrong(port.clientOf(request), TokenText.hash(token).hashCode());
     }
 
     boolean contains(String given) {
         byte[] bytes = given.strip().getBytes(StandardCharsets.UTF_8);
         return tokens.stream().anyMatch(token -> MessageDigest.isEqual(bytes, token));
-    }
-
-    private static byte[] digest(String token) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 belongs to every JDK", e);
-        }
     }
 }

@@ -55,11 +55,28 @@ public record ConsoleOrigin(boolean https, String host, int port, boolean proxie
         }
     }
 
+    /** Whether the request is from this machine's own pages or programs, if it has come to a loopback address. */
+    static boolean isLocal(HttpServerRequest request) {
+        HostAndPort authority = request.authority();
+        String origin = request.getHeader(HttpHeaders.ORIGIN);
+        return authority != null && isLocalName(authority.host())
+                && (origin == null || origin.equals(request.scheme() + "://" + authority));
+    }
+
+    private static boolean isLocalName(String host) {
+        return host.equals("localhost") || host.endsWith(".localhost") || host.equals("[::1]") || host.equals("::1")
+                || host.matches("127(\\.[0-9]{1,3}){3}");
+    }
+
     /** @throws ApiException 403 if the browser says that a page of another origin has caused the request */
     static void refuseOtherSites(HttpServerRequest request) {
-        String site = request.getHeader("Sec-Fetch-Site");
-        if (site != null && !site.equals("same-origin") && !site.equals("none")) {
+        if (isOfOtherSite(request)) {
             throw new ApiException(403, "Forbidden", "the management API does not answer pages of other origins");
         }
+    }
+
+    static boolean isOfOtherSite(HttpServerRequest request) {
+        String site = request.getHeader("Sec-Fetch-Site");
+        return site != null && !site.equals("same-origin") && !site.equals("none");
     }
 }

@@ -1,37 +1,61 @@
 package io.lazuli.admin.access;
 
+import io.lazuli.admin.tokens.AccessTable;
+import io.lazuli.admin.tokens.SignOuts;
+import io.lazuli.admin.tokens.TokenCaller;
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Caller;
 import io.lazuli.api.RequestReader;
+import io.lazuli.api.Resource;
 import io.lazuli.api.server.ServerApi;
 import io.lazuli.kernel.Clock;
+import io.lazuli.service.audit.AuditEntry;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
+import java.util.function.Supplier;
 
 /** Signing in to the console and out of it. These routes are open to clients without a token. For one event loop. */
 public final class SessionRoutes {
 
     public static final int MAX_BODY_BYTES = 16 << 10;
 
+    private static final int MAX_SIGN_OUTS = 32;
+
     private final AdminAccess access;
+    private final SignOuts signOuts;
     private final Clock clock;
     private final SignInAttempts attempts = new SignInAttempts();
+    private final Places signingOut = new Places(MAX_SIGN_OUTS, count -> "this node is already ending " + count + " sessions");
 
-    public SessionRoutes(AdminAccess access, Clock clock) {
+    public SessionRoutes(AdminAccess access, SignOuts signOuts, Clock clock) {
         this.access = access;
+        this.signOuts = signOuts;
         this.clock = clock;
     }
 
-    public ServerApi.Session show(RoutingContext context) {
-        return state(access.sessions().isEmpty() || access.hasToken(context.request()) || access.hasSession(context.request()));
+    /** Where no sign-in is required, it removes the cookie of a session that has ended, which would keep the browser out. */
+    public Future<ServerApi.Session> show(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        return isValid(() -> access.credentialOf(request), context).map(valid -> {
+            if (!valid) {
+                access.refused(request);
+            }
+            if (!valid && !access.hasAdminToken() && access.sessionOf(request).isPresent()) {
+                removeCookie(context);
+                return state(true);
+            }
+            return state(valid);
+        });
     }
 
-    public ServerApi.Session signIn(RoutingContext context) {
+    public Future<ServerApi.Session> signIn(RoutingContext context) {
         HttpServerRequest request = context.request();
-        if (access.sessions().isEmpty()) {
-            return state(true);
-        }
         byte[] body = context.body().isEmpty() ? new byte[0] : context.body().buffer().getBytes();
+        if (body.length == 0 && !access.hasAdminToken()) {
+            return Future.succeededFuture(state(true));
+        }
         String token = ServerApi.Token.read(RequestReader.object(body)).token();
         String client = access.clientOf(request);
         if (!attempts.allows(client, clock.nanos())) {
@@ -39,27 +63,66 @@ public final class SessionRoutes {
             throw new ApiException(429, "TooManySignIns",
                     "too many sign-ins have failed; try again in " + SignInAttempts.INTERVAL_SECONDS + " seconds");
         }
-        if (!access.isToken(token)) {
-            attempts.failed(client, clock.nanos());
-            throw new ApiException(401, "Unauthorized", "this is not the token that lazuli.admin.token of the nodes names");
+        return Future.succeededFuture().map(now -> access.credentialOf(token))
+                .compose(credential -> access.callerOf(credential, Visit.of(context))
+                        .map(caller -> begin(context, credential, caller)))
+                .onFailure(failure -> {
+                    if (isUnauthorized(failure)) {
+                        attempts.failed(client, clock.nanos());
+                    }
+                });
+    }
+
+    private ServerApi.Session begin(RoutingContext context, Credential credential, Caller caller) {
+        if (credential != Credential.Owner.LOOPBACK) {
+            String tokenId = caller instanceof TokenCaller named ? named.token().id() : AccessTable.ADMIN;
+            context.response().putHeader(HttpHeaders.SET_COOKIE,
+                    access.sessions().begin(tokenId, ConsoleOrigin.of(context.request()).https()));
+            record(context);
         }
-        boolean https = ConsoleOrigin.of(request).https();
-        context.response().putHeader(HttpHeaders.SET_COOKIE, access.sessions().orElseThrow().begin(https));
         return state(true);
     }
 
     /** The cookie's name is derived from the token, so only who has a session is told it. */
-    public ServerApi.Session signOut(RoutingContext context) {
-        HttpServerRequest request = context.request();
-        if (access.hasSession(request)) {
-            ConsoleOrigin.require(request);
-            boolean https = ConsoleOrigin.of(request).https();
-            context.response().putHeader(HttpHeaders.SET_COOKIE, access.sessions().orElseThrow().end(https));
+    public Future<ServerApi.Session> signOut(RoutingContext context) {
+        ServerApi.Session out = state(!access.hasAdminToken());
+        if (!(access.sessionOf(context.request()).orElse(null) instanceof Credential.Session session)) {
+            return Future.succeededFuture(out);
         }
-        return state(access.sessions().isEmpty());
+        ConsoleOrigin.require(context.request());
+        signingOut.hold(context);
+        removeCookie(context);
+        // Only the audit log needs this check. A session that fails it here may be valid on other nodes.
+        return isValid(() -> session, context).otherwise(true).compose(valid -> {
+            if (valid) {
+                record(context);
+            }
+            return OnLoop.of(signOuts.end(session.tokenId(), session.endMillis())).map(out)
+                    .recover(failure -> Future.failedFuture(new ApiException(503, "SignOutNotStored",
+                            "the session has ended on this node; the others learn it when the cloud has a majority again")));
+        });
+    }
+
+    private Future<Boolean> isValid(Supplier<Credential> presented, RoutingContext context) {
+        return Future.succeededFuture().compose(now -> access.callerOf(presented.get(), Visit.of(context))).map(true)
+                .recover(failure -> isUnauthorized(failure) ? Future.succeededFuture(false) : Future.failedFuture(failure));
+    }
+
+    private static boolean isUnauthorized(Throwable failure) {
+        return failure instanceof ApiException refused && refused.status() == 401;
+    }
+
+    private static void record(RoutingContext context) {
+        Visit visit = Visit.of(context);
+        visit.recordAs(AuditEntry.Kind.CHANGE);
+        visit.onlyProject().ifPresent(own -> visit.actsOn(Resource.project(own), own));
+    }
+
+    private void removeCookie(RoutingContext context) {
+        context.response().putHeader(HttpHeaders.SET_COOKIE, access.sessions().end(ConsoleOrigin.of(context.request()).https()));
     }
 
     private ServerApi.Session state(boolean signedIn) {
-        return new ServerApi.Session(access.sessions().isPresent(), signedIn);
+        return new ServerApi.Session(access.hasAdminToken(), signedIn);
     }
 }

@@ -1,8 +1,12 @@
 package io.lazuli.admin.live;
 
+import io.lazuli.admin.access.OnLoop;
+import io.lazuli.admin.access.Places;
+import io.lazuli.admin.access.Visit;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.Caller;
 import io.lazuli.api.RouteTable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -13,15 +17,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The server-sent events of {@code /live}. One timer samples for all streams, and runs only while one is open. Each event
- * replaces the one before, so a reader that is behind misses some and nothing piles up. Lives on the server's event loop.
+ * replaces the one before, so a reader that is behind misses some and nothing piles up. A stream gets what its caller may see
+ * at that moment. Lives on the server's event loop.
  */
 public final class LiveStreams {
 
@@ -31,19 +38,32 @@ public final class LiveStreams {
     /** How soon a browser comes back after the end of its stream. */
     private static final long RETRY_MILLIS = 500;
 
-    private final int maxStreams;
+    /** @param timer ends the stream */
+    private record Listener(Visit visit, long timer) {
+
+        Audience audience() {
+            return new Audience(visit.caller(), visit.project());
+        }
+    }
+
+    /** Streams that see the same. */
+    private record Audience(Caller caller, Optional<String> project) {}
+
+    private final RouteTable routes;
+    private final Places places;
     private final long lifetimeMillis;
     private final List<Topic> topics;
-    /** Each with the timer that ends it. */
-    private final Map<HttpServerResponse, Long> streams = new HashMap<>();
+    private final Map<HttpServerResponse, Listener> streams = new HashMap<>();
     private long samplingTimer;
     private volatile Context loop;
     private volatile boolean stopped;
 
-    public LiveStreams(AdminSettings settings, List<RouteTable.Source<?>> sources) {
-        this.maxStreams = settings.maxLiveStreams();
+    public LiveStreams(AdminSettings settings, RouteTable routes) {
+        this.routes = routes;
+        this.places = new Places(settings.maxLiveStreams(),
+                count -> "this node already serves " + count + " live streams (lazuli.admin.max-live-streams)");
         this.lifetimeMillis = settings.liveStreamLifetimeMillis();
-        this.topics = sources.stream().map(Topic::new).toList();
+        this.topics = routes.sources().stream().map(Topic::new).toList();
     }
 
     /** For a request whose access has been checked. Throws an {@link ApiException} if there is no place for it. */
@@ -52,18 +72,18 @@ public final class LiveStreams {
         if (stopped) {
             throw ApiException.busy("this node is stopping");
         }
-        if (streams.size() >= maxStreams) {
-            throw ApiException.busy("this node already serves " + maxStreams + " live streams (lazuli.admin.max-live-streams)");
-        }
+        places.hold(request);
         HttpServerResponse stream = request.response().setChunked(true)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream").putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        streams.put(stream, loop.owner().setTimer(lifetimeMillis, timer -> end(stream)));
+        Listener listener = new Listener(Visit.of(request), loop.owner().setTimer(lifetimeMillis, timer -> end(stream)));
+        streams.put(stream, listener);
+        listener.visit().endBy(() -> end(stream));
         request.addEndHandler(closed -> forget(stream));
         stream.write("retry: " + RETRY_MILLIS + "\n\n");
         if (streams.size() == 1) {
             samplingTimer = loop.owner().setPeriodic(0, INTERVAL_MILLIS, timer -> topics.forEach(Topic::sample));
         } else {
-            topics.forEach(topic -> send(stream, topic.latest));
+            topics.forEach(topic -> topic.tell(listener.audience(), List.of(stream)));
         }
     }
 
@@ -89,19 +109,19 @@ public final class LiveStreams {
     }
 
     private void forget(HttpServerResponse stream) {
-        Long timer = streams.remove(stream);
-        if (timer == null) {
+        Listener listener = streams.remove(stream);
+        if (listener == null) {
             return;
         }
-        loop.owner().cancelTimer(timer);
+        loop.owner().cancelTimer(listener.timer());
         if (streams.isEmpty()) {
             loop.owner().cancelTimer(samplingTimer);
-            topics.forEach(topic -> topic.latest = "");
+            topics.forEach(topic -> topic.latest = Optional.empty());
         }
     }
 
-    private static void send(HttpServerResponse stream, String event) {
-        if (!event.isEmpty() && !stream.closed() && !stream.writeQueueFull()) {
+    private void send(HttpServerResponse stream, String event) {
+        if (streams.containsKey(stream) && !stream.closed() && !stream.writeQueueFull()) {
             stream.write(event);
         }
     }
@@ -112,7 +132,7 @@ public final class LiveStreams {
         private final String name;
         private final boolean repeats;
         private final Supplier<CompletionStage<? extends Record>> source;
-        private String latest = "";
+        private Optional<Record> latest = Optional.empty();
         private boolean sampling;
 
         Topic(RouteTable.Source<?> feed) {
@@ -131,8 +151,7 @@ public final class LiveStreams {
                     .compose(now -> Future.fromCompletionStage(source.get(), loop)
                             .timeout(SAMPLE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS))
                     .onComplete(done -> sampling = false)
-                    .onSuccess(event -> publish(
-                            "event: " + name + "\ndata: " + new String(ApiJson.write(event), StandardCharsets.UTF_8) + "\n\n"))
+                    .onSuccess(this::publish)
                     .onFailure(failure -> {
                         LOG.debug("no sample of {}", name, failure);
                         repeat();
@@ -141,13 +160,26 @@ public final class LiveStreams {
 
         private void repeat() {
             if (repeats) {
-                publish(latest);
+                latest.ifPresent(this::publish);
             }
         }
 
-        private void publish(String event) {
-            latest = streams.isEmpty() ? "" : event;
-            List.copyOf(streams.keySet()).forEach(stream -> send(stream, event));
+        private void publish(Record event) {
+            latest = streams.isEmpty() ? Optional.empty() : Optional.of(event);
+            streams.keySet().stream().collect(Collectors.groupingBy(stream -> streams.get(stream).audience())).forEach(this::tell);
+        }
+
+        /** An event that is filtered only after the next one has come is dropped. */
+        void tell(Audience audience, List<HttpServerResponse> listening) {
+            latest.ifPresent(event -> Future.succeededFuture()
+                    .compose(now -> OnLoop.of(routes.visible(event, audience.caller(), audience.project())))
+                    .map(visible -> visible.filter(shown -> latest.equals(Optional.of(event))).map(this::text))
+                    .onSuccess(text -> text.ifPresent(shown -> listening.forEach(stream -> send(stream, shown))))
+                    .onFailure(failure -> LOG.debug("no view of {}", name, failure)));
+        }
+
+        private String text(Record event) {
+            return "event: " + name + "\ndata: " + new String(ApiJson.write(event), StandardCharsets.UTF_8) + "\n\n";
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.lazuli.admin.proxy;
 
+import io.lazuli.admin.access.Places;
+import io.lazuli.admin.access.Recorder;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.api.ApiException;
 import io.lazuli.net.client.HttpClients;
@@ -22,6 +24,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -45,8 +48,9 @@ public final class StorageProxy {
     private final Vertx vertx;
     private final ConsoleSetup setup;
     private final String host;
+    private final Places transfers =
+            new Places(MAX_TRANSFERS, count -> "this node is already passing on " + count + " requests to storage");
     private HttpClient client;
-    private int transfers;
 
     public StorageProxy(Vertx vertx, ConsoleSetup setup, String bindHost) {
         this.vertx = vertx;
@@ -57,11 +61,11 @@ public final class StorageProxy {
     /**
      * Fails with {@link ApiException} if the front end cannot be reached; nothing has been answered then.
      *
+     * @param target whose account the caller may use
      * @throws ApiException if the request is refused
      */
-    public Future<Void> serve(RoutingContext context) {
+    public Future<Void> serve(RoutingContext context, StorageTarget target, Recorder recorder) {
         HttpServerRequest request = context.request();
-        StorageTarget target = StorageTarget.parse(request.path(), request.query());
         if (request.getHeader("Sec-Fetch-Dest") instanceof String destination && !DESTINATIONS.contains(destination)) {
             throw new ApiException(403, "Forbidden", "stored files cannot be loaded as '" + destination + "'");
         }
@@ -69,17 +73,12 @@ public final class StorageProxy {
             throw ApiException.invalid("a GET changes nothing here: peek with peekonly=true, or receive with POST"
                     + " /api/v1/accounts/ACCOUNT/queues/QUEUE/receive");
         }
-        if (transfers >= MAX_TRANSFERS) {
-            throw ApiException.busy("this node is already passing on " + transfers + " requests to storage");
-        }
         RequestOptions signed = sign(request, target);
+        transfers.hold(context);
         StorageTransfer transfer = new StorageTransfer(request, target);
-        transfers++;
-        context.addEndHandler(end -> {
-            transfers--;
-            transfer.close();
-        });
-        return transfer.run(client().request(signed));
+        context.addEndHandler(end -> transfer.close());
+        return transfer.run(client().request(signed), answer ->
+                recorder.record(context, answer.statusCode(), Objects.requireNonNullElse(answer.getHeader("x-ms-error-code"), "")));
     }
 
     /** {@code Host} is always an address, because a name may stand for an account. */

@@ -29,7 +29,7 @@ public record StorageTarget(String account, StorageService service, String rest,
      * @param path as in the request line, so also {@code query}, which may be null
      * @throws ApiException 400 or 404
      */
-    static StorageTarget parse(String path, String query) {
+    public static StorageTarget parse(String path, String query) {
         Matcher parts = PATH.matcher(path);
         if (!parts.matches()) {
             throw new ApiException(404, "NotFound", "storage is at " + PREFIX + "ACCOUNT/blob, /queue and /table");
@@ -48,6 +48,7 @@ public record StorageTarget(String account, StorageService service, String rest,
             for (QueryString.Parameter parameter : given.parameters()) {
                 switch (parameter.name()) {
                     case "lazuli-path" -> rest = parameter.value();
+                    case "project" -> { }
                     case "lazuli-download" -> download = parameter.value().equals("1");
                     default -> passed.add(PercentCoding.encode(parameter.name()).replace("%24", "$") + "="
                             + escape(parameter.rawValue()));
@@ -75,6 +76,17 @@ public record StorageTarget(String account, StorageService service, String rest,
         int slash = rest.indexOf('/');
         return service == StorageService.QUEUE && slash >= 0 && slash < rest.length() - 1
                 && !"true".equalsIgnoreCase(QueryString.parse(query).first("peekonly"));
+    }
+
+    /** Whether it is about a container, queue or table as a whole or about the service, and not about the data in them. */
+    public boolean isOfWhole() {
+        QueryString parameters = QueryString.parse(query);
+        String comp = parameters.first("comp");
+        if (service == StorageService.TABLE) {
+            return comp != null || rest.matches("(?i)Tables(\\W.*)?");
+        }
+        return !"batch".equals(comp) && (parameters.first("restype") != null
+                || service == StorageService.QUEUE && !rest.matches("[^/]+/.+"));
     }
 
     /** The last part of a blob's name. */

@@ -13,6 +13,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.streams.Pipe;
+import java.util.function.Function;
 
 /**
  * One request on its way through the storage proxy, and its answer. Each body moves as fast as its receiver takes it. A body
@@ -35,15 +36,20 @@ final class StorageTransfer {
         this.body = request.pipe().endOnFailure(false);
     }
 
-    /** Completes when the answer has begun. */
-    Future<Void> run(Future<HttpClientRequest> connecting) {
+    /**
+     * Completes when the answer has begun.
+     *
+     * @param record completes when the front end's answer may be passed on
+     */
+    Future<Void> run(Future<HttpClientRequest> connecting, Function<HttpClientResponse, Future<Void>> record) {
         return connecting.compose(this::send).transform(answered -> {
             if (answered.failed()) {
                 return Future.failedFuture(new ApiException(503, "Unavailable",
                         "the " + target.service().label() + " service of this node did not answer; try again"));
             }
-            answer(answered.result());
-            return Future.succeededFuture();
+            HttpClientResponse answer = answered.result();
+            Pipe<Buffer> content = answer.pipe().endOnComplete(false);
+            return record.apply(answer).andThen(recorded -> answer(answer, content));
         });
     }
 
@@ -73,7 +79,7 @@ final class StorageTransfer {
         return request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
     }
 
-    private void answer(HttpClientResponse answer) {
+    private void answer(HttpClientResponse answer, Pipe<Buffer> content) {
         if (closed) {
             return;
         }
@@ -87,7 +93,7 @@ final class StorageTransfer {
         if (answer.headers().contains(HttpHeaders.TRANSFER_ENCODING)) {
             response.setChunked(true);
         }
-        answer.pipe().endOnComplete(false).to(response).onComplete(piped -> {
+        content.to(response).onComplete(piped -> {
             received = piped.succeeded();
             if (closed) {
                 return;

@@ -1,17 +1,46 @@
 package io.lazuli.admin.tokens;
 
+import io.lazuli.api.backup.ItemKind;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.RowKind;
+import io.lazuli.service.Salvage;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.documents.StoredDocuments;
+import io.lazuli.service.projects.ProjectData;
+import io.lazuli.service.projects.Projects;
+import java.security.SecureRandom;
 
 /** The tokens of the management API, and their grants. */
 public final class NodeTokens implements Service {
 
+    private static final RowKind ROWS = RowKind.documents(AccessStore.DOCUMENT, new RowKind.BackedUp(ItemKind.ACCESS));
+
     @Override
     public Descriptor describe() {
-        return Descriptor.named("tokens");
+        return Descriptor.named("tokens").storing(ROWS).backingUp(ItemKind.ACCESS);
     }
 
     @Override
-    public void start(ServiceContext node) {}
+    public void start(ServiceContext node) {
+        AccessStore store = new AccessStore(node.documents(), node.formatLevel(), node.clock());
+        Projects projects = node.require(Projects.class);
+        boolean hasAdminToken = !node.config().getString("lazuli.admin.token").isEmpty();
+        node.provide(AccessStore.class, store);
+        node.provide(ProjectData.class, resource -> store.update(table -> table.forget(resource)));
+        node.backup(ItemKind.ACCESS, new AccessTransfer(store, projects));
+        node.routes(routes -> new TokenRoutes(store, projects, node.clock(), new SecureRandom(), hasAdminToken).addTo(routes));
+    }
+
+    @Override
+    public void recover(Salvage salvage) {
+        AccessTable table = AccessTable.read(StoredDocuments.read(salvage.store(), AccessStore.DOCUMENT));
+        if (!table.origin().isEmpty()) {
+            StoredDocuments.write(salvage.store(), AccessStore.DOCUMENT, table.withoutOrigin().text());
+        }
+        if (!table.tokens().isEmpty()) {
+            salvage.findings().item("tokens: " + table.tokens().size() + " are kept; one that was revoked just before the loss"
+                    + " may be valid again, so check 'lazuli token list' and 'lazuli grant list'");
+        }
+    }
 }

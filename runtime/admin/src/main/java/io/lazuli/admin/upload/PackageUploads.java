@@ -1,5 +1,6 @@
 package io.lazuli.admin.upload;
 
+import io.lazuli.admin.access.Places;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.api.ApiException;
 import io.vertx.core.Future;
@@ -21,20 +22,19 @@ public final class PackageUploads {
 
     private final Vertx vertx;
     private final AdminSettings settings;
-    private int uploads;
+    private final Places places;
 
     public PackageUploads(Vertx vertx, AdminSettings settings) {
         this.vertx = vertx;
         this.settings = settings;
+        this.places = new Places(settings.maxUploads(), count -> count + " packages are being uploaded to this node");
     }
 
     /** @param use gets the body as a file, which is removed when its stage completes */
-    public <T> CompletionStage<T> receive(HttpServerRequest request, Function<Path, CompletionStage<T>> use) {
+    public <T> CompletionStage<T> receive(
+            HttpServerRequest request, Optional<String> tenant, Function<Path, CompletionStage<T>> use) {
         checkHeaders(request);
-        if (uploads >= settings.maxUploads()) {
-            throw ApiException.busy(uploads + " packages are being uploaded to this node");
-        }
-        uploads++;
+        Runnable release = places.take(tenant);
         if ("100-continue".equalsIgnoreCase(request.getHeader(HttpHeaders.EXPECT))) {
             request.response().writeContinue();
         }
@@ -42,7 +42,7 @@ public final class PackageUploads {
         return PackageUpload.receive(vertx, request, directory, settings.maxPackageBytes(), settings.uploadTimeoutMillis())
                 .compose(file -> Future.fromCompletionStage(use.apply(Path.of(file)), vertx.getOrCreateContext())
                         .eventually(() -> vertx.fileSystem().delete(file)))
-                .onComplete(result -> uploads--)
+                .onComplete(result -> release.run())
                 .toCompletionStage();
     }
 

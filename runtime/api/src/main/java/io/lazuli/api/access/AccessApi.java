@@ -8,6 +8,7 @@ import io.lazuli.api.InQuery;
 import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Reveals;
+import io.lazuli.api.Target;
 import java.util.List;
 
 /**
@@ -17,21 +18,28 @@ import java.util.List;
 public final class AccessApi {
 
     public static final Endpoint<Empty, Identity> WHOAMI = Endpoint.get(
-            "/whoami", Permission.READ, Empty.class, Identity.class, "Tells who the caller is, and what it is granted");
+            "/whoami", Permission.READ, Empty.class, Identity.class, "Tells any valid token who it is, and its grants")
+            .on(Target.ANY);
     public static final Endpoint<Empty, Tokens> TOKENS = Endpoint.get(
-            "/tokens", Permission.OWN, Empty.class, Tokens.class, "Lists the tokens that were made in the caller's scopes");
+            "/tokens", Permission.OWN, Empty.class, Tokens.class, "Lists the tokens that were made in the caller's scopes")
+            .on(Target.ANY);
     public static final Endpoint<CreateToken, Created> CREATE_TOKEN = Endpoint.put(
             "/tokens/{name}", Permission.OWN, CreateToken.class, Created.class,
-            "Makes a token, and shows it this once").answering(201).revealing(Reveals.SECRETS);
+            "Makes a token, and shows it this once").answering(201).revealing(Reveals.SECRETS)
+            .on(Target.ANY);
     public static final Endpoint<OfToken, Revoked> REVOKE_TOKEN = Endpoint.delete(
-            "/tokens/{name}", Permission.OWN, OfToken.class, Revoked.class, "Ends a token with its grants and sessions");
+            "/tokens/{name}", Permission.OWN, OfToken.class, Revoked.class, "Ends a token with its grants and sessions")
+            .on(Target.ANY);
     public static final Endpoint<ListGrants, Grants> GRANTS = Endpoint.get(
-            "/grants", Permission.OWN, ListGrants.class, Grants.class, "Lists the grants within the caller's scopes");
+            "/grants", Permission.OWN, ListGrants.class, Grants.class, "Lists the grants within the caller's scopes")
+            .on(Target.ANY);
     public static final Endpoint<AddGrant, Granted> ADD_GRANT = Endpoint.post(
             "/grants", Permission.OWN, AddGrant.class, Granted.class,
-            "Gives a principal a role in a scope, in place of the role that it had there");
+            "Gives a principal a role in a scope, in place of the role that it had there")
+            .on(Target.ANY);
     public static final Endpoint<RemoveGrant, Grant> REMOVE_GRANT = Endpoint.delete(
-            "/grants", Permission.OWN, RemoveGrant.class, Grant.class, "Takes away a principal's role in a scope");
+            "/grants", Permission.OWN, RemoveGrant.class, Grant.class, "Takes away a principal's role in a scope")
+            .on(Target.ANY);
 
     /** How every named token begins. */
     public static final String TOKEN_PREFIX = "lazuli_";

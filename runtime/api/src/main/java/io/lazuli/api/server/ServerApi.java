@@ -19,9 +19,9 @@ public final class ServerApi {
     public static final Endpoint<Empty, Session> SESSION = Endpoint.get(
             "/session", Permission.NONE, Empty.class, Session.class, "Tells whether the caller must sign in, and has");
     public static final Endpoint<SignIn, Session> SIGN_IN = Endpoint.post(
-            "/session", Permission.NONE, SignIn.class, Session.class, "Takes the token, and sets the cookie of a session");
+            "/session", Permission.NONE, SignIn.class, Session.class, "Takes a token, and sets the cookie of a session");
     public static final Endpoint<Empty, Session> SIGN_OUT = Endpoint.delete(
-            "/session", Permission.NONE, Empty.class, Session.class, "Removes the cookie of a session");
+            "/session", Permission.NONE, Empty.class, Session.class, "Ends a session for good, and removes its cookie");
     public static final Endpoint<Empty, byte[]> LIVE = Endpoint.get(
             "/live", Permission.READ, Empty.class, byte[].class,
             "Sends the state of the cloud every two seconds, as server-sent events").by(Endpoint.Transport.EVENTS)

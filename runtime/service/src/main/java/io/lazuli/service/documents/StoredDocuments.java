@@ -12,6 +12,7 @@ import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowStore;
+import io.lazuli.storage.store.recovery.RecoveredStore;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +89,16 @@ public final class StoredDocuments implements Documents {
         }
         return store.commit(new RowBatch(partition(name), claim.epoch(), List.of(new RowOp.Put(KEY, bytes))))
                 .thenApplyAsync(at -> text, executor);
+    }
+
+    /** For a recovery. */
+    public static Optional<String> read(RecoveredStore recovered, String name) {
+        return recovered.get(partition(name), KEY).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    /** For a recovery. */
+    public static void write(RecoveredStore recovered, String name, String text) {
+        recovered.write(partition(name), List.of(new RowOp.Put(KEY, text.getBytes(StandardCharsets.UTF_8))));
     }
 
     private static PartitionId partition(String name) {

@@ -114,7 +114,8 @@ final class ScriptedCloud implements AutoCloseable {
         transfers.addTo(routes);
         ScriptedWorkflows workflows = new ScriptedWorkflows(script);
         new WorkflowRoutes(workflows.hubs(), workflows.workflows()).addTo(routes);
-        api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console).toCompletableFuture().join();
+        api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console, ScriptedAccess.authority(routes, clock))
+                .toCompletableFuture().join();
     }
 
     int storagePort() {

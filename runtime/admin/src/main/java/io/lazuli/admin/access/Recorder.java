@@ -1,0 +1,79 @@
+package io.lazuli.admin.access;
+
+import io.lazuli.admin.settings.AdminSettings;
+import io.lazuli.admin.tokens.TokenText;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.Resource;
+import io.lazuli.api.access.AccessApi;
+import io.lazuli.api.backup.TransferApi;
+import io.lazuli.api.entity.EntityApi;
+import io.lazuli.api.storage.QueueApi;
+import io.lazuli.api.workflow.WorkflowApi;
+import io.lazuli.kernel.Clock;
+import io.lazuli.service.audit.AuditEntry;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Hands the outcomes of requests to the audit log. An entry has no query, no header and no body. */
+public final class Recorder {
+
+    /** The requests that use data at a high rate. The log folds equal ones, and their answers do not wait for it. */
+    private static final Set<Class<?>> OF_DATA = Set.of(QueueApi.PUT.request(), QueueApi.RECEIVE.request(),
+            EntityApi.ASK.request(), WorkflowApi.START.request(), WorkflowApi.SIGNAL.request(), TransferApi.CALL.request());
+    /** A query that a client has escaped into the path by mistake. */
+    private static final Pattern ESCAPED_QUERY = Pattern.compile("(?i)(%3F|[&;]sig(=|%3D)).*");
+
+    private final Authority authority;
+    private final AdminSettings settings;
+    private final Clock clock;
+
+    public Recorder(Authority authority, AdminSettings settings, Clock clock) {
+        this.authority = authority;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    /** How an admitted request is recorded, unless its handler says otherwise. */
+    public static Optional<AuditEntry.Kind> kindOf(Endpoint<?, ?> endpoint) {
+        if (endpoint.changes() && OF_DATA.contains(endpoint.request())) {
+            return Optional.of(AuditEntry.Kind.DATA);
+        }
+        if (endpoint.discloses() && !endpoint.equals(AccessApi.CREATE_TOKEN)) {
+            return Optional.of(AuditEntry.Kind.DISCLOSURE);
+        }
+        return endpoint.changes() ? Optional.of(AuditEntry.Kind.CHANGE) : Optional.empty();
+    }
+
+    /**
+     * Completes on the request's event loop when the answer may leave. It never fails.
+     *
+     * @param code of the error, or empty
+     */
+    public Future<Void> record(RoutingContext context, int status, String code) {
+        Visit visit = Visit.of(context);
+        boolean refused = status == 401 || status == 403 || status == 429 && visit.principal().isEmpty();
+        if (refused) {
+            authority.refusals().count(status);
+        } else if (visit.recordedAs().isEmpty()) {
+            return Future.succeededFuture();
+        }
+        HttpServerRequest request = context.request();
+        String action = request.method().name() + " " + visit.endpoint().map(Endpoint::path).orElse("*");
+        return OnLoop.of(authority.audit().record(new AuditEntry(clock.epochMillis(),
+                refused ? AuditEntry.Kind.REFUSAL : visit.recordedAs().orElseThrow(), visit.principal(),
+                settings.port().clientOf(request), masked(action),
+                masked(ESCAPED_QUERY.matcher(Objects.requireNonNullElse(request.path(), "")).replaceFirst("")),
+                masked(visit.subject().map(Visit.Subject::resource).orElse(Resource.CLOUD).toString()),
+                masked(visit.subject().map(Visit.Subject::project).orElse("")), masked(visit.detail()), status, code)));
+    }
+
+    /** People paste a token where a name belongs. */
+    private String masked(String text) {
+        return TokenText.masked(settings.token().map(admin -> text.replace(admin, "***")).orElse(text));
+    }
+}

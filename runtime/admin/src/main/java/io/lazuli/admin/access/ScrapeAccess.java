@@ -1,0 +1,35 @@
+package io.lazuli.admin.access;
+
+import io.lazuli.admin.settings.AdminPort;
+import io.lazuli.admin.tokens.TokenText;
+import io.lazuli.kernel.Clock;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
+
+/** Who may read all metrics: whoever has one of the configured tokens, or without any a program of this machine. Any thread. */
+public final class ScrapeAccess {
+
+    private final BearerTokens tokens;
+
+    public ScrapeAccess(List<String> tokens, AdminPort port, Clock clock) {
+        this.tokens = new BearerTokens(tokens, port, clock);
+    }
+
+    /** As {@link AdminAccess#pace}. */
+    public void pace(HttpServerRequest request, Runnable go) {
+        tokens.pace(request, go);
+    }
+
+    /** Whether the request presents a named token. It then gets no more than that token's grants allow. */
+    public boolean isNamed(HttpServerRequest request) {
+        return BearerTokens.presentedBy(request).filter(TokenText::isWhole).filter(given -> !tokens.contains(given)).isPresent();
+    }
+
+    public boolean admits(HttpServerRequest request) {
+        if (tokens.exist()) {
+            return tokens.isCarriedBy(request);
+        }
+        return ConsoleOrigin.isLocal(request) && !ConsoleOrigin.isOfOtherSite(request)
+                && BearerTokens.presentedBy(request).filter(TokenText::isMeant).isEmpty();
+    }
+}

@@ -1,0 +1,153 @@
+package io.lazuli.admin.access;
+
+import io.lazuli.admin.tokens.Grant;
+import io.lazuli.admin.tokens.Role;
+import io.lazuli.admin.tokens.Scope;
+import io.lazuli.admin.tokens.TokenCaller;
+import io.lazuli.api.Caller;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.Resource;
+import io.lazuli.api.access.AccessApi;
+import io.lazuli.service.audit.AuditEntry;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * What the server has found out about one request: who sends it, what it acts on, and how the audit log takes it. It lives on
+ * the request's event loop. Handlers read it and add to its entry from any thread.
+ */
+public final class Visit {
+
+    private static final String KEY = "visit";
+    private static final int MAX_NOTES = 8;
+
+    /** @param project empty for the cloud, or if it is not known */
+    record Subject(Resource resource, String project) {}
+
+    private final List<String> notes = new CopyOnWriteArrayList<>();
+    private volatile Optional<Endpoint<?, ?>> endpoint = Optional.empty();
+    private volatile String principal = "";
+    private volatile Credential credential;
+    private volatile Caller caller;
+    private volatile Optional<String> project = Optional.empty();
+    private volatile Optional<String> admittedIn = Optional.empty();
+    private volatile Optional<Subject> subject = Optional.empty();
+    private volatile Optional<AuditEntry.Kind> recordedAs = Optional.empty();
+    private Optional<Runnable> orderlyEnd = Optional.empty();
+
+    private Visit() {}
+
+    public static Visit of(RoutingContext context) {
+        if (!(context.get(KEY) instanceof Visit visit)) {
+            Visit first = new Visit();
+            context.put(KEY, first);
+            return first;
+        }
+        return visit;
+    }
+
+    /** While the request is watched, it follows the changes of its grants. */
+    public Caller caller() {
+        return Objects.requireNonNull(caller, "an endpoint that needs no token has no caller");
+    }
+
+    /** As {@link Call#project}. */
+    public Optional<String> project() {
+        return project;
+    }
+
+    /** As {@link Call#admittedIn}. */
+    public Optional<String> admittedIn() {
+        return admittedIn;
+    }
+
+    /** Whose share of a node's places it takes. It is empty for an owner of the cloud. */
+    public Optional<String> tenant() {
+        return caller instanceof TokenCaller named ? named.tenant() : Optional.empty();
+    }
+
+    public AccessApi.Identity identity() {
+        if (caller instanceof TokenCaller named) {
+            return new AccessApi.Identity(principal, credential.word(), named.token().expiresAtMillis(),
+                    named.onlyProject().orElse(null), named.projects(), named.grants().stream().map(Grant::shown).toList());
+        }
+        return new AccessApi.Identity(principal, credential.word(), null, null, List.of(),
+                List.of(new Grant(principal, Role.OWNER, Scope.CLOUD, "", 0).shown()));
+    }
+
+    public void aimsAt(Endpoint<?, ?> served) {
+        endpoint = Optional.of(served);
+    }
+
+    public void recordAs(AuditEntry.Kind kind) {
+        recordedAs = Optional.of(kind);
+    }
+
+    /** The log folds the uses of data, so one with a detail becomes a change of its own. */
+    public void note(String detail) {
+        if (notes.size() < MAX_NOTES) {
+            notes.add(detail);
+        }
+        recordedAs = recordedAs.map(kind -> kind == AuditEntry.Kind.DATA ? AuditEntry.Kind.CHANGE : kind);
+    }
+
+    public void actsOn(Resource resource, String owner) {
+        subject = Optional.of(new Subject(resource, owner));
+    }
+
+    /** Says how the answer is ended if its caller loses the right to it. Without this, the connection is broken off. */
+    public void endBy(Runnable end) {
+        orderlyEnd = Optional.of(end);
+    }
+
+    /** Also a token that has ended has a name. */
+    void isFrom(String name) {
+        principal = name;
+    }
+
+    void identified(Credential presented, Caller found) {
+        principal = found.principal();
+        credential = presented;
+        caller = found;
+    }
+
+    void inProject(Optional<String> name) {
+        project = name;
+    }
+
+    void admitIn(Optional<String> name) {
+        admittedIn = name;
+    }
+
+    /** The caller's. */
+    Optional<String> onlyProject() {
+        return caller instanceof TokenCaller named ? named.onlyProject() : Optional.empty();
+    }
+
+    Optional<Endpoint<?, ?>> endpoint() {
+        return endpoint;
+    }
+
+    String principal() {
+        return principal;
+    }
+
+    Optional<Subject> subject() {
+        return subject;
+    }
+
+    Optional<AuditEntry.Kind> recordedAs() {
+        return recordedAs;
+    }
+
+    String detail() {
+        return String.join("; ", notes);
+    }
+
+    Optional<Runnable> orderlyEnd() {
+        return orderlyEnd;
+    }
+}

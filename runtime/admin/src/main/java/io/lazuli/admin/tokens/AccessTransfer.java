@@ -1,0 +1,113 @@
+package io.lazuli.admin.tokens;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.Resource;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.backup.TransferJson;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.backup.FrozenRows;
+import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.documents.StoredDocuments;
+import io.lazuli.service.projects.Projects;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The table of access as one item of a backup. A restore merges it into the cloud's, so it is never a conflict. */
+final class AccessTransfer implements ItemTransfer {
+
+    private static final String NAME = "tokens";
+
+    private final AccessStore store;
+    private final Projects projects;
+
+    AccessTransfer(AccessStore store, Projects projects) {
+        this.store = store;
+        this.projects = projects;
+    }
+
+    @Override
+    public boolean isInUse(FrozenRows rows) {
+        return !tableIn(rows).seen().isEmpty();
+    }
+
+    @Override
+    public Page<Item> items(FrozenRows rows, String account, String cursor) {
+        AccessTable table = tableIn(rows);
+        ObjectNode properties = ApiJson.read(table.text(), ObjectNode.class).remove(List.of("revision", "origin"));
+        return Page.last(table.seen().isEmpty() ? List.of()
+                : List.of(new Item(ItemKind.ACCESS, "", NAME, properties, TransferJson.object(), "")));
+    }
+
+    private static AccessTable tableIn(FrozenRows rows) {
+        return AccessTable.read(Blocking.await(new StoredDocuments(rows.store(), Runnable::run).read(AccessStore.DOCUMENT)));
+    }
+
+    @Override
+    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
+        return Page.last(List.of());
+    }
+
+    @Override
+    public boolean exists(Item item) {
+        return false;
+    }
+
+    @Override
+    public void check(Item item, RestoreOptions options) {
+        if (!store.isWritable()) {
+            throw new BackupException(BackupException.Reason.FAILED,
+                    "tokens need format level " + FormatLevel.TEAMS + "; finish the upgrade of all nodes first");
+        }
+    }
+
+    @Override
+    public String begin(Item item, RestoreOptions options) {
+        return NAME;
+    }
+
+    @Override
+    public void write(String handle, List<Entry> entries) {}
+
+    @Override
+    public void finish(String handle, Item item, RestoreOptions options) {
+        AccessTable backup = withoutMissingScopes(ApiJson.read(item.properties(), AccessTable.class));
+        try {
+            Blocking.await(store.give(table -> table.merge(backup)));
+        } catch (ApiException e) {
+            throw new BackupException(e.status() == 503 ? BackupException.Reason.BUSY : BackupException.Reason.FAILED,
+                    "the tokens cannot be restored: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void abort(String handle) {}
+
+    /** A grant on what was not restored would hold for whoever takes that name next. */
+    private AccessTable withoutMissingScopes(AccessTable backup) {
+        Set<Scope> existing = Blocking.await(projects.list()).stream().map(project -> Scope.ofProject(project.name()))
+                .collect(Collectors.toSet());
+        List<Scope> used = Stream.concat(backup.grants().stream().map(Grant::scope), backup.tokens().stream().map(StoredToken::home))
+                .filter(scope -> !scope.equals(Scope.CLOUD) && !existing.contains(scope)).distinct().toList();
+        AccessTable left = backup;
+        for (Scope scope : used) {
+            Resource resource = Resource.parse(scope.resource());
+            if (!existing.contains(Scope.ofProject(scope.project()))) {
+                left = left.forget(Resource.project(scope.project()));
+            } else if (!Blocking.await(projects.of(resource)).equals(Optional.of(scope.project()))) {
+                left = left.forget(resource);
+            }
+        }
+        return left;
+    }
+}

@@ -1,0 +1,48 @@
+package io.lazuli.admin.tokens;
+
+import io.lazuli.api.access.AccessApi;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+
+/** What the holder of a named token sends: a prefix and 256 random bits. Nobody can guess those, so a fast hash is enough. */
+public final class TokenText {
+
+    private static final int SECRET_BYTES = 32;
+    private static final Pattern WHOLE = Pattern.compile(AccessApi.TOKEN_PREFIX + "[0-9a-f]{" + 2 * SECRET_BYTES + "}");
+    private static final Pattern PART = Pattern.compile(AccessApi.TOKEN_PREFIX + "[0-9a-f]{8,}");
+
+    private TokenText() {}
+
+    static String random(RandomGenerator random) {
+        byte[] secret = new byte[SECRET_BYTES];
+        random.nextBytes(secret);
+        return AccessApi.TOKEN_PREFIX + HexFormat.of().formatHex(secret);
+    }
+
+    /** Whether the text is meant as a named token. It may be damaged. */
+    public static boolean isMeant(String text) {
+        return text.startsWith(AccessApi.TOKEN_PREFIX);
+    }
+
+    public static boolean isWhole(String text) {
+        return WHOLE.matcher(text).matches();
+    }
+
+    /** Replaces all that looks like a named token, or like the start of one. */
+    public static String masked(String text) {
+        return PART.matcher(text).replaceAll("***");
+    }
+
+    /** SHA-256, in hex. */
+    public static String hash(String text) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 belongs to every JDK", e);
+        }
+    }
+}
