@@ -5,13 +5,14 @@ import io.lazuli.api.InQuery;
 import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
+import io.lazuli.api.Target;
 import java.util.List;
 
 /** What has happened in the cloud. */
 public final class EventApi {
 
     public static final Endpoint<ListEvents, Events> LIST = Endpoint.get(
-            "/events", Permission.READ, ListEvents.class, Events.class, "Lists events, the newest first");
+            "/events", Permission.READ, ListEvents.class, Events.class, "Lists events, the newest first").on(Target.ANY);
 
     private EventApi() {}
 
@@ -31,6 +32,10 @@ public final class EventApi {
 
     public record Events(List<Event> events, @Omittable String nextMarker) {}
 
-    /** @param action what has happened, as a word for programs, such as {@code joined} */
-    public record Event(long id, long atMillis, String severity, String kind, String action, String subject, String message) {}
+    /**
+     * @param action what has happened, as a word for programs, such as {@code joined}
+     * @param project in which it has happened; null for the default project, and for what belongs to none
+     */
+    public record Event(long id, long atMillis, String severity, String kind, String action, String subject, String message,
+            @Omittable String project) {}
 }

@@ -4,6 +4,7 @@ import static io.lazuli.monitor.events.EventLog.Severity.ERROR;
 import static io.lazuli.monitor.events.EventLog.Severity.INFO;
 import static io.lazuli.monitor.events.EventLog.Severity.WARNING;
 
+import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.HistoryEntry.Outcome;
 import io.lazuli.monitor.events.EventLog.Event;
 import io.lazuli.monitor.events.EventLog.Kind;
@@ -36,20 +37,25 @@ final class Changes {
     }
 
     private final List<Event> events = new ArrayList<>();
+    private final Picture before;
+    private final Picture after;
     private final long nowMillis;
 
-    private Changes(long nowMillis) {
+    private Changes(Picture before, Picture after, long nowMillis) {
+        this.before = before;
+        this.after = after;
         this.nowMillis = nowMillis;
     }
 
     /** Oldest first. An event has its own time where the cloud keeps one, otherwise the present. */
     static List<Event> between(Picture before, Picture after, long nowMillis) {
-        Changes changes = new Changes(nowMillis);
+        Changes changes = new Changes(before, after, nowMillis);
         compare(before.nodes(), after.nodes(), changes::node);
         compare(before.warnings(), after.warnings(), changes::warning);
         compare(before.accounts(), after.accounts(), changes::account);
         compare(before.deployments(), after.deployments(), changes::deployment);
-        compare(before.failures(), after.failures(), (key, was, is) -> changes.instance(key, was, is, after));
+        compare(before.failures(), after.failures(), changes::instance);
+        compare(before.projects(), after.projects(), changes::project);
         return changes.bounded();
     }
 
@@ -98,7 +104,7 @@ final class Changes {
 
     private void account(String name, Long was, Long is) {
         if (was != null) {
-            addAt(is == null ? nowMillis : is, INFO, Kind.ACCOUNT, "deleted", name, "Account " + name + " was deleted");
+            addEnd(is == null ? nowMillis : is, Kind.ACCOUNT, "deleted", name, "Account " + name + " was deleted");
         }
         if (is != null) {
             addAt(is, INFO, Kind.ACCOUNT, "created", name, "Account " + name + " was created");
@@ -109,7 +115,7 @@ final class Changes {
         String it = "Deployment " + name;
         boolean same = was != null && is != null && was.createdAtMillis() == is.createdAtMillis();
         if (was != null && !same) {
-            addAt(is == null ? nowMillis : is.createdAtMillis(), INFO, Kind.DEPLOYMENT, "removed", name, it + " was removed");
+            addEnd(is == null ? nowMillis : is.createdAtMillis(), Kind.DEPLOYMENT, "removed", name, it + " was removed");
         }
         if (is == null) {
             return;
@@ -165,7 +171,7 @@ final class Changes {
         }
     }
 
-    private void instance(String key, Failure was, Failure is, Picture after) {
+    private void instance(String key, Failure was, Failure is) {
         if (was == null) {
             add(ERROR, Kind.INSTANCE, "failed", is.deployment(), because("Instance " + key + " failed", is.error()));
         } else if (is == null) {
@@ -173,6 +179,21 @@ final class Changes {
             if (deployment != null && !deployment.stopped()) {
                 add(INFO, Kind.INSTANCE, "recovered", was.deployment(), "Instance " + key + " no longer fails");
             }
+        }
+    }
+
+    private void project(String key, String was, String is) {
+        Resource moved = Resource.parse(key);
+        String to = " was moved to the project " + Objects.requireNonNullElse(is, Resource.DEFAULT_PROJECT);
+        String name = moved.name();
+        if (moved.kind() == Resource.Kind.ACCOUNT) {
+            if (before.accounts().get(name) instanceof Long created && created.equals(after.accounts().get(name))) {
+                add(INFO, Kind.ACCOUNT, "moved", name, "Account " + name + to);
+            }
+        } else if (before.deployments().get(name) instanceof Deployment one
+                && after.deployments().get(name) instanceof Deployment other
+                && one.createdAtMillis() == other.createdAtMillis()) {
+            add(INFO, Kind.DEPLOYMENT, "moved", name, "Deployment " + name + to);
         }
     }
 
@@ -185,6 +206,19 @@ final class Changes {
     }
 
     private void addAt(long atMillis, Severity severity, Kind kind, String action, String subject, String message) {
-        events.add(new Event(atMillis > 0 ? Math.min(atMillis, nowMillis) : nowMillis, severity, kind, action, subject, message));
+        addIn(after, new Event(timeOf(atMillis), severity, kind, action, subject, message));
+    }
+
+    /** The name may be another project's by now. */
+    private void addEnd(long atMillis, Kind kind, String action, String subject, String message) {
+        addIn(before, new Event(timeOf(atMillis), INFO, kind, action, subject, message));
+    }
+
+    private void addIn(Picture picture, Event event) {
+        events.add(event.in(picture.projectOf(event.resource())));
+    }
+
+    private long timeOf(long atMillis) {
+        return atMillis > 0 ? Math.min(atMillis, nowMillis) : nowMillis;
     }
 }

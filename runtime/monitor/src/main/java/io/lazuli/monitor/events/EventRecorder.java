@@ -6,6 +6,7 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.projects.Projects;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -42,11 +43,11 @@ final class EventRecorder {
 
     EventRecorder(
             ActorSystem<?> system, StoredEvents log, Supplier<CompletionStage<Health>> health, FabricService fabric,
-            AccountService accounts, BooleanSupplier leadsStore, Clock clock) {
+            AccountService accounts, Projects projects, BooleanSupplier leadsStore, Clock clock) {
         this.system = system;
         this.log = log;
         this.health = health;
-        this.surveyor = new Surveyor(fabric, accounts);
+        this.surveyor = new Surveyor(fabric, accounts, projects);
         this.leadsStore = leadsStore;
         this.clock = clock;
         this.startedNanos = clock.nanos();
@@ -79,7 +80,7 @@ final class EventRecorder {
                 health.get().thenApply(seen -> new Survey.Members(seen.nodes(), seen.problems(), departures.nodes(), starting)));
         long nowMillis = clock.epochMillis();
         Picture before = current.head().picture();
-        Picture after = survey.applyTo(before, lastWarningKeys, nowMillis);
+        Picture after = survey.applyTo(before, lastWarningKeys, nowMillis).ownedBy(surveyor.ownership()::of, before);
         lastWarningKeys = survey.warningKeys();
         boolean changed = !after.equals(before) && isResponsible();
         writer = Optional.of(changed ? log.append(current, Changes.between(before, after, nowMillis), after) : current);

@@ -9,6 +9,7 @@ import io.lazuli.service.RowKind;
 import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.projects.Projects;
 import io.lazuli.storage.model.PartitionKind;
 
 /** What has happened in the cloud. The leader of group 0 records it, and every edge node shows it. */
@@ -23,12 +24,14 @@ public final class NodeEvents implements Service {
     @Override
     public void start(ServiceContext node) {
         StoredEvents events = new StoredEvents(node.rows());
+        Projects projects = node.require(Projects.class);
         if (node.place().hasRole(MemberFacts.STORAGE)) {
             EventRecorder recorder = new EventRecorder(node.system(), events, node.require(ClusterView.class)::health,
-                    node.require(FabricService.class), node.require(AccountService.class), node::leadsStore, node.clock());
+                    node.require(FabricService.class), node.require(AccountService.class), projects, node::leadsStore,
+                    node.clock());
             node.spawn(recorder.memberListener(), "departures");
             node.repeat(recorder.task());
         }
-        node.routes(routes -> new EventRoutes(events).addTo(routes));
+        node.routes(routes -> new EventRoutes(events, projects).addTo(routes));
     }
 }

@@ -1,9 +1,16 @@
 package io.lazuli.monitor.events;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.HistoryEntry.Outcome;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * As much of the cloud's state as its events tell of. It is stored as JSON, so the names here are a stored format. It has
@@ -12,13 +19,56 @@ import java.util.Map;
  * @param warnings of nodes and of the copies of the data, by {@link Survey#keyOf}
  * @param failures of instances, by their keys
  * @param accounts when each was created, in epoch milliseconds
+ * @param projects of its deployments and accounts outside the default project, by the text forms of these
  */
 record Picture(
         Map<String, Node> nodes, Map<String, Warning> warnings, Map<String, Deployment> deployments,
                 Map<String, Failure> failures,
-        Map<String, Long> accounts) {
+        Map<String, Long> accounts, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> projects) {
 
     static final Picture EMPTY = new Picture(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+
+    Picture {
+        projects = Objects.requireNonNullElse(projects, Map.of());
+    }
+
+    Picture(Map<String, Node> nodes, Map<String, Warning> warnings, Map<String, Deployment> deployments,
+            Map<String, Failure> failures, Map<String, Long> accounts) {
+        this(nodes, warnings, deployments, failures, accounts, Map.of());
+    }
+
+    /** Null for the default project. */
+    String projectOf(Resource resource) {
+        return projects.get(resource.toString());
+    }
+
+    /** The same with its projects. What has no known project yet stays as it was, so that no event goes to a wrong one. */
+    Picture ownedBy(Function<Resource, Optional<String>> owners, Picture before) {
+        Map<String, String> found = new HashMap<>();
+        Attribution attribution = new Attribution(owners, before, found);
+        return new Picture(nodes, warnings,
+                attribution.of(deployments, before.deployments, (name, any) -> Resource.deployment(name)),
+                attribution.of(failures, before.failures, (key, failure) -> Resource.deployment(failure.deployment())),
+                attribution.of(accounts, before.accounts, (name, any) -> Resource.account(name)), found);
+    }
+
+    private record Attribution(Function<Resource, Optional<String>> owners, Picture before, Map<String, String> found) {
+
+        <T> Map<String, T> of(Map<String, T> seen, Map<String, T> earlier, BiFunction<String, T, Resource> resourceOf) {
+            Map<String, T> kept = new HashMap<>();
+            seen.forEach((key, value) -> {
+                Resource resource = resourceOf.apply(key, value);
+                Optional<String> owner = owners.apply(resource);
+                if (owner.isPresent() || earlier.containsKey(key)) {
+                    kept.put(key, owner.isPresent() ? value : earlier.get(key));
+                    owner.or(() -> Optional.ofNullable(before.projectOf(resource)))
+                            .filter(project -> !project.equals(Resource.DEFAULT_PROJECT))
+                            .ifPresent(project -> found.put(resource.toString(), project));
+                }
+            });
+            return kept;
+        }
+    }
 
     enum Presence { UP, LEFT, LOST }
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /**
  * The newest events as rows of group 0, with the picture that they lead to. Both change in one commit, so a crash or a new
@@ -50,14 +51,25 @@ public final class StoredEvents implements EventLog {
 
     private final RowStore store;
     private final int maxEvents;
+    private final Predicate<Event> shown;
 
     public StoredEvents(RowStore store) {
         this(store, MAX_EVENTS);
     }
 
     StoredEvents(RowStore store, int maxEvents) {
+        this(store, maxEvents, event -> true);
+    }
+
+    private StoredEvents(RowStore store, int maxEvents, Predicate<Event> shown) {
         this.store = store;
         this.maxEvents = maxEvents;
+        this.shown = shown;
+    }
+
+    @Override
+    public EventLog only(Predicate<Event> events) {
+        return new StoredEvents(store, maxEvents, shown.and(events));
     }
 
     /** Fences the writer before. Blocks. */
@@ -106,7 +118,7 @@ public final class StoredEvents implements EventLog {
             for (Row row : page.rows()) {
                 end = row.key();
                 Entry entry = new Entry(ByteBuffer.wrap(row.key()).getLong(1), decode(row.value(), Event.class));
-                if (filter.passes(entry.event())) {
+                if (shown.test(entry.event()) && filter.passes(entry.event())) {
                     if (found.size() == maxResults) {
                         return new EventPage(found, OptionalLong.of(entry.id()));
                     }

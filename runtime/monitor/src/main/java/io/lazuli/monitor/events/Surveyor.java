@@ -10,6 +10,8 @@ import io.lazuli.host.RunResult;
 import io.lazuli.monitor.events.Picture.FailedRun;
 import io.lazuli.monitor.events.Picture.Past;
 import io.lazuli.monitor.events.Picture.Version;
+import io.lazuli.service.projects.Ownership;
+import io.lazuli.service.projects.Projects;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -31,11 +33,13 @@ final class Surveyor {
 
     private final FabricService fabric;
     private final AccountService accounts;
+    private final Projects projects;
     private String lastAsked = "";
 
-    Surveyor(FabricService fabric, AccountService accounts) {
+    Surveyor(FabricService fabric, AccountService accounts, Projects projects) {
         this.fabric = fabric;
         this.accounts = accounts;
+        this.projects = projects;
     }
 
     Survey survey(CompletionStage<Survey.Members> members) {
@@ -45,6 +49,11 @@ final class Surveyor {
         Optional<List<DeploymentInfo>> deployments = inTime(fabric.deployments()).join();
         Map<String, Past> pasts = pasts(deployments.orElse(List.of()));
         return new Survey(seenMembers.join(), deployments, pasts, instances.join(), seenAccounts.join());
+    }
+
+    /** To be asked after the survey, so that it knows what that has found. It knows nothing if no answer comes. */
+    Ownership ownership() {
+        return inTime(projects.ownership()).join().orElseGet(() -> new Ownership(Map.of()));
     }
 
     private CompletionStage<Map<String, Long>> accounts(String from, Map<String, Long> found) {

@@ -2,6 +2,7 @@ package io.lazuli.monitor.events;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lazuli.api.Resource;
 import io.lazuli.cluster.CloudView.NodeStatus;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** From surveys of the cloud to its events. */
@@ -31,6 +33,7 @@ class EventsTest {
     private Picture picture = Picture.EMPTY;
     private Set<String> lastWarningKeys = Set.of();
     private long nowMillis = 1_000_000;
+    private Function<Resource, Optional<String>> owners = any -> Optional.of(Resource.DEFAULT_PROJECT);
 
     @Test
     void aNodeJoinsIsLostReturnsAndRestarts() {
@@ -139,13 +142,44 @@ class EventsTest {
         assertEquals("deleted account1", accounts(many));
     }
 
+    @Test
+    void anEventKeepsTheProjectThatItHappenedIn() {
+        owners = any -> Optional.of("red");
+        assertEquals("created shop in red", shop(1, 1, false, Past.NONE));
+        assertEquals("failed shop in red", instance(InstancePhase.CYCLING, 1, 0));
+        assertEquals("created photos in red", accounts(Map.of("photos", 5L)));
+
+        owners = any -> Optional.of("blue");
+        assertEquals("removed shop in red, created shop in blue, moved photos in blue", shop(2, 1, false, Past.NONE));
+
+        owners = any -> Optional.empty();
+        assertEquals("deleted photos in blue", accounts(Map.of()));
+    }
+
+    @Test
+    void whatHasNoKnownProjectYetIsToldLater() {
+        owners = any -> Optional.empty();
+        assertEquals("", shop(1, 1, false, Past.NONE));
+        assertEquals("", instance(InstancePhase.CYCLING, 1, 0));
+
+        owners = any -> Optional.of("red");
+        assertEquals("created shop in red", shop(1, 1, false, Past.NONE));
+
+        owners = any -> Optional.empty();
+        assertEquals("", shop(1, 2, false, Past.NONE));
+
+        owners = any -> Optional.of("red");
+        assertEquals("scaled shop in red", shop(1, 2, false, Past.NONE));
+    }
+
     private String look(Survey survey) {
         nowMillis += 5_000;
-        Picture after = survey.applyTo(picture, lastWarningKeys, nowMillis);
+        Picture after = survey.applyTo(picture, lastWarningKeys, nowMillis).ownedBy(owners, picture);
         List<Event> events = Changes.between(picture, after, nowMillis);
         picture = after;
         lastWarningKeys = survey.warningKeys();
-        return String.join(", ", events.stream().map(event -> event.action() + " " + event.subject()).toList());
+        return String.join(", ", events.stream().map(event ->
+                event.action() + " " + event.subject() + (event.project() == null ? "" : " in " + event.project())).toList());
     }
 
     private String members(Members members) {

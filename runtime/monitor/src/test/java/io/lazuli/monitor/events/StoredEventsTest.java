@@ -37,7 +37,8 @@ class StoredEventsTest {
             Map.of("shop", new Picture.Deployment(2, true, Map.of("web", 3), new Picture.Past(
                     List.of(new Picture.Version(1, Cause.SET, Outcome.FAILED, "ü")),
                             List.of(new Picture.FailedRun("r", 1, 2, ""))))),
-            Map.of("shop/web/0", new Picture.Failure("shop", "crash")), Map.of("photos", 4L));
+            Map.of("shop/web/0", new Picture.Failure("shop", "crash")), Map.of("photos", 4L),
+            Map.of("account/photos", "red"));
 
     @TempDir
     private static Path directory;
@@ -71,11 +72,17 @@ class StoredEventsTest {
         assertEquals(List.of(1_000L, 800L), page.entries().stream().map(Entry::id).toList());
         assertEquals(List.of(600L), last.entries().stream().map(Entry::id).toList());
         assertEquals(OptionalLong.empty(), last.nextId());
+
+        EventPage few = Blocking.await(log.only(event -> event.atMillis() % 300 == 0).read(ALL, Long.MAX_VALUE, 1));
+
+        assertEquals(List.of(900L), few.entries().stream().map(Entry::id).toList());
+        assertEquals(OptionalLong.of(600), few.nextId());
     }
 
     private static List<Event> events(int from, int to) {
         return IntStream.rangeClosed(from, to)
-                .mapToObj(i -> new Event(i, i % 200 == 0 ? Severity.ERROR : Severity.INFO, Kind.NODE, "lost", "a", "Event " + i))
+                .mapToObj(i -> new Event(i, i % 200 == 0 ? Severity.ERROR : Severity.INFO, Kind.NODE, "lost", "a", "Event " + i)
+                        .in(i % 2 == 0 ? "red" : null))
                         .toList();
     }
 }

@@ -33,6 +33,7 @@ import io.lazuli.monitor.events.EventRoutes;
 import io.lazuli.monitor.status.StatusRoutes;
 import io.lazuli.security.SigningKey;
 import io.lazuli.security.StorageService;
+import io.lazuli.service.projects.Projects;
 import io.lazuli.storage.service.manage.AccountOperations;
 import io.lazuli.storage.service.routes.AccountRoutes;
 import io.lazuli.storage.service.routes.LinkRoutes;
@@ -92,7 +93,7 @@ final class ScriptedCloud implements AutoCloseable {
         transfers = new TransferRoutes(storage.transfers());
         RouteTable routes = new RouteTable();
         new StatusRoutes(view, monitor.diagnosis(), deployments).addTo(routes);
-        new EventRoutes(monitor.events()).addTo(routes);
+        new EventRoutes(monitor.events(), script.fake(Projects.class, Map.of())).addTo(routes);
         new DiagnosisRoutes(monitor.diagnosis()).addTo(routes);
         new NodeRoutes(monitor.nodes()).addTo(routes);
         new DrainRoutes(deployments, () -> StatusRoutes.nodesOf(view), deployments::setDrained).addTo(routes);

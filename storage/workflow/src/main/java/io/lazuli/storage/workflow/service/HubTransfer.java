@@ -34,6 +34,7 @@ import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.rows.HubReader;
 import io.lazuli.storage.workflow.rows.HubRows;
+import io.lazuli.storage.workflow.service.manage.HubsOfDeployments;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -56,14 +57,17 @@ final class HubTransfer implements ItemTransfer {
     private final Hubs hubs;
     private final RowStore store;
     private final String homeAccount;
+    private final HubsOfDeployments ofDeployments;
     private final IntPredicate takesGrowth;
     private final Clock clock;
 
-    /** @param homeAccount the one in which this cloud's deployments have their hubs */
-    HubTransfer(Hubs hubs, RowStore store, String homeAccount, IntPredicate takesGrowth, Clock clock) {
+    /** @param homeAccount the one in which the deployments of the default project have their hubs */
+    HubTransfer(Hubs hubs, RowStore store, String homeAccount, HubsOfDeployments ofDeployments, IntPredicate takesGrowth,
+            Clock clock) {
         this.hubs = hubs;
         this.store = store;
         this.homeAccount = homeAccount;
+        this.ofDeployments = ofDeployments;
         this.takesGrowth = takesGrowth;
         this.clock = clock;
     }
@@ -181,8 +185,12 @@ final class HubTransfer implements ItemTransfer {
 
     private Item item(FrozenRows rows, HubPlace place, HubEntry entry) {
         ObjectNode properties = HubJson.properties(entry, headerOf(rows, place).orElse(Header.getDefaultInstance()));
-        place.name().deployment().filter(deployment -> place.name().account().equals(homeAccount))
-                .ifPresent(deployment -> properties.put(Item.DEPLOYMENT, deployment).put(HOME, homeAccount));
+        if (Blocking.await(ofDeployments.has(place.name()))) {
+            properties.put(Item.DEPLOYMENT, place.name().deployment().orElseThrow());
+            if (place.name().account().equals(homeAccount)) {
+                properties.put(HOME, homeAccount);
+            }
+        }
         return new Item(ItemKind.HUB, place.name().account(), entry.getName(), properties, TransferJson.object(),
                 place.partition().toString());
     }

@@ -7,9 +7,11 @@ import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.projects.Projects;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.service.manage.Backing;
 import io.lazuli.storage.workflow.service.manage.HubAdmin;
+import io.lazuli.storage.workflow.service.manage.HubsOfDeployments;
 import io.lazuli.storage.workflow.service.manage.WorkflowAdmin;
 import io.lazuli.storage.workflow.service.manage.WorkflowRoutes;
 
@@ -26,7 +28,8 @@ public final class NodeWorkflowRoutes implements Service {
         long retentionMillis = node.config().getDuration("lazuli.workflow.retention").toMillis();
         node.routes(routes -> {
             Backing backing = new Backing(node.require(Hubs.class), node.require(AccountKeys.class),
-                    node.require(ConfiguredAccounts.class).home().account(), node.place().development(), node.clock());
+                    HubsOfDeployments.of(node.require(Projects.class), node.require(ConfiguredAccounts.class).home().account()),
+                    node.place().development(), node.clock());
             new WorkflowRoutes(new HubAdmin(backing, retentionMillis),
                     new WorkflowAdmin(backing, node.require(Hooks.RoleKinds.class))).addTo(routes);
         });

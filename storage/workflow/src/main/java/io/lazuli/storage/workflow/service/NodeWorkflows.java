@@ -14,6 +14,7 @@ import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.StopStage;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.projects.Projects;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.StoredSizes;
 import io.lazuli.storage.model.PartitionKind;
@@ -24,6 +25,7 @@ import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.directory.HubDirectory;
 import io.lazuli.storage.workflow.directory.HubPlace;
 import io.lazuli.storage.workflow.hub.Hub;
+import io.lazuli.storage.workflow.service.manage.HubsOfDeployments;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -64,8 +66,9 @@ public final class NodeWorkflows implements Service {
             return CompletableFuture.completedStage(null);
         });
         node.onAccountPurge(directory::deleteAll);
-        node.backup(ItemKind.HUB, new HubTransfer(
-                hubs, node.rows(), node.require(ConfiguredAccounts.class).home().account(), leaders::takesGrowth, node.clock()));
+        String home = node.require(ConfiguredAccounts.class).home().account();
+        node.backup(ItemKind.HUB, new HubTransfer(hubs, node.rows(), home,
+                hub -> HubsOfDeployments.of(node.require(Projects.class), home).has(hub), leaders::takesGrowth, node.clock()));
         node.provide(StoredSizes.class, new HubSizes(hubs));
 
         SettingsReader settings = new SettingsReader(node.config()).under("lazuli");

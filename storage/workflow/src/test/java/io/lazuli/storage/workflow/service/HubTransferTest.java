@@ -30,11 +30,13 @@ import io.lazuli.storage.workflow.directory.HubPlace;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.rows.HubRows;
+import io.lazuli.storage.workflow.service.manage.HubsOfDeployments;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +46,7 @@ import org.junit.jupiter.api.function.Executable;
 /** Backups and restores of hubs on rows in memory, with calls that come late, twice or never. */
 class HubTransferTest {
 
+    private static final HubsOfDeployments OF_DEPLOYMENTS = hub -> CompletableFuture.completedStage(hub.deployment().isPresent());
     private static final HubName NAME = new HubName("shop", "orders");
     private static final RestoreOptions ADD = new RestoreOptions("id", Instant.ofEpochMilli(5_000), false);
     private static final RestoreOptions REPLACE = new RestoreOptions("id", ADD.backupTime(), true);
@@ -55,7 +58,7 @@ class HubTransferTest {
     private final FrozenRows frozen = new FrozenRows(source, List.of(0), 0);
     private final Hubs hubs = hubsOn(target);
     private boolean room = true;
-    private final HubTransfer transfer = new HubTransfer(hubs, target, "home", group -> room, clock);
+    private final HubTransfer transfer = new HubTransfer(hubs, target, "home", OF_DEPLOYMENTS, group -> room, clock);
 
     @BeforeEach
     void reachLevel() {
@@ -144,11 +147,24 @@ class HubTransferTest {
     void theHubOfADeploymentGoesToTheAccountOfThisCloud() {
         HubName name = HubName.ofDeployment("former", "web");
         fill(name, 1);
-        Item item = new HubTransfer(hubs, source, "former", group -> true, clock).items(frozen, "former", "").values().getFirst();
+        Item item = new HubTransfer(hubs, source, "former", OF_DEPLOYMENTS, group -> true, clock)
+                .items(frozen, "former", "").values().getFirst();
 
         transfer.finish(written(item), item, ADD);
 
         assertEquals(List.of("home"), Blocking.await(hubs.directory().accounts()));
+    }
+
+    @Test
+    void theHubOfAProjectsDeploymentGoesWithItAndStaysInItsAccount() {
+        fill(HubName.ofDeployment("team", "web"), 1);
+        Item item = new HubTransfer(hubs, source, "former", OF_DEPLOYMENTS, group -> true, clock)
+                .items(frozen, "team", "").values().getFirst();
+
+        transfer.finish(written(item), item, ADD);
+
+        assertEquals("web", item.properties().path(Item.DEPLOYMENT).asText());
+        assertEquals(List.of("team"), Blocking.await(hubs.directory().accounts()));
     }
 
     @Test

@@ -19,10 +19,9 @@ import org.slf4j.LoggerFactory;
 /**
  * What the routes work on.
  *
- * @param homeAccount has the hubs of deployments
  * @param development whether hubs appear at their first start of a workflow
  */
-public record Backing(Hubs hubs, AccountKeys keys, String homeAccount, boolean development, Clock clock) {
+public record Backing(Hubs hubs, AccountKeys keys, HubsOfDeployments ofDeployments, boolean development, Clock clock) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Backing.class);
     /** A list does not wait for a hub that moves. */

@@ -160,9 +160,9 @@ public record WorkflowAdmin(Backing backing, Hooks.RoleKinds roleKinds) implemen
 
     /** The programs of a deployment may have workflows of other names in its hub. */
     private CompletionStage<Boolean> isOfRole(HubName hub, String name) {
-        return hub.deployment().filter(any -> hub.account().equals(backing.homeAccount()))
-                .map(deployment -> roleKinds.of(deployment, name).thenApply(kind -> kind.filter(ROLE_KIND::equals).isPresent()))
-                .orElseGet(() -> CompletableFuture.completedStage(false));
+        return backing.ofDeployments().has(hub).thenCompose(has -> has
+                ? roleKinds.of(hub.deployment().orElseThrow(), name).thenApply(kind -> kind.filter(ROLE_KIND::equals).isPresent())
+                : CompletableFuture.completedStage(false));
     }
 
     private static CompletionStage<Boolean> send(HubClient hub, String id, String name, Optional<StringValue> payload) {
