@@ -19,8 +19,6 @@ public record Target(Kind kind, String parameter, boolean creates, boolean optio
     public static final Target ANY = new Target(Kind.ANY, "");
     /** {@link Call#project}, else the default project. */
     public static final Target CALLS_PROJECT = new Target(Kind.CALLS_PROJECT, "");
-    /** Whatever project the request names. */
-    public static final Target DEFAULT_PROJECT = new Target(Kind.DEFAULT_PROJECT, "");
     /** The deployment at {@code {name}}. */
     public static final Target DEPLOYMENT = new Target(Kind.DEPLOYMENT, "name");
     /** The account at {@code {account}}. */
@@ -29,7 +27,7 @@ public record Target(Kind kind, String parameter, boolean creates, boolean optio
     public static final Target PROJECT = new Target(Kind.PROJECT, "project");
 
     /** {@code RESOURCE} is any of them in its text form, such as {@code account/photos}. */
-    public enum Kind { CLOUD, ANY, CALLS_PROJECT, DEFAULT_PROJECT, PROJECT, DEPLOYMENT, ACCOUNT, RESOURCE }
+    public enum Kind { CLOUD, ANY, CALLS_PROJECT, PROJECT, DEPLOYMENT, ACCOUNT, RESOURCE }
 
     private Target(Kind kind, String parameter) {
         this(kind, parameter, false, false);
@@ -65,7 +63,6 @@ public record Target(Kind kind, String parameter, boolean creates, boolean optio
             case CLOUD -> Optional.of(Resource.CLOUD);
             case ANY -> Optional.empty();
             case CALLS_PROJECT -> Optional.of(Resource.project(project.orElse(Resource.DEFAULT_PROJECT)));
-            case DEFAULT_PROJECT -> Optional.of(Resource.project(Resource.DEFAULT_PROJECT));
             case PROJECT, DEPLOYMENT, ACCOUNT, RESOURCE -> {
                 String name = path.contains("{" + parameter + "}") ? raw.pathPart(parameter) : inQuery(raw);
                 if (name == null) {

@@ -92,7 +92,7 @@ public final class OpenApi {
 
     private static String scope(Endpoint<?, ?> endpoint) {
         return endpoint.permission() == Permission.NONE ? "any" : switch (endpoint.target().kind()) {
-            case CALLS_PROJECT, DEFAULT_PROJECT, PROJECT -> "project";
+            case CALLS_PROJECT, PROJECT -> "project";
             case CLOUD, ANY, DEPLOYMENT, ACCOUNT, RESOURCE -> ApiJson.word(endpoint.target().kind());
         };
     }
