@@ -116,6 +116,16 @@ class ArchitectureTest {
     }
 
     @Test
+    void vaultAndAuditLogAreReachedOnlyByWhatServicesShare() {
+        check(importsOnlyTheBase("io.lazuli.audit.."));
+        check(importsOnlyTheBase("io.lazuli.vault..", "io.lazuli.fabric..", "io.lazuli.host.."));
+        for (String service : List.of("io.lazuli.vault..", "io.lazuli.audit..")) {
+            check(noClasses().that(not(resideInAnyPackage(service, NODE)))
+                    .should().dependOnClassesThat().resideInAPackage(service));
+        }
+    }
+
+    @Test
     void noServiceDependsOnBeingMonitored() {
         check(noClasses().that(not(resideInAnyPackage("io.lazuli.monitor..", NODE))).should().dependOnClassesThat()
                 .resideInAnyPackage("io.lazuli.monitor..", "io.micrometer..", "io.opentelemetry.."));
@@ -124,7 +134,8 @@ class ArchitectureTest {
     @Test
     void servicesRepeatTheirWorkByTheOneMechanism() {
         check(noClasses().that().resideInAnyPackage(NODE, SERVICE, STORAGE_SERVICE, WORKFLOW_SERVICE, BACKUP_SERVICE,
-                        "io.lazuli.cluster..", "io.lazuli.entity..", "io.lazuli.meter..", "io.lazuli.monitor..", "io.lazuli.fabric..")
+                        "io.lazuli.cluster..", "io.lazuli.entity..", "io.lazuli.meter..", "io.lazuli.monitor..", "io.lazuli.fabric..",
+                        "io.lazuli.vault..", "io.lazuli.audit..")
                 .should().dependOnClassesThat().belongToAnyOf(ScheduledExecutorService.class, Timer.class));
     }
 

@@ -13,7 +13,6 @@ import io.lazuli.api.ApiJson;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Endpoint.Transport;
 import io.lazuli.api.Permission;
-import io.lazuli.api.Reveals;
 import io.lazuli.api.server.ServerApi;
 import io.lazuli.net.listen.Listeners;
 import io.lazuli.testing.TestCloud;
@@ -169,7 +168,7 @@ class DeclarationsTest {
     @Test
     void whoMayOnlyReadChangesNothingAndSeesNoSecret() {
         assertEquals(List.of(), endpoints.stream().filter(endpoint -> endpoint.permission() == Permission.READ)
-                .filter(endpoint -> !endpoint.method().equals("GET") || endpoint.reveals() == Reveals.SECRETS).toList());
+                .filter(endpoint -> endpoint.changes() || endpoint.discloses()).toList());
     }
 
     private static Stream<Exchange> casesOf(Endpoint<?, ?> endpoint) {
