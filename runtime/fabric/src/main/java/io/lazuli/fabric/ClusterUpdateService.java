@@ -10,6 +10,7 @@ import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.UpdateService.Accepted;
 import io.lazuli.fabric.api.UpdateService.Change;
@@ -29,13 +30,16 @@ import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.host.CallableRole;
+import io.lazuli.host.SecretRef;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.keys.SecretValues;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -88,7 +92,7 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     private CompletionStage<Accepted> create(String name, String digest, Change change) {
-        return prepare(name, digest, Overrides.NONE, change)
+        return prepare(DeploymentState.absent(name), Cause.DEPLOY, digest, Overrides.NONE, change)
                 .thenCompose(checked -> actors.create(name, checked, change.requestId(), () -> keep(digest)))
                 .thenApply(state -> new Accepted(Effect.CREATED, 1));
     }
@@ -199,15 +203,61 @@ final class ClusterUpdateService implements UpdateService {
     @Override
     public CompletionStage<List<Difference>> diff(String name, String packageDigest, Change change) {
         return withState(name, state -> currentOverrides(state)
-                .thenCompose(current -> prepare(name, packageDigest, current, change))
+                .thenCompose(current -> prepare(state, Cause.DEPLOY, packageDigest, current, change))
                 .thenApply(checked -> RoleValues.differences(state.current().spec(), checked.spec())));
+    }
+
+    @Override
+    public CompletionStage<Config> config(String name) {
+        return answering(name, () -> actors.existing(actors.deadlineNanos(), name).thenCompose(state -> {
+            Version current = state.current();
+            return currentOverrides(state).thenCombine(newest(actors.projectOf(state), current.overrides().secretRefs()),
+                    (overrides, newest) ->
+                            new Config(current.number(), AppliedSettings.list(current.roles(), overrides), newest));
+        }));
+    }
+
+    @Override
+    public CompletionStage<SecretUse> secretUse(String name) {
+        return anyState(name).thenApply(SecretPins::use);
+    }
+
+    @Override
+    public CompletionStage<Roll> followSecrets(String name) {
+        return anyState(name).thenCompose(state -> newest(actors.projectOf(state), SecretPins.use(state).running())
+                .thenCompose(newest -> SecretPins.standing(state, newest)
+                        .map(CompletableFuture::completedStage).orElseGet(() -> roll(state))));
+    }
+
+    private CompletionStage<DeploymentState> anyState(String name) {
+        return answering(name, () -> actors.askDeployment(actors.deadlineNanos(), name, new DeploymentRequest.Get()));
+    }
+
+    /** It names all secrets anew. Two nodes that see the same state send the same request. */
+    private CompletionStage<Roll> roll(DeploymentState state) {
+        Change change = new Change(HistoryEntry.FOR_SECRETS + state.revision(),
+                Overrides.ofSecrets(state.current().overrides().secrets()), Set.of(), false, UpdatePolicy.DEFAULT);
+        return FabricAsking.answering(() -> start(state, Cause.SET, state.packageDigest(), current -> current, change))
+                .handle((accepted, failure) -> failure == null ? new Roll(Roll.State.UPDATING, accepted.version(), "")
+                        : new Roll(Roll.State.WAITING, 0, FabricAsking.rootMessage(failure)));
+    }
+
+    @Override
+    public CompletionStage<Map<String, SecretRef>> secretsOfRun(String name, String role, Map<String, String> names) {
+        Map<String, SecretRef> wanted = new HashMap<>();
+        names.forEach((key, secret) -> wanted.put(key, new SecretRef(secret, Overrides.UNPINNED)));
+        Change change = new Change("", Overrides.ofSecrets(Map.of(role, wanted)), Set.of(), false, UpdatePolicy.DEFAULT);
+        return withState(name, state -> currentOverrides(state)
+                .thenCompose(current -> prepare(state, Cause.SET, state.packageDigest(), current, change))
+                .thenApply(checked -> names.keySet().stream()
+                        .collect(Collectors.toMap(key -> key, checked.overrides().secrets().get(role)::get))));
     }
 
     /** @param basis from the current overrides to those that the change starts with */
     private CompletionStage<Accepted> start(
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change) {
         String name = state.name();
-        return currentOverrides(state).thenCompose(current -> prepare(name, digest, basis.apply(current), change)
+        return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> claimRoutes(state, checked, cause == Cause.STAGE))
                         // Keeping is a write, which a full disk refuses. The way back must stay open then.
@@ -246,9 +296,42 @@ final class ClusterUpdateService implements UpdateService {
                 : manifest(current.packageDigest()).thenApply(manifest -> RoleValues.inferred(current, manifest));
     }
 
-    private CompletionStage<DeployablePackage> prepare(String name, String digest, Overrides earlier, Change change) {
-        return manifest(digest).thenApply(manifest ->
-                DeployablePackage.of(name, digest, manifest, RoleValues.carriedOver(earlier, manifest, change), settings));
+    private CompletionStage<DeployablePackage> prepare(
+            DeploymentState state, Cause cause, String digest, Overrides earlier, Change change) {
+        return manifest(digest).thenCompose(manifest -> {
+            Overrides next = RoleValues.carriedOver(earlier, manifest, change);
+            // Checked first, so that no more secrets are looked up than a deployment may have.
+            DeployablePackage checked = DeployablePackage.of(state.name(), digest, manifest, next, settings);
+            return next.secrets().isEmpty() ? CompletableFuture.completedStage(checked)
+                    : actors.reached(checked.formatLevel(), checked.feature())
+                            .thenCompose(level -> pinned(actors.projectOf(state), cause, next, change))
+                            .thenApply(pinned -> DeployablePackage.of(state.name(), digest, manifest, pinned, settings));
+        });
+    }
+
+    private CompletionStage<Overrides> pinned(String project, Cause cause, Overrides next, Change change) {
+        Set<String> named = change.overrides().secretRefs().stream().map(SecretRef::name).collect(Collectors.toSet());
+        List<SecretRef> mayStay = next.secretRefs().stream()
+                .filter(secret -> (cause == Cause.SET || cause == Cause.ROLLBACK) && !named.contains(secret.name())).toList();
+        return found(mayStay, secret -> secrets.value(project, secret.name(), secret.version())).thenCombine(
+                newest(project, next.secretRefs()),
+                (stored, newest) -> SecretPins.pinned(next, stored.keySet(), newest, project));
+    }
+
+    private CompletionStage<Map<String, Integer>> newest(String project, Set<SecretRef> used) {
+        return found(used.stream().map(SecretRef::name).distinct().toList(), name -> secrets.newest(project, name));
+    }
+
+    /** Looks up one key after the other. */
+    private static <K, V> CompletionStage<Map<K, V>> found(List<K> keys, Function<K, CompletionStage<Optional<V>>> lookUp) {
+        CompletionStage<Map<K, V>> all = CompletableFuture.completedStage(new HashMap<>());
+        for (K key : keys) {
+            all = all.thenCompose(known -> lookUp.apply(key).thenApply(value -> {
+                value.ifPresent(present -> known.put(key, present));
+                return known;
+            }));
+        }
+        return all;
     }
 
     private CompletionStage<PackageManifest> manifest(String digest) {

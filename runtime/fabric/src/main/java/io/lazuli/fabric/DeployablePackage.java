@@ -12,6 +12,7 @@ import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
+import io.lazuli.host.SecretRef;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageManifest;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +35,8 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** Of one part of a host name (RFC 1035). */
     private static final int MAX_LABEL_CHARS = 63;
+    /** Their values must fit into the environment of a process, and into one message to a role host. */
+    private static final int MAX_SECRETS_PER_ROLE = 32;
 
     /** Blocks (files). @throws FabricException with what is wrong with the package, the counts or the settings */
     static DeployablePackage read(String name, Path jar, Overrides overrides, FabricSettings settings) {
@@ -48,7 +52,7 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
     static DeployablePackage of(String name, String digest, PackageManifest manifest, Overrides overrides, FabricSettings settings) {
         try {
             manifest.checkRoles(overrides.memoryMib().keySet());
-            List<RoleSpec> roles = RoleValues.roles(manifest.deployedWith(overrides.counts(), overrides.settings()), overrides);
+            List<RoleSpec> roles = roles(manifest, AppliedSettings.byRole(overrides, manifest));
             check(name, roles, settings);
             DeployablePackage checked = new DeployablePackage(digest, roles, overrides);
             checkRoutes(checked.webRoles(name), overrides.routes().keySet());
@@ -56,6 +60,16 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         } catch (InvalidPackageException e) {
             throw unreadable(e);
         }
+    }
+
+    /** The manifest checks the key of a secret as that of any setting, and counts it as given. */
+    private static List<RoleSpec> roles(PackageManifest manifest, Overrides overrides) throws InvalidPackageException {
+        Map<String, Map<String, SecretRef>> secrets = overrides.secrets();
+        Map<String, Map<String, String>> given = overrides.settings();
+        secrets.forEach((role, own) ->
+                own.keySet().forEach(key -> given.computeIfAbsent(role, any -> new HashMap<>()).put(key, "")));
+        return RoleValues.roles(manifest.deployedWith(overrides.counts(), given), overrides).stream()
+                .map(role -> role.withSecrets(secrets.getOrDefault(role.name(), Map.of()))).toList();
     }
 
     static FabricException unreadable(Throwable failure) {
@@ -79,6 +93,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (!overrides.secrets().isEmpty() || overrides.settings().containsKey(Overrides.ALL_ROLES)) {
+            return FormatLevel.TEAMS;
+        }
         if (roles.stream().anyMatch(role -> role.kind() == RoleKind.WORKFLOW)) {
             return FormatLevel.WORKFLOWS;
         }
@@ -96,6 +113,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.TEAMS) {
+            return "secrets and settings for a whole deployment, which need format level " + FormatLevel.TEAMS;
+        }
         return formatLevel() == FormatLevel.WORKFLOWS
                 ? "roles of kind workflow, which need format level " + FormatLevel.WORKFLOWS : "what this package uses";
     }
@@ -122,6 +142,10 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         Map<String, Integer> counts = roles.stream().collect(Collectors.toMap(RoleSpec::name, RoleSpec::instances));
         Scaling.check(name, roles, counts, settings.maxInstancesPerRole()).ifPresent(DeployablePackage::refuse);
         for (RoleSpec role : roles) {
+            if (role.secrets().size() > MAX_SECRETS_PER_ROLE) {
+                throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "role '" + role.name() + "' can use at most "
+                        + MAX_SECRETS_PER_ROLE + " secrets, not " + role.secrets().size());
+            }
             long bytes = role.settings().entrySet().stream().mapToLong(setting -> bytes(setting.getKey()) + bytes(setting.getValue())).sum();
             if (bytes > settings.maxSettingsBytesPerRole()) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the settings of role '" + role.name() + "' have " + bytes

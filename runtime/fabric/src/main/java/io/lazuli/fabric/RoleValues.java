@@ -20,8 +20,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,15 +62,18 @@ final class RoleValues {
      * @throws FabricException if the change drops one that does not exist, or they become too many
      */
     static Overrides carriedOver(Overrides earlier, PackageManifest manifest, Change change) {
-        for (String key : new TreeSet<>(change.unset())) {
-            if (!earlier.values().containsKey(key)) {
+        Set<String> unset = change.unset().stream().map(Overrides::slot).collect(Collectors.toSet());
+        Set<String> known = earlier.slots();
+        for (String key : new TreeSet<>(unset)) {
+            if (!known.contains(key)) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE,
                         "'" + key + "' was not set by hand; these were: " + new TreeSet<>(earlier.values().keySet()));
             }
         }
         Overrides next = earlier
-                .filter((role, property) -> !change.reset() && !change.unset().contains(Overrides.key(role, property)))
-                .filter((role, property) -> manifest.role(role).filter(found -> applies(property, found.kind())).isPresent())
+                .filter((role, property) -> !change.reset() && !unset.contains(Overrides.slot(Overrides.key(role, property))))
+                .filter((role, property) -> role.equals(Overrides.ALL_ROLES)
+                        || manifest.role(role).filter(found -> applies(property, found.kind())).isPresent())
                 .and(change.overrides());
         long bytes = next.values().entrySet().stream()
                 .mapToLong(value -> (value.getKey() + value.getValue()).getBytes(StandardCharsets.UTF_8).length).sum();
@@ -90,9 +95,10 @@ final class RoleValues {
     static List<Difference> differences(VersionSpec from, VersionSpec to) {
         Map<String, String> before = described(from);
         Map<String, String> after = described(to);
+        Predicate<String> byHand = to.overrides().gives();
         return Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().sorted()
                 .map(key -> new Difference(key, Optional.ofNullable(before.get(key)), Optional.ofNullable(after.get(key)),
-                        to.overrides().values().containsKey(key)))
+                        byHand.test(key)))
                 .filter(difference -> difference.overridden() || !difference.before().equals(difference.after()))
                 .toList();
     }
@@ -109,6 +115,7 @@ final class RoleValues {
 
     private static Map<String, String> described(VersionSpec version) {
         Map<String, String> values = new HashMap<>(settable(version.roles()).values());
+        values.putAll(Overrides.ofSecrets(byRole(version.roles(), RoleSpec::secrets)).values());
         values.put("package", version.packageDigest());
         for (RoleSpec role : version.roles()) {
             values.remove(Overrides.key(role.name(), Overrides.ROUTES), "");

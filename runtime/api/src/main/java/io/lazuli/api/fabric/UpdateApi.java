@@ -9,7 +9,6 @@ import io.lazuli.api.Named;
 import io.lazuli.api.Nullable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
-import io.lazuli.api.Reveals;
 import io.lazuli.api.Target;
 import java.util.List;
 
@@ -40,7 +39,8 @@ public final class UpdateApi {
             "Shows the versions and the update under way").on(Target.DEPLOYMENT);
     public static final Endpoint<Diff, Differences> DIFF = Endpoint.get(
             "/deployments/{name}/diff", Permission.OPERATE, Diff.class, Differences.class,
-            "Shows what an update to a stored package would change").revealing(Reveals.SECRETS).on(Target.DEPLOYMENT);
+            "Shows what an update to a stored package would change; settings that look like secrets are masked")
+            .on(Target.DEPLOYMENT);
 
     private UpdateApi() {}
 
@@ -48,7 +48,8 @@ public final class UpdateApi {
     public record Change(
             @InQuery("Makes it safe to repeat the request: 1 to 64 letters, digits, _ and -") String requestId,
             @InQuery(value = "role=number", name = "count") List<String> counts,
-            @InQuery(value = "role.key=value", name = "set") List<String> settings,
+            @InQuery(value = "role.key=value, or *.key=value for all roles. Proxies log URLs, so prefer a body",
+                    name = "set") List<String> settings,
             @InQuery(value = "role=host/prefix, or role= for none", name = "route") List<String> routes,
             @InQuery("role=size, such as web=512M") List<String> memory,
             @InQuery(value = "Waits after so many update domains; 0 for never", fallback = "0") @Range(max = 5)

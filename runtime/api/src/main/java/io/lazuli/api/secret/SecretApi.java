@@ -101,8 +101,11 @@ public final class SecretApi {
     /** @param version of the secret; a deployment has two uses while its update or its staged version has another one */
     public record Use(String deployment, int version) {}
 
-    /** @param changed false if the newest version had this value already */
-    public record Stored(String project, String name, int version, boolean changed, List<Roll> rolls) {}
+    /**
+     * @param changed false if the newest version had this value already
+     * @param encrypted false in a cloud without a master key
+     */
+    public record Stored(String project, String name, int version, boolean changed, boolean encrypted, List<Roll> rolls) {}
 
     /**
      * What becomes of a deployment that uses an earlier version.

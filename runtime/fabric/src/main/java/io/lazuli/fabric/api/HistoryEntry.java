@@ -13,6 +13,9 @@ public record HistoryEntry(
         int version, Cause cause, String packageDigest, Overrides overrides, List<String> requestIds, long atMillis,
         Outcome outcome, String error) {
 
+    /** Begins the request id of an update that a new version of a secret has caused. No client can send such an id. */
+    public static final String FOR_SECRETS = "secrets:";
+
     /** The command that made a version. */
     public enum Cause { DEPLOY, SET, ROLLBACK, STAGE, SWAP }
 
@@ -26,6 +29,11 @@ public record HistoryEntry(
     /** Whether all of production has run it, so that a rollback may return to it. */
     public boolean wasLive() {
         return outcome == Outcome.SUCCEEDED && cause != Cause.STAGE;
+    }
+
+    /** Whether the cloud has made it, for new versions of secrets. Its cause is {@link Cause#SET}. */
+    public boolean followsSecrets() {
+        return requestIds.stream().anyMatch(id -> id.startsWith(FOR_SECRETS));
     }
 
     public HistoryEntry withOverrides(Overrides others) {

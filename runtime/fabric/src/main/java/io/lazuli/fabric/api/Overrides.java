@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -72,10 +73,10 @@ public record Overrides(Map<String, String> values, boolean complete) {
         return values.keySet().stream().map(Overrides::slot).collect(Collectors.toSet());
     }
 
-    /** Whether there is a value for the key: its own, or for a setting also a secret or one of the whole deployment. */
-    public boolean gives(String key) {
+    /** Tells whether there is a value for a key: its own, or for a setting also a secret or one of the whole deployment. */
+    public Predicate<String> gives() {
         Set<String> slots = slots();
-        return slots.contains(slot(key)) || slots.contains(slot(key(ALL_ROLES, property(key))));
+        return key -> slots.contains(slot(key)) || slots.contains(slot(key(ALL_ROLES, property(key))));
     }
 
     public static String key(String role, String property) {

@@ -2,9 +2,11 @@ package io.lazuli.fabric.api;
 
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.SecretRef;
 import io.lazuli.host.WebRoleInfo;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -16,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 public interface UpdateService {
 
     /**
-     * Creates or updates a deployment.
+     * Creates or updates a deployment. It takes the newest versions of all secrets.
      *
      * @param packageDigest of a stored package
      */
@@ -25,11 +27,12 @@ public interface UpdateService {
     /** The name that a stored package gives its deployment; empty if it gives none. */
     CompletionStage<String> nameOf(String packageDigest);
 
-    /** Updates a deployment with the package that it has. */
+    /** Updates a deployment with the package that it has. It takes the newest versions of the secrets that the change names. */
     CompletionStage<Accepted> set(String name, Change change);
 
     /**
      * Cancels the update under way. Without one, returns to the package and overrides of an earlier version; counts stay.
+     * It takes the versions of secrets that this had. For one that was removed since, it takes the newest of that name.
      *
      * @param version 0 for the one that was live before the current one
      */
@@ -57,6 +60,49 @@ public interface UpdateService {
 
     /** What {@link #deploy} would change, and which overrides it would keep, in the order of keys. */
     CompletionStage<List<Difference>> diff(String name, String packageDigest, Change change);
+
+    /** The settings of the current version's roles, in the order of role and key. */
+    CompletionStage<Config> config(String name);
+
+    /** Which secrets it needs. There are none if the name has no deployment. */
+    CompletionStage<SecretUse> secretUse(String name);
+
+    /** Begins the update to the newest versions of its secrets, if one is due and can begin. */
+    CompletionStage<Roll> followSecrets(String name);
+
+    /**
+     * Checks further secrets for one run of a role, and pins their newest versions.
+     *
+     * @param secrets the names of secrets, by the keys of the settings
+     */
+    CompletionStage<Map<String, SecretRef>> secretsOfRun(String name, String role, Map<String, String> secrets);
+
+    /** @param newest the number of each secret's newest version, if it has one */
+    record Config(int version, List<Setting> settings, Map<String, Integer> newest) {}
+
+    /** @param value empty if it comes from a secret */
+    record Setting(String role, String key, Source source, String value, Optional<SecretRef> secret) {}
+
+    /** Where a setting comes from. Each overrides those before it. */
+    enum Source { PACKAGE, DEPLOYMENT, ROLE }
+
+    /**
+     * @param running of the current version, of the update under way, and of the staged version
+     * @param kept those, and the ones that a rollback may return to
+     */
+    record SecretUse(String deployment, Set<SecretRef> running, Set<SecretRef> kept) {}
+
+    /**
+     * How a deployment stands to the newest versions of its secrets.
+     *
+     * @param version of the update, while it is updating; else 0
+     * @param reason why it waits or is held
+     */
+    record Roll(State state, int version, String reason) {
+
+        /** A deployment is held if it has failed with those versions, or was rolled back from them. */
+        public enum State { CURRENT, UPDATING, WAITING, HELD }
+    }
 
     /** What a deploy does if the name has a deployment. */
     enum IfExists { REFUSE, UPDATE, STAGE }

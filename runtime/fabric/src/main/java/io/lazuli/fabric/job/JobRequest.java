@@ -1,13 +1,24 @@
 package io.lazuli.fabric.job;
 
+import io.lazuli.host.SecretRef;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.List;
+import java.util.Map;
 
 /** What a deployment's {@link JobBook} can be asked. Repeating any of them is harmless. */
 public sealed interface JobRequest extends WireMessage {
 
-    /** Adds a run, unless one has this request id. */
-    record StartRun(String role, String requestId, List<String> arguments) implements JobRequest {}
+    /** Adds a run, unless one has this request id. It gets these secrets beside those of its role. */
+    record StartRun(String role, String requestId, List<String> arguments, Map<String, SecretRef> secrets) implements JobRequest {
+        public StartRun {
+            // A node of an earlier version sends none.
+            secrets = secrets == null ? Map.of() : Map.copyOf(secrets);
+        }
+
+        public StartRun(String role, String requestId, List<String> arguments) {
+            this(role, requestId, arguments, Map.of());
+        }
+    }
 
     /** Stops the run or its retry. */
     record StopRun(String role, int number) implements JobRequest {}

@@ -46,7 +46,7 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
         }
         RunCause cause = new RunCause(Trigger.MANUAL, start.requestId(), start.arguments(), current.number(), nowMillis, 0);
         return objection(named.get()).<JobReply>map(why -> new Refused(FabricErrorCode.RUN_REFUSED, why))
-                .orElseGet(() -> found(planner.add(named.get(), current.packageDigest(), cause, 1)));
+                .orElseGet(() -> found(planner.add(named.get().withSecrets(start.secrets()), current.packageDigest(), cause, 1)));
     }
 
     private Optional<String> objection(RoleSpec role) {

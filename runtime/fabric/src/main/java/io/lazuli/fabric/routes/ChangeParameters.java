@@ -1,13 +1,18 @@
 package io.lazuli.fabric.routes;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Call;
 import io.lazuli.api.Name;
+import io.lazuli.api.Permission;
 import io.lazuli.api.RequestReader;
+import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.api.secret.SecretApi;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.host.Route;
+import io.lazuli.host.SecretRef;
 import io.lazuli.host.packages.PackageLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,12 +37,19 @@ final class ChangeParameters {
     private ChangeParameters() {}
 
     static UpdateService.Change read(UpdateApi.Change change) {
+        return read(change, ConfigApi.Settings.NONE);
+    }
+
+    /** The body's settings go before those of the query. */
+    static UpdateService.Change read(UpdateApi.Change change, ConfigApi.Settings body) {
         String requestId = Objects.requireNonNullElseGet(change.requestId(), () -> UUID.randomUUID().toString());
         if (!REQUEST_ID.matcher(requestId).matches()) {
             throw ApiException.invalid("'requestId' must have 1 to 64 characters: A-Z, a-z, 0-9, '_' and '-'");
         }
         Overrides overrides = Overrides.of(
-                counts(change.counts()), settings(change.settings()), routes(change.routes()), memoryMib(change.memory()));
+                counts(change.counts()), settings(change.settings()), routes(change.routes()), memoryMib(change.memory()))
+                .and(Overrides.of(Map.of(), settings(body.settings()), Map.of(), Map.of()))
+                .and(Overrides.ofSecrets(secrets(body.secrets())));
         UpdatePolicy policy = new UpdatePolicy(
                 change.pauseAfter(), millis(change.minReadySeconds(), UpdatePolicy.DEFAULT.minReadyMillis()),
                 millis(change.healthTimeoutSeconds(), UpdatePolicy.DEFAULT.healthTimeoutMillis()));
@@ -70,12 +82,28 @@ final class ChangeParameters {
             int dot = text.indexOf('.');
             int equals = text.indexOf('=');
             if (dot < 1 || equals < dot + 2) {
-                throw ApiException.invalid("'set=" + text + "' should be set=role.key=value");
+                throw ApiException.invalid("'set=" + Masking.assignment(text) + "' should be set=role.key=value");
             }
-            settings.computeIfAbsent(Name.ROLE.checked(text.substring(0, dot)), role -> new LinkedHashMap<>())
-                    .put(text.substring(dot + 1, equals), text.substring(equals + 1));
+            String role = text.substring(0, dot);
+            settings.computeIfAbsent(role.equals(Overrides.ALL_ROLES) ? role : Name.ROLE.checked(role),
+                    any -> new LinkedHashMap<>()).put(text.substring(dot + 1, equals), text.substring(equals + 1));
         }
         return settings;
+    }
+
+    /** @param texts {@code role.key=name} */
+    private static Map<String, Map<String, SecretRef>> secrets(List<String> texts) {
+        Map<String, Map<String, SecretRef>> secrets = new HashMap<>();
+        settings(texts).forEach((role, own) -> own.forEach((key, name) -> secrets.computeIfAbsent(role, any -> new HashMap<>())
+                .put(key, new SecretRef(SecretApi.checkedName(name), Overrides.UNPINNED))));
+        return secrets;
+    }
+
+    /** A grant on one deployment does not open all secrets of its project. Those that the deployment has stay with it. */
+    static void requireRightToSecrets(Call call) {
+        call.admittedIn().filter(project -> !call.caller().mayInProject(Permission.OPERATE, project)).ifPresent(project -> {
+            throw new ApiException(403, "Forbidden", "naming a secret needs the role operator on project/" + project);
+        });
     }
 
     /** @param texts {@code role=host/prefix}, or {@code role=} for none */
@@ -121,6 +149,9 @@ final class ChangeParameters {
     private static List<String> bounded(List<String> texts) {
         if (texts.size() > MAX_OVERRIDES) {
             throw ApiException.invalid("at most " + MAX_OVERRIDES + " counts and settings can be given");
+        }
+        if (texts.stream().anyMatch(Objects::isNull)) {
+            throw ApiException.invalid("a list of settings has null in it");
         }
         return texts;
     }

@@ -6,6 +6,8 @@ import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Routes;
 import io.lazuli.api.fabric.Accepted;
+import io.lazuli.api.fabric.ConfigApi;
+import io.lazuli.api.fabric.ConfigApi.Settings;
 import io.lazuli.api.fabric.Deployed;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.fabric.api.FabricService;
@@ -17,7 +19,6 @@ import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageSource;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -29,42 +30,96 @@ import java.util.function.Function;
 public record UpdateRoutes(FabricService fabric, PackageSource packages, Function<WebRoleInfo, List<String>> urls) {
 
     public void addTo(Routes routes) {
-        UpdateService updates = fabric.updates();
         FabricErrors.addTo(routes);
         routes.answer(UpdateApi.DEPLOY, (request, call) -> request.isPlain() ? create(request, call) : deploy(request, call));
         routes.answer(UpdateApi.SET, (request, call) ->
-                updates.set(request.name(), ChangeParameters.read(request.change())).thenApply(UpdateRoutes::answer));
-        routes.answer(UpdateApi.ROLL_BACK, (request, call) -> updates
+                updates(call).set(request.name(), ChangeParameters.read(request.change())).thenApply(UpdateRoutes::answer));
+        routes.answer(UpdateApi.ROLL_BACK, (request, call) -> updates(call)
                 .rollBack(request.name(), request.version(), ChangeParameters.read(request.change()))
                 .thenApply(UpdateRoutes::answer));
         routes.answer(UpdateApi.SWAP, (request, call) ->
-                updates.swap(request.name(), ChangeParameters.read(request.change())).thenApply(UpdateRoutes::answer));
-        routes.answer(UpdateApi.RESUME, (request, call) -> updates.resume(request.name()).thenApply(UpdateRoutes::answer));
-        routes.serve(UpdateApi.DISCARD_STAGED, request -> updates.discardStaged(request.name()).thenApply(Empty::after));
-        routes.serve(UpdateApi.HISTORY, request -> updates.history(request.name()).thenApply(this::history));
-        routes.serve(UpdateApi.DIFF, request -> updates
-                .diff(request.name(), PackageRoutes.digest(request.digest()), ChangeParameters.read(request.change()))
-                .thenApply(found -> new UpdateApi.Differences(found.stream().map(one -> new UpdateApi.Difference(
-                        one.key(), one.before().orElse(null), one.after().orElse(null), one.overridden())).toList())));
+                updates(call).swap(request.name(), ChangeParameters.read(request.change())).thenApply(UpdateRoutes::answer));
+        routes.answer(UpdateApi.RESUME, (request, call) -> updates(call).resume(request.name()).thenApply(UpdateRoutes::answer));
+        routes.serve(UpdateApi.DISCARD_STAGED,
+                (request, call) -> updates(call).discardStaged(request.name()).thenApply(Empty::after));
+        routes.serve(UpdateApi.HISTORY, (request, call) -> updates(call).history(request.name()).thenApply(this::history));
+        routes.serve(UpdateApi.DIFF, (request, call) -> diff(
+                new ConfigApi.Compare(request.name(), request.digest(), request.change(), Settings.NONE), call, true));
+
+        routes.answer(ConfigApi.DEPLOY, this::deployStored);
+        routes.answer(ConfigApi.SET, (request, call) ->
+                updates(call).set(request.name(), read(request.change(), request.body(), call)).thenApply(UpdateRoutes::answer));
+        routes.serve(ConfigApi.DIFF, (request, call) -> diff(request, call, true));
+        routes.serve(ConfigApi.REVEAL_DIFF, (request, call) -> diff(request, call, false));
+        routes.serve(ConfigApi.SHOW,
+                (request, call) -> updates(call).config(request.name()).thenApply(found -> config(found, true)));
+        routes.serve(ConfigApi.REVEAL,
+                (request, call) -> updates(call).config(request.name()).thenApply(found -> config(found, false)));
+    }
+
+    private UpdateService updates(Call call) {
+        return fabric.on(call).updates();
+    }
+
+    private static UpdateService.Change read(UpdateApi.Change change, Settings body, Call call) {
+        if (!body.secrets().isEmpty()) {
+            ChangeParameters.requireRightToSecrets(call);
+        }
+        return ChangeParameters.read(change, body);
     }
 
     private CompletionStage<Answer<Deployed>> create(UpdateApi.Deploy request, Call call) {
         Map<String, Integer> counts = ChangeParameters.counts(request.change().counts());
         Map<String, Map<String, String>> settings = ChangeParameters.settings(request.change().settings());
         Map<String, List<Route>> webRoutes = ChangeParameters.routes(request.change().routes());
-        return call.upload(file -> fabric.deploy(request.name(), file, counts, settings, webRoutes))
+        return call.upload(file -> fabric.on(call).deploy(request.name(), file, counts, settings, webRoutes))
                 .thenApply(created -> new Answer<>(201, new DeploymentRoutes(fabric, urls).deployment(created)));
     }
 
     private CompletionStage<Answer<Deployed>> deploy(UpdateApi.Deploy request, Call call) {
         UpdateService.Change change = ChangeParameters.read(request.change());
-        IfExists ifExists = Boolean.TRUE.equals(request.staged()) ? IfExists.STAGE
-                : Boolean.TRUE.equals(request.update()) ? IfExists.UPDATE : IfExists.REFUSE;
+        IfExists ifExists = ifExists(request.staged(), request.update());
         CompletionStage<String> stored = request.digest() != null
-                ? CompletableFuture.completedStage(PackageRoutes.digest(request.digest()))
-                : call.upload(file -> PackageRoutes.explained(packages.store(file), "stored"));
-        return stored.thenCompose(digest -> fabric.updates().deploy(request.name(), digest, ifExists, change))
+                ? usable(request.digest(), call) : call.upload(file -> PackageRoutes.explained(packages.store(file), "stored"));
+        return stored.thenCompose(digest -> updates(call).deploy(request.name(), digest, ifExists, change))
                 .thenApply(UpdateRoutes::answer).thenApply(answer -> new Answer<>(answer.status(), answer.reply()));
+    }
+
+    private CompletionStage<Answer<Accepted>> deployStored(ConfigApi.DeployStored request, Call call) {
+        UpdateService.Change change = read(request.change(), request.body(), call);
+        IfExists ifExists = ifExists(request.staged(), request.update());
+        return usable(request.digest(), call)
+                .thenCompose(digest -> updates(call).deploy(request.name(), digest, ifExists, change))
+                .thenApply(UpdateRoutes::answer);
+    }
+
+    private static IfExists ifExists(Boolean staged, Boolean update) {
+        return Boolean.TRUE.equals(staged) ? IfExists.STAGE : Boolean.TRUE.equals(update) ? IfExists.UPDATE : IfExists.REFUSE;
+    }
+
+    /** The digest that a request names, if its caller may use that package. */
+    private CompletionStage<String> usable(String named, Call call) {
+        String digest = PackageRoutes.digest(named);
+        return fabric.on(call).checkPackage(digest).thenApply(checked -> digest);
+    }
+
+    private CompletionStage<UpdateApi.Differences> diff(ConfigApi.Compare request, Call call, boolean masked) {
+        UpdateService.Change change = read(request.change(), request.body(), call);
+        return usable(request.digest(), call).thenCompose(digest -> updates(call).diff(request.name(), digest, change))
+                .thenApply(found -> new UpdateApi.Differences(found.stream()
+                        .map(one -> new UpdateApi.Difference(
+                                one.key(), one.before().orElse(null), one.after().orElse(null), one.overridden()))
+                        .map(plain -> masked ? Masking.difference(plain) : plain).toList()));
+    }
+
+    private static ConfigApi.Config config(UpdateService.Config config, boolean masked) {
+        return new ConfigApi.Config(config.version(), config.settings().stream().map(setting -> {
+            boolean hidden = masked && Masking.hides(setting.key(), setting.value());
+            ConfigApi.SecretUse secret = setting.secret().map(pinned -> new ConfigApi.SecretUse(
+                    pinned.name(), pinned.version(), config.newest().getOrDefault(pinned.name(), 0))).orElse(null);
+            return new ConfigApi.Setting(setting.role(), setting.key(), ApiJson.word(setting.source()),
+                    hidden || secret != null ? null : setting.value(), hidden, secret);
+        }).toList());
     }
 
     private UpdateApi.History history(UpdateService.History history) {
@@ -83,8 +138,9 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
 
     private static UpdateApi.Version version(HistoryEntry entry) {
         return new UpdateApi.Version(
-                entry.version(), ApiJson.word(entry.cause()), entry.packageDigest(), entry.atMillis(),
-                ApiJson.word(entry.outcome()), entry.error(), entry.overrides().values().keySet().stream().sorted().toList());
+                entry.version(), entry.followsSecrets() ? "secret" : ApiJson.word(entry.cause()), entry.packageDigest(),
+                entry.atMillis(), ApiJson.word(entry.outcome()), Masking.text(entry.error(), entry.overrides()),
+                entry.overrides().values().keySet().stream().sorted().toList());
     }
 
     private static Answer<Accepted> answer(UpdateService.Accepted accepted) {

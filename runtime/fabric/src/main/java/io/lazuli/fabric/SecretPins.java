@@ -1,0 +1,96 @@
+package io.lazuli.fabric;
+
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdateService.Roll;
+import io.lazuli.fabric.api.UpdateService.SecretUse;
+import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.Update;
+import io.lazuli.fabric.deployment.Version;
+import io.lazuli.host.SecretRef;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Which versions of secrets a deployment has, and when it takes newer ones. Pure. In all methods {@code newest} has the number
+ * of each secret's newest version.
+ */
+final class SecretPins {
+
+    private SecretPins() {}
+
+    static SecretUse use(DeploymentState state) {
+        Set<SecretRef> running = refs(state.allVersions().map(Version::overrides));
+        Set<SecretRef> kept = refs(Stream.concat(state.allVersions().map(Version::overrides),
+                state.versions().history().stream().filter(HistoryEntry::wasLive).map(HistoryEntry::overrides)));
+        return new SecretUse(state.name(), running, kept);
+    }
+
+    private static Set<SecretRef> refs(Stream<Overrides> versions) {
+        return versions.flatMap(overrides -> overrides.secretRefs().stream()).collect(Collectors.toSet());
+    }
+
+    /**
+     * Gives each secret its newest version, except those that stay.
+     *
+     * @throws FabricException if the project lacks one
+     */
+    static Overrides pinned(Overrides overrides, Set<SecretRef> staying, Map<String, Integer> newest, String project) {
+        return overrides.pinned(secret -> {
+            if (staying.contains(secret)) {
+                return secret;
+            }
+            if (!newest.containsKey(secret.name())) {
+                throw new FabricException(FabricErrorCode.SECRET_NOT_FOUND, "project '" + project + "' has no secret '"
+                        + secret.name() + "'; 'lazuli secret set " + secret.name() + " --project " + project + "' makes it");
+            }
+            return new SecretRef(secret.name(), newest.get(secret.name()));
+        });
+    }
+
+    /**
+     * Empty if an update is due. The history is the only memory: a version of a secret causes one update, however that ends. So
+     * a failure makes no loop, and a rollback is not undone.
+     */
+    static Optional<Roll> standing(DeploymentState state, Map<String, Integer> newest) {
+        Optional<Version> coming = state.update()
+                .filter(update -> update.stage() != UpdateStage.REVERTING && update.cause() != HistoryEntry.Cause.STAGE)
+                .map(Update::target);
+        List<SecretRef> lacking = lacking(coming.orElseGet(state::current), newest);
+        if (lacking.isEmpty() || state.phase() != DeploymentState.Phase.ACTIVE) {
+            return Optional.of(coming.filter(target -> !lacking(state.current(), newest).isEmpty())
+                    .map(target -> new Roll(Roll.State.UPDATING, target.number(), ""))
+                    .orElseGet(() -> new Roll(Roll.State.CURRENT, 0, "")));
+        }
+        if (lacking.stream().allMatch(secret -> triedBy(state, secret).isPresent())) {
+            HistoryEntry tried = triedBy(state, lacking.getFirst()).orElseThrow();
+            return Optional.of(new Roll(Roll.State.HELD, 0, "its version " + tried.version() + ", which had version "
+                    + lacking.getFirst().version() + " of the secret '" + lacking.getFirst().name() + "', "
+                    + (tried.outcome() == HistoryEntry.Outcome.FAILED ? "has failed" : "was taken back")));
+        }
+        return state.update().map(update ->
+                new Roll(Roll.State.WAITING, 0, "its update to version " + update.target().number() + " has not ended"));
+    }
+
+    /** The newest versions of those secrets of which it has another one. */
+    private static List<SecretRef> lacking(Version version, Map<String, Integer> newest) {
+        return version.overrides().secretRefs().stream()
+                .filter(secret -> newest.getOrDefault(secret.name(), secret.version()) != secret.version())
+                .map(secret -> new SecretRef(secret.name(), newest.get(secret.name())))
+                .sorted(Comparator.comparing(SecretRef::name)).toList();
+    }
+
+    /** A deploy that has failed does not count, because its code may be the cause. */
+    private static Optional<HistoryEntry> triedBy(DeploymentState state, SecretRef secret) {
+        return state.versions().history().reversed().stream().filter(entry -> entry.followsSecrets() || entry.wasLive())
+                .filter(entry -> entry.overrides().secretRefs().contains(secret)).findFirst();
+    }
+}

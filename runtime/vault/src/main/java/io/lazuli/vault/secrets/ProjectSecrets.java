@@ -1,0 +1,97 @@
+package io.lazuli.vault.secrets;
+
+import io.lazuli.api.ApiException;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.secret.SecretApi;
+import io.lazuli.fabric.api.UpdateService.Roll;
+import io.lazuli.fabric.api.UpdateService.SecretUse;
+import io.lazuli.host.SecretRef;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * What people do with the secrets of a project. It blocks.
+ *
+ * @param projectExists blocks too
+ */
+record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> projectExists, Clock clock) {
+
+    SecretApi.Secrets list(String project) {
+        requireProject(project);
+        SecretIndex index = Blocking.await(writer.rows().index(project));
+        List<SecretUse> uses = index.names().isEmpty() ? List.of() : users.uses(project);
+        return new SecretApi.Secrets(project, index.names().stream().map(name -> new SecretApi.Secret(
+                name,
+                index.entry(name).versions().stream().map(one -> new SecretApi.SecretVersion(one.number(), one.atMillis()))
+                        .toList(),
+                usesOf(name, uses))).toList());
+    }
+
+    /** If the node dies between the write and the updates, {@link SecretUpkeep} begins them. */
+    SecretApi.Stored set(String project, String name, String value) {
+        requireProject(project);
+        List<SecretUse> uses = users.uses(project);
+        Set<Integer> pinned = uses.stream().flatMap(use -> use.kept().stream()).filter(secret -> secret.name().equals(name))
+                .map(SecretRef::version).collect(Collectors.toSet());
+        SecretWriter.Written written = writer.set(project, name, value, pinned, clock.epochMillis());
+        // The project may have been removed meanwhile. The next one of its name must inherit nothing.
+        if (!projectExists.test(project)) {
+            writer.forget(project);
+            throw noProject(project);
+        }
+        int version = written.version().number();
+        List<SecretApi.Roll> rolls = new ArrayList<>();
+        users.follow(usesOf(name, uses).stream().filter(use -> use.version() != version).map(SecretApi.Use::deployment)
+                .distinct().toList()).forEach((deployment, roll) -> {
+                    if (roll.state() != Roll.State.CURRENT) {
+                        rolls.add(new SecretApi.Roll(deployment, ApiJson.word(roll.state()), roll.version(), roll.reason()));
+                    }
+                });
+        return new SecretApi.Stored(project, name, version, written.changed(), written.version().sealed(), rolls);
+    }
+
+    void remove(String project, String name) {
+        requireProject(project);
+        List<String> using = usesOf(name, users.uses(project)).stream().map(SecretApi.Use::deployment).distinct().toList();
+        if (!using.isEmpty()) {
+            throw new ApiException(409, "SecretInUse", "the secret '" + name + "' is used by " + String.join(", ", using)
+                    + "; 'lazuli config " + using.getFirst() + "' shows where, and a staged version counts too");
+        }
+        if (!writer.remove(project, name)) {
+            throw noSecret(project, name);
+        }
+    }
+
+    /** @param version 0 for the newest */
+    SecretApi.Revealed reveal(String project, String name, int version) {
+        requireProject(project);
+        int newest = Blocking.await(writer.rows().newest(project, name)).orElseThrow(() -> noSecret(project, name));
+        int number = version == 0 ? newest : version;
+        return new SecretApi.Revealed(name, number, Blocking.await(writer.rows().value(project, name, number))
+                .orElseThrow(() -> new ApiException(404, "SecretNotFound", "the secret '" + name + "' has no version " + number)));
+    }
+
+    private static List<SecretApi.Use> usesOf(String name, List<SecretUse> uses) {
+        return uses.stream().flatMap(use -> use.running().stream().filter(secret -> secret.name().equals(name))
+                .map(SecretRef::version).sorted().map(version -> new SecretApi.Use(use.deployment(), version))).toList();
+    }
+
+    private void requireProject(String project) {
+        if (!projectExists.test(project)) {
+            throw noProject(project);
+        }
+    }
+
+    private static ApiException noProject(String project) {
+        return new ApiException(404, "ProjectNotFound", "there is no project named '" + project + "'");
+    }
+
+    private static ApiException noSecret(String project, String name) {
+        return new ApiException(404, "SecretNotFound", "project '" + project + "' has no secret '" + name + "'");
+    }
+}

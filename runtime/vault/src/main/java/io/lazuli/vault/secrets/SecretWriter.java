@@ -1,0 +1,142 @@
+package io.lazuli.vault.secrets;
+
+import io.lazuli.api.ApiException;
+import io.lazuli.kernel.Backoff;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.keys.Keyring;
+import io.lazuli.service.keys.KeyringException;
+import io.lazuli.storage.store.Claim;
+import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.RowBatch;
+import io.lazuli.storage.store.RowOp;
+import io.lazuli.vault.secrets.SecretIndex.Version;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Changes secrets. Each change claims the project's partition, which fences other writers, and is one batch. It blocks. */
+record SecretWriter(SecretRows rows) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SecretWriter.class);
+    private static final int MAX_ATTEMPTS = 10;
+    private static final Backoff BACKOFF = Backoff.linear(100, 1_000);
+
+    /** @param changed false if the newest version had the value already */
+    record Written(Version version, boolean changed) {}
+
+    /** @param pinned the numbers of the versions that deployments have */
+    Written set(String project, String name, String value, Set<Integer> pinned, long nowMillis) {
+        return change(project, (index, ops) -> {
+            SecretIndex.Entry before = index.entry(name);
+            Optional<Version> same =
+                    before.newest().filter(newest -> readable(project, name, newest.number()).equals(Optional.of(value)));
+            if (same.isPresent()) {
+                return new Written(same.get(), false);
+            }
+            Version version = put(ops, project, name, before.lastNumber() + 1, nowMillis, value);
+            put(ops, name, index, index.added(name, version, pinned));
+            return new Written(version, true);
+        });
+    }
+
+    /** Returns whether there was such a secret. */
+    boolean remove(String project, String name) {
+        return Blocking.await(rows.index(project)).entry(name).exists() && change(project, (index, ops) -> {
+            if (index.entry(name).exists()) {
+                put(ops, name, index, index.removed(name));
+            }
+            return true;
+        });
+    }
+
+    /** Stores values under the numbers that they had. The secret's other versions stay. */
+    void merge(String project, String name, int lastNumber, Map<Version, String> values) {
+        change(project, (index, ops) -> {
+            List<Version> versions = new ArrayList<>();
+            values.forEach((old, value) -> versions.add(put(ops, project, name, old.number(), old.atMillis(), value)));
+            put(ops, name, index, index.merged(name, lastNumber, versions));
+            return null;
+        });
+    }
+
+    /** Seals the versions that were stored before the cloud had a master key. */
+    void seal(String project, String name) {
+        change(project, (index, ops) -> {
+            List<Version> sealed = new ArrayList<>();
+            index.entry(name).versions().stream().filter(old -> !old.sealed()).forEach(old ->
+                    readable(project, name, old.number())
+                            .ifPresent(value -> sealed.add(put(ops, project, name, old.number(), old.atMillis(), value))));
+            if (!sealed.isEmpty()) {
+                put(ops, name, index, index.merged(name, 0, sealed));
+            }
+            return null;
+        });
+    }
+
+    void forget(String project) {
+        if (!Blocking.await(rows.index(project)).entries().isEmpty()) {
+            change(project, (index, ops) -> ops.add(new RowOp.DeleteRange(new byte[0], null)));
+        }
+    }
+
+    /** Empty if the version is not stored, or if its master key was lost. */
+    Optional<String> readable(String project, String name, int version) {
+        try {
+            return Blocking.await(rows.value(project, name, version));
+        } catch (KeyringException e) {
+            if (e.reason() != KeyringException.Reason.LOST) {
+                throw e;
+            }
+            LOG.warn("version {} of secret '{}' of project '{}' cannot be read: {}", version, name, project, e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private Version put(List<RowOp> ops, String project, String name, int number, long atMillis, String value) {
+        String stored = Blocking.await(rows.keyring().seal(SecretRows.context(project, name, number), value));
+        ops.add(new RowOp.Put(SecretRows.valueKey(name, number), stored.getBytes(StandardCharsets.UTF_8)));
+        return new Version(number, atMillis, Keyring.isSealed(stored));
+    }
+
+    /** Writes the index, and deletes the values that it no longer lists. */
+    private static void put(List<RowOp> ops, String name, SecretIndex before, SecretIndex after) {
+        List<Integer> kept = after.entry(name).versions().stream().map(Version::number).toList();
+        before.entry(name).versions().stream().filter(old -> !kept.contains(old.number()))
+                .forEach(old -> ops.add(new RowOp.Delete(SecretRows.valueKey(name, old.number()))));
+        ops.add(new RowOp.Put(SecretRows.indexKey(), after.toBytes()));
+    }
+
+    /** @param edit adds what is to be written; it is called again after a conflict with another writer */
+    private <T> T change(String project, BiFunction<SecretIndex, List<RowOp>, T> edit) {
+        if (!rows.store().formatLevel().hasReached(FormatLevel.TEAMS)) {
+            throw new ApiException(409, "NodesTooOld",
+                    "secrets need format level " + FormatLevel.TEAMS + "; finish the upgrade of all nodes first");
+        }
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+            try {
+                Claim claim = Blocking.await(rows.store().claim(SecretRows.partition(project)));
+                List<RowOp> ops = new ArrayList<>();
+                T result = edit.apply(Blocking.await(rows.index(project)), ops);
+                if (!ops.isEmpty()) {
+                    Blocking.await(rows.store().commit(new RowBatch(SecretRows.partition(project), claim.epoch(), ops)));
+                }
+                return result;
+            } catch (FencedException overtaken) {
+                LOG.debug("another writer has changed the secrets of project '{}'", project, overtaken);
+                LockSupport.parkNanos(
+                        TimeUnit.MILLISECONDS.toNanos(BACKOFF.jitteredMillis(attempt, ThreadLocalRandom.current())));
+            }
+        }
+        throw ApiException.busy("the secrets of the project are changed too often at once");
+    }
+}
