@@ -65,24 +65,33 @@ public final class JobApi {
             @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role,
             @InBody(optional = true) RunOptions options) {}
 
-    /** @param requestId makes it safe to repeat the request */
-    public record RunOptions(@Omittable String requestId, @Omittable List<String> arguments) {
+    /**
+     * @param requestId makes it safe to repeat the request
+     * @param secrets further settings of this run, each {@code key=name of a secret}
+     */
+    public record RunOptions(@Omittable String requestId, @Omittable List<String> arguments, @Omittable List<String> secrets) {
 
         public static final int MAX_ARGUMENTS = 256;
         public static final int MAX_ARGUMENT_CHARS = 4 << 10;
         private static final int MAX_REQUEST_ID_CHARS = 128;
+        private static final Set<String> FIELDS = Set.of("requestId", "arguments", "secrets");
 
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
         static RunOptions read(JsonNode body) {
-            if (!body.propertyStream().allMatch(field -> Set.of("requestId", "arguments").contains(field.getKey()))) {
-                throw ApiException.invalid("the body can have 'arguments' and 'requestId', and nothing else");
+            if (!body.propertyStream().allMatch(field -> FIELDS.contains(field.getKey()))) {
+                throw ApiException.invalid("the body can have 'arguments', 'secrets' and 'requestId', and nothing else");
             }
             JsonNode id = body.path("requestId");
             int length = id.isTextual() ? id.asText().length() : 0;
             if (!id.isMissingNode() && (length == 0 || length > MAX_REQUEST_ID_CHARS)) {
                 throw ApiException.invalid("'requestId' must be a string of 1 to " + MAX_REQUEST_ID_CHARS + " characters");
             }
-            return new RunOptions(id.textValue(), body.has("arguments") ? readArguments(body.get("arguments")) : List.of());
+            JsonNode secrets = body.path("secrets");
+            if (body.has("secrets") && !(secrets.isArray() && secrets.valueStream().allMatch(JsonNode::isTextual))) {
+                throw ApiException.invalid("'secrets' must be a list of strings, each key=name");
+            }
+            return new RunOptions(id.textValue(), body.has("arguments") ? readArguments(body.get("arguments")) : List.of(),
+                    secrets.valueStream().map(JsonNode::asText).toList());
         }
 
         private static List<String> readArguments(JsonNode list) {

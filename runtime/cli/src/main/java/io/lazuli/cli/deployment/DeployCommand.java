@@ -2,7 +2,9 @@ package io.lazuli.cli.deployment;
 
 import static io.lazuli.cli.admin.Patience.patiently;
 
+import io.lazuli.api.Endpoint;
 import io.lazuli.api.fabric.Accepted;
+import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.Deployed;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
@@ -51,25 +53,32 @@ public final class DeployCommand extends UpdateCommand {
     @Override
     public Integer call() {
         Path file = packageFile(source);
-        Change change = overrides.change();
+        Overrides given = overrides.read(console());
         AdminClient admin = admin();
         Optional<String> digest = PackageSender.send(admin, console(), file);
         if (digest.isEmpty()) {
-            return deployToEarlierRelease(admin, file, change);
+            return deployToEarlierRelease(admin, file, given.inQuery(console()));
         }
         SettingWarnings.print(admin, console(), digest::get, overrides.settingKeys());
-        String given = name != null ? name
+        String declared = name != null ? name
                 : patiently(() -> admin.call(PackageApi.NAME, new PackageApi.OfPackage(digest.get()))).name();
-        boolean named = name != null || !given.isEmpty();
-        String deployment = named ? given : defaultName(file);
+        boolean named = name != null || !declared.isEmpty();
+        String deployment = named ? declared : defaultName(file);
         boolean guessed = !named && !deployment.equals(ownName(file));
         if (guessed) {
             refuseToReplace(admin, deployment, file);
         }
-        UpdateApi.Deploy request = new UpdateApi.Deploy(deployment, policy.addTo(change), staged, !guessed, digest.get());
-        Deployed deployed = patiently(() -> admin.call(UpdateApi.DEPLOY, request));
+        Deployed deployed = given.send(console(),
+                (change, body) -> send(admin, ConfigApi.DEPLOY,
+                        new ConfigApi.DeployStored(deployment, policy.addTo(change), staged, !guessed, digest.get(), body)),
+                change -> send(admin, UpdateApi.DEPLOY,
+                        new UpdateApi.Deploy(deployment, policy.addTo(change), staged, !guessed, digest.get())));
         return deployed instanceof Accepted accepted && isUpdate(admin, deployment, accepted)
                 ? follow(admin, deployment, accepted) : awaitCreated(admin, deployment);
+    }
+
+    private static <Q extends Record> Deployed send(AdminClient admin, Endpoint<Q, ? extends Deployed> endpoint, Q request) {
+        return patiently(() -> admin.call(endpoint, request));
     }
 
     /** A first version with a migration comes as an update. */

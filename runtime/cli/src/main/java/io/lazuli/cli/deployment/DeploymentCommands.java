@@ -6,8 +6,9 @@ import java.util.List;
 public final class DeploymentCommands {
 
     public static final List<Class<?>> ALL = List.of(
-            DeployCommand.class, PsCommand.class, ScaleCommand.class, SetCommand.class, DiffCommand.class, SwapCommand.class,
-            ResumeCommand.class, RollbackCommand.class, HistoryCommand.class, StartCommand.class, StopCommand.class);
+            DeployCommand.class, PsCommand.class, ScaleCommand.class, SetCommand.class, ConfigCommand.class, DiffCommand.class,
+            SwapCommand.class, ResumeCommand.class, RollbackCommand.class, HistoryCommand.class, StartCommand.class,
+            StopCommand.class);
 
     private DeploymentCommands() {}
 }

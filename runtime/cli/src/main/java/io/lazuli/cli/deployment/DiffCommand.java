@@ -1,5 +1,7 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.fabric.ConfigApi;
+import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
@@ -31,25 +33,42 @@ public final class DiffCommand extends CloudCommand {
     @Mixin
     private OverrideOptions overrides;
 
+    @Option(names = "--reveal", description = "Also show plain settings that look like secrets. The audit log records that.")
+    private boolean reveal;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
     public Integer call() {
         Path file = DeployCommand.packageFile(source);
-        Change change = overrides.change();
+        Overrides given = overrides.read(console());
         AdminClient admin = admin();
         admin.call(DeploymentApi.SHOW, new OfDeployment(name));
         String digest = PackageSender.send(admin, console(), file)
                 .orElseThrow(() -> new CliException("the cloud's version of Lazuli knows no updates; upgrade it first"));
         SettingWarnings.print(admin, console(), () -> digest, overrides.settingKeys());
-        Reply<UpdateApi.Differences> answer = admin.ask(UpdateApi.DIFF, new UpdateApi.Diff(name, digest, change));
+        Reply<UpdateApi.Differences> answer = compare(admin, digest, given);
         if (json) {
             printJson(answer);
         } else {
             print(answer.value().differences());
         }
         return 0;
+    }
+
+    private Reply<UpdateApi.Differences> compare(AdminClient admin, String digest, Overrides given) {
+        try {
+            return admin.ask(reveal ? ConfigApi.REVEAL_DIFF : ConfigApi.DIFF,
+                    new ConfigApi.Compare(name, digest, given.changeWith(List.of()), given.body()));
+        } catch (AdminException e) {
+            if (!Overrides.isOfEarlierRelease(e)) {
+                throw e;
+            }
+        }
+        Change change = given.inQuery(console());
+        console().note("lazuli: warning: the cloud's version of Lazuli masks no settings");
+        return admin.ask(UpdateApi.DIFF, new UpdateApi.Diff(name, digest, change));
     }
 
     private void print(List<UpdateApi.Difference> differences) {

@@ -1,12 +1,13 @@
 package io.lazuli.cli.deployment;
 
-import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that set values instead of a package's, or take that back. */
@@ -20,8 +21,12 @@ final class OverrideOptions {
     @Option(names = "--count", paramLabel = "ROLE=N", description = "Number of instances of a role; may be repeated.")
     private List<String> counts = List.of();
 
-    @Option(names = "--set", paramLabel = "ROLE.KEY=VALUE", description = "Value for a setting of a role; may be repeated.")
+    @Option(names = "--set", paramLabel = "[ROLE.]KEY=VALUE",
+            description = "Value for a setting of one role, or of all; may be repeated.")
     private List<String> settings = List.of();
+
+    @Mixin
+    private SettingOptions sources;
 
     @Option(names = "--route", paramLabel = "[ROLE=]HOST/PREFIX", description = "A host name, a path prefix or both for a web "
             + "role (default role: web), instead of the routes in the package; may be repeated.")
@@ -30,20 +35,21 @@ final class OverrideOptions {
     @Option(names = "--memory", paramLabel = "ROLE=SIZE", description = "Heap of a role's JVMs, such as web=1G; may be repeated.")
     private List<String> memories = List.of();
 
-    @Option(names = "--unset", paramLabel = "ROLE.KEY", description = "Return to the package's value; may be repeated.")
+    @Option(names = "--unset", paramLabel = "[ROLE.]KEY", description = "Return to the package's value; may be repeated.")
     private List<String> unset = List.of();
 
     @Option(names = "--reset", description = "Return to the package's values wherever this command sets no others.")
     private boolean reset;
 
-    Change change() {
-        Overrides all = new Overrides();
+    Overrides read(Console console) {
+        Overrides all = new Overrides(reset);
+        sources.addTo(all, console);
         Counts.parse(counts).forEach((role, count) -> all.counts().add(role + "=" + count));
         settings.forEach(setting -> all.settings().add(assignment(setting).group()));
         routes.forEach(route -> all.routes().add(route.contains("=") ? route : "web=" + route));
         all.memory().addAll(memories);
         unset.forEach(key -> addUnset(all, key));
-        return all.change(reset);
+        return all;
     }
 
     List<SettingWarnings.Key> settingKeys() {
@@ -54,7 +60,7 @@ final class OverrideOptions {
     /** The settings among the arguments of {@code lazuli set}. */
     static List<SettingWarnings.Key> settingKeys(List<String> assignments) {
         return assignments.stream().map(OverrideOptions::assignment).filter(set -> !PROPERTIES.contains(set.group(2)))
-                .map(set -> new SettingWarnings.Key(set.group(1), property(set.group(2)).substring(SETTINGS.length()))).toList();
+                .map(set -> new SettingWarnings.Key(set.group(1), property(set.group(1), set.group(2)).substring(SETTINGS.length()))).toList();
     }
 
     boolean setsMemory() {
@@ -65,7 +71,7 @@ final class OverrideOptions {
     static void addAssignment(Overrides all, String text) {
         Matcher assignment = assignment(text);
         String role = assignment.group(1);
-        String property = property(assignment.group(2));
+        String property = property(role, assignment.group(2));
         String value = assignment.group(3);
         switch (property) {
             case "instances" -> all.counts().add(role + "=" + value);
@@ -76,19 +82,27 @@ final class OverrideOptions {
     }
 
     static void addUnset(Overrides all, String text) {
-        Matcher key = KEY.matcher(text);
+        Matcher key = KEY.matcher(withRole(text));
         if (!key.matches()) {
             throw new CliException("'" + text + "' is not a key: write ROLE.KEY");
         }
-        all.unset().add(key.group(1) + "." + property(key.group(2)));
+        all.unset().add(key.group(1) + "." + property(key.group(1), key.group(2)));
     }
 
-    private static String property(String key) {
+    /** A key without a dot is one of all roles. */
+    static String withRole(String text) {
+        return text.split("=", 2)[0].contains(".") ? text : Overrides.ALL_ROLES + "." + text;
+    }
+
+    private static String property(String role, String key) {
+        if (role.equals(Overrides.ALL_ROLES) && PROPERTIES.contains(key)) {
+            throw new CliException("'" + key + "' belongs to a role: write ROLE." + key);
+        }
         return PROPERTIES.contains(key) || key.startsWith(SETTINGS) ? key : SETTINGS + key;
     }
 
     private static Matcher assignment(String text) {
-        Matcher assignment = ASSIGNMENT.matcher(text);
+        Matcher assignment = ASSIGNMENT.matcher(withRole(text));
         if (!assignment.matches()) {
             throw new CliException("'" + text + "' is not a setting: write ROLE.KEY=VALUE");
         }

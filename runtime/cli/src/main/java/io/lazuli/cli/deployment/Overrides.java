@@ -1,19 +1,70 @@
 package io.lazuli.cli.deployment;
 
-import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.api.fabric.ConfigApi;
+import io.lazuli.api.fabric.UpdateApi.Change;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
-/** The values that a command sets instead of a package's, and those that it takes back. Each begins with its role. */
-record Overrides(List<String> counts, List<String> settings, List<String> routes, List<String> memory, List<String> unset) {
+/**
+ * The values that a command sets instead of a package's, and those that it takes back. Each begins with its role.
+ *
+ * @param reset whether all other keys return to the package's values
+ */
+record Overrides(List<String> counts, List<String> settings, List<String> secrets, List<String> routes, List<String> memory,
+        List<String> unset, boolean reset) {
+
+    static final String ALL_ROLES = "*";
 
     /** None yet; the lists can be added to. */
-    Overrides() {
-        this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    Overrides(boolean reset) {
+        this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
+                reset);
     }
 
-    /** With {@code reset}, all other keys return to the package's values. */
-    UpdateApi.Change change(boolean reset) {
-        return new UpdateApi.Change(null, counts, settings, routes, memory, null, null, null, unset, reset ? true : null);
+    /**
+     * Sends the settings in a body. Without settings, and to a node of an earlier release, all goes by the query.
+     *
+     * @param inBody gets a change without settings
+     */
+    <R> R send(Console console, BiFunction<Change, ConfigApi.Settings, R> inBody, Function<Change, R> inQuery) {
+        if (!settings.isEmpty() || !secrets.isEmpty()) {
+            try {
+                return inBody.apply(changeWith(List.of()), body());
+            } catch (AdminException e) {
+                if (!isOfEarlierRelease(e)) {
+                    throw e;
+                }
+            }
+        }
+        return inQuery.apply(inQuery(console));
+    }
+
+    static boolean isOfEarlierRelease(AdminException refusal) {
+        return refusal.code().equals("NotFound");
+    }
+
+    ConfigApi.Settings body() {
+        return new ConfigApi.Settings(settings, secrets);
+    }
+
+    /** For a node that takes no settings in a body. */
+    Change inQuery(Console console) {
+        if (!secrets.isEmpty() || settings.stream().anyMatch(setting -> setting.startsWith(ALL_ROLES))) {
+            throw new CliException("the cloud's version of Lazuli knows neither secrets nor settings for a whole deployment; "
+                    + "write ROLE.KEY=VALUE, or upgrade it first");
+        }
+        if (!settings.isEmpty()) {
+            console.note("lazuli: warning: the cloud's version of Lazuli takes settings only in the URL, which a proxy may log");
+        }
+        return changeWith(settings);
+    }
+
+    Change changeWith(List<String> settingsOfQuery) {
+        return new Change(null, counts, settingsOfQuery, routes, memory, null, null, null, unset, reset ? true : null);
     }
 }

@@ -1,5 +1,7 @@
 package io.lazuli.cli.deployment;
 
+import static io.lazuli.cli.admin.Patience.patiently;
+
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
 import picocli.CommandLine.Command;
@@ -22,6 +24,11 @@ public final class RollbackCommand extends UpdateCommand {
 
     @Override
     public Integer call() {
-        return update(name, UpdateApi.ROLL_BACK, new UpdateApi.RollBack(name, version, policy.addTo(Change.NONE)));
+        int status = update(name, UpdateApi.ROLL_BACK, new UpdateApi.RollBack(name, version, policy.addTo(Change.NONE)));
+        patiently(() -> ConfigCommand.secretsOf(admin(), name)).stream().filter(secret -> secret.version() < secret.newest())
+                .forEach(secret -> console().note("lazuli: " + name + " has version " + secret.version() + " of the secret '"
+                        + secret.name() + "', not the newest; 'lazuli set " + name + " --secret KEY=" + secret.name()
+                        + "' takes that"));
+        return status;
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.UpdateApi;
@@ -14,32 +15,39 @@ import picocli.CommandLine.Parameters;
 /** {@code lazuli set}. */
 @Command(name = "set", description = {
     "Changes settings, memory or routes of a deployment by a rolling update.",
-    "KEY is memory (512M), routes (HOST/PREFIX,...), instances, or the name of a setting (also as settings.KEY)."})
+    "KEY is memory (512M), routes (HOST/PREFIX,...), instances, or the name of a setting (also as settings.KEY).",
+    "A setting without a role applies to all roles that have none of their own."})
 public final class SetCommand extends UpdateCommand {
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
     private String name;
 
-    @Parameters(index = "1..*", paramLabel = "ROLE.KEY=VALUE", description = "A new value. It outlives later updates.")
+    @Parameters(index = "1..*", paramLabel = "[ROLE.]KEY=VALUE", description = "A new value. It outlives later updates.")
     private List<String> assignments = List.of();
 
-    @Option(names = "--unset", paramLabel = "ROLE.KEY", description = "Return to the package's value; may be repeated.")
+    @Option(names = "--unset", paramLabel = "[ROLE.]KEY", description = "Return to the package's value; may be repeated.")
     private List<String> unset = List.of();
+
+    @Mixin
+    private SettingOptions sources;
 
     @Mixin
     private PolicyOptions policy;
 
     @Override
     public Integer call() {
-        if (assignments.isEmpty() && unset.isEmpty()) {
+        if (assignments.isEmpty() && unset.isEmpty() && sources.isEmpty()) {
             throw new CliException("nothing is to be set: write ROLE.KEY=VALUE or --unset ROLE.KEY");
         }
-        Overrides overrides = new Overrides();
+        Overrides overrides = new Overrides(false);
+        sources.addTo(overrides, console());
         assignments.forEach(assignment -> OverrideOptions.addAssignment(overrides, assignment));
         unset.forEach(key -> OverrideOptions.addUnset(overrides, key));
         AdminClient admin = admin();
         SettingWarnings.print(admin, console(), () -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)).packageDigest(),
                 OverrideOptions.settingKeys(assignments));
-        return update(name, UpdateApi.SET, new UpdateApi.ChangeOf(name, policy.addTo(overrides.change(false))));
+        return overrides.send(console(),
+                (change, body) -> update(name, ConfigApi.SET, new ConfigApi.Configure(name, policy.addTo(change), body)),
+                change -> update(name, UpdateApi.SET, new UpdateApi.ChangeOf(name, policy.addTo(change))));
     }
 }

@@ -6,6 +6,7 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.kernel.config.Spelling;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,10 +35,11 @@ final class SettingWarnings {
         }
         Map<String, List<String>> roles;
         try {
-            roles = admin.call(PackageApi.SETTINGS, new PackageApi.OfPackage(packageDigest.get())).roles();
+            roles = new HashMap<>(admin.call(PackageApi.SETTINGS, new PackageApi.OfPackage(packageDigest.get())).roles());
         } catch (AdminException | CliException unknown) {
             return;
         }
+        roles.put(Overrides.ALL_ROLES, roles.values().stream().flatMap(List::stream).distinct().sorted().toList());
         for (Key key : keys.stream().distinct().filter(key -> roles.containsKey(key.role())).toList()) {
             of(key, roles.get(key.role())).ifPresent(warning -> console.note("lazuli: warning: " + warning));
         }
@@ -47,8 +49,9 @@ final class SettingWarnings {
         if (declared.contains(key.name())) {
             return Optional.empty();
         }
-        String text =
-                "the package declares no setting '" + key.name() + "' for role '" + key.role() + "'; it is set all the same";
+        boolean ofAll = key.role().equals(Overrides.ALL_ROLES);
+        String text = "the package declares no setting '" + key.name() + "'" + (ofAll ? "" : " for role '" + key.role() + "'")
+                + "; it is set all the same";
         Optional<String> meant = Spelling.nearest(key.name(), declared);
         if (meant.isPresent()) {
             return Optional.of(text + Spelling.hint(meant));
@@ -58,7 +61,8 @@ final class SettingWarnings {
         }
         return Optional.of(Spelling.nearest(key.name(), PROPERTIES.keySet())
                 .map(property -> text + "; to change the role's " + property + ", use 'deploy " + PROPERTIES.get(property)
-                        + "' or 'set NAME " + key.role() + "." + property + "=VALUE'")
-                .orElse(text + "; the role declares " + (declared.isEmpty() ? "none" : String.join(", ", declared))));
+                        + "' or 'set NAME " + (ofAll ? "ROLE" : key.role()) + "." + property + "=VALUE'")
+                .orElse(text + (ofAll ? "; its roles declare " : "; the role declares ")
+                        + (declared.isEmpty() ? "none" : String.join(", ", declared))));
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Shows each step of an update, until it ends or pauses. */
-final class UpdateWatch {
+public final class UpdateWatch {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final int SHOWN_DIGEST_CHARS = 12;
@@ -34,7 +34,7 @@ final class UpdateWatch {
     /** The first step that has not been shown; negative before the first look. */
     private int nextStep = -1;
 
-    UpdateWatch(AdminClient admin, Console console, String name, int version) {
+    public UpdateWatch(AdminClient admin, Console console, String name, int version) {
         this.admin = admin;
         this.console = console;
         this.name = name;
@@ -58,7 +58,7 @@ final class UpdateWatch {
      * @param cancelling whether the user wants the update undone
      * @throws CliException if the update does not end as the user wants
      */
-    void follow(boolean cancelling, Optional<Integer> timeoutSeconds) {
+    public void follow(boolean cancelling, Optional<Integer> timeoutSeconds) {
         while (true) {
             History history = patiently(() -> admin.call(UpdateApi.HISTORY, new OfDeployment(name)));
             UpdateApi.Version entry = history.versions().stream().filter(one -> one.version() == version).findFirst()

@@ -81,9 +81,10 @@ public final class JobClient {
     }
 
     /** Starts one run, however often the request has to be sent. */
-    Run start(RunAddress job, String requestId, List<String> arguments) {
-        return patiently(() -> admin.call(
-                JobApi.START, new JobApi.StartRun(job.deployment(), job.role(), new JobApi.RunOptions(requestId, arguments))));
+    Run start(RunAddress job, String requestId, List<String> arguments, List<String> secrets) {
+        // An earlier release refuses the field.
+        JobApi.RunOptions options = new JobApi.RunOptions(requestId, arguments, secrets.isEmpty() ? null : secrets);
+        return patiently(() -> admin.call(JobApi.START, new JobApi.StartRun(job.deployment(), job.role(), options)));
     }
 
     Run stop(RunAddress run) {

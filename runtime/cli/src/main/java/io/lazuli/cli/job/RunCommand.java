@@ -38,6 +38,10 @@ public final class RunCommand extends CloudCommand {
     @Option(names = {"-d", "--detach"}, description = "Print the run's name and do not wait.")
     private boolean detach;
 
+    @Option(names = "--secret", paramLabel = "KEY=NAME",
+            description = "A setting of this run only, whose value is that secret of the project; may be repeated.")
+    private List<String> secrets = List.of();
+
     @Option(names = "--request-id", paramLabel = "TEXT", description = "Commands with the same text share one run.")
     private String requestId = UUID.randomUUID().toString();
 
@@ -54,14 +58,14 @@ public final class RunCommand extends CloudCommand {
         // Fails at once if there is no cloud.
         client.list(job.deployment());
         if (detach) {
-            RunAddress run = RunAddress.of(client.start(job, requestId, arguments));
+            RunAddress run = RunAddress.of(client.start(job, requestId, arguments, secrets));
             console().print(run.toString());
             console().note("'lazuli jobs logs -f " + run + "' shows its log.");
             return 0;
         }
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopAndWait));
         try {
-            return attend(client, RunAddress.of(client.start(job, requestId, arguments)));
+            return attend(client, RunAddress.of(client.start(job, requestId, arguments, secrets)));
         } catch (AdminException | CliException e) {
             if (e instanceof AdminException refused && refused.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
                 throw e;

@@ -5,7 +5,7 @@ import java.util.List;
 /** The commands for secrets. */
 public final class SecretCommands {
 
-    public static final List<Class<?>> ALL = List.of();
+    public static final List<Class<?>> ALL = List.of(SecretCommand.class);
 
     private SecretCommands() {}
 }

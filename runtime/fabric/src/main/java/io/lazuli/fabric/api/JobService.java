@@ -2,7 +2,9 @@ package io.lazuli.fabric.api;
 
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.RunResult;
+import io.lazuli.host.SecretRef;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -11,6 +13,10 @@ public interface JobService {
 
     /** Completes when the run is stored. With the request id of a run that is still kept, it gives that run. */
     CompletionStage<RunInfo> start(String deployment, String role, String requestId, List<String> arguments);
+
+    /** The same with further secrets, which {@link UpdateService#secretsOfRun} has checked. */
+    CompletionStage<RunInfo> start(
+            String deployment, String role, String requestId, List<String> arguments, Map<String, SecretRef> secrets);
 
     /** Stops the run, or the retry that has taken its place. Completes with that run when the wish is stored. */
     CompletionStage<RunInfo> stop(String deployment, String role, int number);

@@ -32,8 +32,9 @@ public final class Stopping {
 
     /** Those that the version has no value for, of roles that it has. */
     static List<String> stillMissing(List<String> keys, Version version) {
-        return keys.stream().filter(key -> !version.overrides().values().containsKey(key))
-                .filter(key -> version.roles().stream().anyMatch(role -> key.startsWith(Overrides.key(role.name(), ""))))
+        return keys.isEmpty() ? keys : keys.stream().filter(version.overrides().gives().negate())
+                .filter(key -> key.startsWith(Overrides.ALL_ROLES)
+                        || version.roles().stream().anyMatch(role -> key.startsWith(Overrides.key(role.name(), ""))))
                 .toList();
     }
 }

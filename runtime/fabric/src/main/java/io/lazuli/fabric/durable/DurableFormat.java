@@ -256,6 +256,7 @@ final class DurableFormat {
                     .put("stopTimeoutMillis", role.stopTimeoutMillis()).put("instances", role.instances());
             ObjectNode settings = json.putObject("settings");
             new TreeMap<>(role.settings()).forEach(settings::put);
+            UpdateFormat.writeSecrets(json, role.secrets());
             if (!role.options().equals(RoleOptions.NONE)) {
                 options(json.putObject("options"), role.options());
             }
@@ -271,7 +272,8 @@ final class DurableFormat {
             roles.add(new RoleSpec(
                     text(role, "name"), RoleKind.valueOf(text(role, "kind")), text(role, "class"),
                     Isolation.valueOf(text(role, "isolation")), (int) number(role, "memoryMib"), number(role, "stopTimeoutMillis"),
-                    settings, (int) number(role, "instances"), role.has("options") ? options(role.get("options")) : RoleOptions.NONE));
+                    settings, (int) number(role, "instances"), role.has("options") ? options(role.get("options")) : RoleOptions.NONE,
+                    UpdateFormat.secrets(role)));
         }
         return roles;
     }

@@ -9,11 +9,13 @@ import io.lazuli.fabric.api.JobService.RunInfo;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.JobProtocol;
 import io.lazuli.host.NodeAgentProtocol.LogPage;
+import io.lazuli.host.SecretRef;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.kernel.FormatLevel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -41,7 +43,13 @@ public final class ClusterJobService implements JobService {
 
     @Override
     public CompletionStage<RunInfo> start(String deployment, String role, String requestId, List<String> arguments) {
-        return ask(deployment, new JobRequest.StartRun(role, requestId, arguments), JobReply.Found.class)
+        return start(deployment, role, requestId, arguments, Map.of());
+    }
+
+    @Override
+    public CompletionStage<RunInfo> start(
+            String deployment, String role, String requestId, List<String> arguments, Map<String, SecretRef> secrets) {
+        return ask(deployment, new JobRequest.StartRun(role, requestId, arguments, secrets), JobReply.Found.class)
                 .thenApply(JobReply.Found::run);
     }
 

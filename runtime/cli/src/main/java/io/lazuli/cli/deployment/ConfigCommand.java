@@ -1,0 +1,69 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.api.fabric.ConfigApi;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Table;
+import io.lazuli.kernel.config.Redactor;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lazuli config}. */
+@Command(name = "config", description = "Lists the settings that apply to the roles of a deployment, and where they come from.")
+public final class ConfigCommand extends CloudCommand {
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
+    private String name;
+
+    @Option(names = "--reveal", description = "Also show plain settings that look like secrets. The audit log records that.")
+    private boolean reveal;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        try {
+            print(admin().ask(reveal ? ConfigApi.REVEAL : ConfigApi.SHOW, new OfDeployment(name)), json, this::text);
+        } catch (AdminException e) {
+            throw Overrides.isOfEarlierRelease(e)
+                    ? new CliException("the cloud's version of Lazuli cannot list settings; upgrade it first") : e;
+        }
+        return 0;
+    }
+
+    /** Those of the live version. A cloud of an earlier release has none. */
+    static List<ConfigApi.SecretUse> secretsOf(AdminClient admin, String name) {
+        try {
+            return admin.call(ConfigApi.SHOW, new OfDeployment(name)).settings().stream().map(ConfigApi.Setting::secret)
+                    .filter(Objects::nonNull).distinct().toList();
+        } catch (AdminException e) {
+            if (Overrides.isOfEarlierRelease(e)) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    private String text(ConfigApi.Config config) {
+        Table table = new Table("ROLE", "KEY", "FROM", "VALUE");
+        config.settings().forEach(setting -> table.row(setting.role(), setting.key(), setting.source(), value(setting)));
+        return config.settings().isEmpty() ? name + " has no settings." : table.toString();
+    }
+
+    private static String value(ConfigApi.Setting setting) {
+        ConfigApi.SecretUse secret = setting.secret();
+        if (secret == null) {
+            return setting.masked() ? Redactor.HIDDEN : setting.value().replace("\n", "\\n");
+        }
+        String remark = secret.newest() == 0 ? "; it has no value" : "; the newest is " + secret.newest();
+        return "[secret " + secret.name() + ", version " + secret.version() + (secret.newest() == secret.version() ? "" : remark)
+                + "]";
+    }
+}

@@ -1,0 +1,51 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.api.Name;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
+import io.lazuli.kernel.config.Secrets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/** The options that take settings from files and from secrets. */
+final class SettingOptions {
+
+    @Option(names = "--secret", paramLabel = "[ROLE.]KEY=NAME",
+            description = "A setting whose value is that secret of the project; may be repeated.")
+    private List<String> secrets = List.of();
+
+    @Option(names = "--env-file", paramLabel = "[ROLE=]FILE",
+            description = "Settings from a .env file, for one role or for all; may be repeated.")
+    private List<String> files = List.of();
+
+    boolean isEmpty() {
+        return secrets.isEmpty() && files.isEmpty();
+    }
+
+    /** Comes before other settings are added, so that those override the files. */
+    void addTo(Overrides all, Console console) {
+        for (String given : files) {
+            String[] parts = given.split("=", 2);
+            boolean ofRole = parts.length == 2 && parts[0].matches(Name.ROLE.pattern()) && !Files.exists(Path.of(given));
+            Path file = Path.of(ofRole ? parts[1] : given);
+            Map<String, String> values = EnvFile.read(file);
+            values.forEach((key, value) -> all.settings().add((ofRole ? parts[0] : Overrides.ALL_ROLES) + "." + key + "=" + value));
+            List<String> suspects = values.keySet().stream()
+                    .filter(key -> !values.get(key).isEmpty() && Secrets.isSecret(key, values.get(key)))
+                    .filter(key -> secrets.stream().noneMatch(secret -> ("." + secret).contains("." + key + "="))).toList();
+            if (!suspects.isEmpty()) {
+                console.note("lazuli: warning: settings are stored in clear, also " + String.join(", ", suspects) + " of " + file
+                        + "; keep secrets with 'lazuli secret set NAME' and --secret KEY=NAME");
+            }
+        }
+        for (String secret : secrets) {
+            if (secret.indexOf('=') < 1) {
+                throw new CliException("write --secret [ROLE.]KEY=NAME, where NAME is one that 'lazuli secret list' shows");
+            }
+            all.secrets().add(OverrideOptions.withRole(secret));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.lazuli.cli.secret;
+
+import io.lazuli.api.ApiException;
+import io.lazuli.api.secret.SecretApi;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.InputText;
+import io.lazuli.kernel.config.TextEncoding;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The value of a secret, from a file, a pipe or the keyboard. No error quotes it. */
+final class SecretInput {
+
+    /** The largest value in UTF-32, with a byte order mark and a line end. */
+    private static final int MAX_BYTES = 4 * (SecretApi.MAX_VALUE_BYTES + 3);
+
+    private SecretInput() {}
+
+    /** @param file null or {@code -} for standard input */
+    static String read(Path file, String name, boolean keepsLineEnd) {
+        boolean piped = file == null || file.toString().equals("-");
+        var keyboard = piped ? System.console() : null;
+        if (keyboard != null && keyboard.isTerminal()) {
+            char[] typed = keyboard.readPassword("Value of %s (one line; it is not shown): ", name);
+            return checked(typed == null ? "" : new String(typed));
+        }
+        try (InputStream in = piped ? System.in : Files.newInputStream(file)) {
+            return valueOf(in.readNBytes(MAX_BYTES + 1), keepsLineEnd);
+        } catch (IOException e) {
+            throw new CliException(piped ? "standard input cannot be read" : file + " does not exist or cannot be read");
+        }
+    }
+
+    /** Editors and {@code echo} end a line. A value of several lines stays whole, because some keys need their last line end. */
+    static String valueOf(byte[] bytes, boolean keepsLineEnd) {
+        if (bytes.length > MAX_BYTES) {
+            throw new CliException("a secret can have at most " + SecretApi.MAX_VALUE_BYTES + " bytes");
+        }
+        if (InputText.decode(bytes, TextEncoding.of(bytes)).isEmpty()) {
+            throw new CliException("the value is not text in UTF-8 or UTF-16; encode binary data, for example with base64");
+        }
+        String text = TextEncoding.decode(bytes);
+        boolean oneLine = text.lines().skip(1).allMatch(String::isEmpty);
+        return checked(oneLine && !keepsLineEnd ? text.lines().findFirst().orElse("") : text);
+    }
+
+    private static String checked(String value) {
+        try {
+            return SecretApi.checkedValue(value);
+        } catch (ApiException e) {
+            throw new CliException(e.getMessage());
+        }
+    }
+}
