@@ -82,7 +82,7 @@ final class ChangeParameters {
             int dot = text.indexOf('.');
             int equals = text.indexOf('=');
             if (dot < 1 || equals < dot + 2) {
-                throw ApiException.invalid("'set=" + Masking.assignment(text) + "' should be set=role.key=value");
+                throw ApiException.invalid("'set=" + text + "' should be set=role.key=value");
             }
             String role = text.substring(0, dot);
             settings.computeIfAbsent(role.equals(Overrides.ALL_ROLES) ? role : Name.ROLE.checked(role),

@@ -1,37 +1,60 @@
 package io.lazuli.fabric.routes;
 
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Call;
 import io.lazuli.api.Routes;
 import io.lazuli.api.fabric.JobApi;
+import io.lazuli.api.secret.SecretApi;
+import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.JobService.JobInfo;
 import io.lazuli.fabric.api.JobService.RunCause;
 import io.lazuli.fabric.api.JobService.RunInfo;
 import io.lazuli.host.Exits;
 import io.lazuli.host.JobOptions;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /** What the API does with jobs and their runs. */
-public record JobRoutes(JobService jobs) {
+public record JobRoutes(FabricService fabric) {
 
     public void addTo(Routes routes) {
         FabricErrors.addTo(routes);
-        routes.serve(JobApi.LIST, request -> jobs.list(request.name()).thenApply(list -> new JobApi.Jobs(
+        routes.serve(JobApi.LIST, (request, call) -> jobs(call).list(request.name()).thenApply(list -> new JobApi.Jobs(
                 list.jobs().stream().map(job -> job(request.name(), job)).toList(),
                 list.runs().stream().map(run -> run(request.name(), run, null)).toList())));
-        routes.serve(JobApi.START, this::start);
-        routes.serve(JobApi.READ, request -> jobs.read(request.name(), request.role(), request.number(), request.offset())
-                .thenApply(page ->
+        routes.serve(JobApi.START, (request, call) -> start(request, call).thenApply(run -> run(request.name(), run, null)));
+        routes.serve(JobApi.READ, (request, call) -> jobs(call)
+                .read(request.name(), request.role(), request.number(), request.offset()).thenApply(page ->
                         run(request.name(), page.run(), new JobApi.RunLog(page.text(), page.nextOffset(), page.skipped()))));
-        routes.serve(JobApi.STOP, request ->
-                jobs.stop(request.name(), request.role(), request.number()).thenApply(run -> run(request.name(), run, null)));
+        routes.serve(JobApi.STOP, (request, call) -> jobs(call).stop(request.name(), request.role(), request.number())
+                .thenApply(run -> run(request.name(), run, null)));
     }
 
-    private CompletionStage<JobApi.Run> start(JobApi.StartRun request) {
-        String requestId = Objects.requireNonNullElseGet(request.options().requestId(), () -> UUID.randomUUID().toString());
-        return jobs.start(request.name(), request.role(), requestId, request.options().arguments())
-                .thenApply(run -> run(request.name(), run, null));
+    private JobService jobs(Call call) {
+        return fabric.on(call).jobs();
+    }
+
+    private CompletionStage<RunInfo> start(JobApi.StartRun request, Call call) {
+        JobApi.RunOptions options = request.options();
+        String requestId = Objects.requireNonNullElseGet(options.requestId(), () -> UUID.randomUUID().toString());
+        if (options.secrets().isEmpty()) {
+            return jobs(call).start(request.name(), request.role(), requestId, options.arguments());
+        }
+        ChangeParameters.requireRightToSecrets(call);
+        Map<String, String> names = new HashMap<>();
+        for (String secret : options.secrets()) {
+            String[] parts = secret.split("=", 2);
+            if (parts.length < 2) {
+                throw ApiException.invalid("a secret of a run is given as KEY=NAME");
+            }
+            names.put(parts[0], SecretApi.checkedName(parts[1]));
+        }
+        return fabric.on(call).updates().secretsOfRun(request.name(), request.role(), names).thenCompose(
+                secrets -> jobs(call).start(request.name(), request.role(), requestId, options.arguments(), secrets));
     }
 
     private static JobApi.Job job(String deployment, JobInfo job) {

@@ -22,13 +22,6 @@ final class Masking {
         return !value.isEmpty() && Secrets.isSecret(name, value);
     }
 
-    /** The text {@code name=value}, or one without {@code =}. */
-    static String assignment(String text) {
-        int start = text.indexOf('=') + 1;
-        return start > 0 && hides(text.substring(0, start), text.substring(start))
-                ? text.substring(0, start) + Redactor.HIDDEN : text;
-    }
-
     /** If one of the two values looks like a secret, the other one may be one too. */
     static UpdateApi.Difference difference(UpdateApi.Difference plain) {
         String property = plain.key().substring(plain.key().indexOf('.') + 1);

@@ -14,14 +14,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * What people do with the secrets of a project. It blocks.
- *
- * @param projectExists blocks too
- */
-record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> projectExists, Clock clock) {
+/** Joins the stored secrets with the deployments that use them. */
+record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> projectExists, Clock clock)
+        implements SecretOperations {
 
-    SecretApi.Secrets list(String project) {
+    @Override
+    public SecretApi.Secrets list(String project) {
         requireProject(project);
         SecretIndex index = Blocking.await(writer.rows().index(project));
         List<SecretUse> uses = index.names().isEmpty() ? List.of() : users.uses(project);
@@ -33,7 +31,8 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
     }
 
     /** If the node dies between the write and the updates, {@link SecretUpkeep} begins them. */
-    SecretApi.Stored set(String project, String name, String value) {
+    @Override
+    public SecretApi.Stored set(String project, String name, String value) {
         requireProject(project);
         List<SecretUse> uses = users.uses(project);
         Set<Integer> pinned = uses.stream().flatMap(use -> use.kept().stream()).filter(secret -> secret.name().equals(name))
@@ -55,7 +54,8 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
         return new SecretApi.Stored(project, name, version, written.changed(), written.version().sealed(), rolls);
     }
 
-    void remove(String project, String name) {
+    @Override
+    public void remove(String project, String name) {
         requireProject(project);
         List<String> using = usesOf(name, users.uses(project)).stream().map(SecretApi.Use::deployment).distinct().toList();
         if (!using.isEmpty()) {
@@ -67,8 +67,8 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
         }
     }
 
-    /** @param version 0 for the newest */
-    SecretApi.Revealed reveal(String project, String name, int version) {
+    @Override
+    public SecretApi.Revealed reveal(String project, String name, int version) {
         requireProject(project);
         int newest = Blocking.await(writer.rows().newest(project, name)).orElseThrow(() -> noSecret(project, name));
         int number = version == 0 ? newest : version;

@@ -11,9 +11,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /** What the API does with secrets. The server has admitted each request in the project that it names. */
-record SecretRoutes(ProjectSecrets secrets, Executor waiting) {
+public record SecretRoutes(SecretOperations secrets, Executor waiting) {
 
-    void addTo(Routes routes) {
+    public void addTo(Routes routes) {
         routes.serve(SecretApi.LIST, (request, call) -> inProject(call, secrets::list));
         routes.serve(SecretApi.SET, (request, call) -> inProject(call, project -> {
             SecretApi.Stored stored =

@@ -1,0 +1,18 @@
+package io.lazuli.vault.secrets;
+
+import io.lazuli.api.secret.SecretApi;
+
+/** What people do with the secrets of a project. All methods block, and refuse by an {@link io.lazuli.api.ApiException}. */
+public interface SecretOperations {
+
+    SecretApi.Secrets list(String project);
+
+    /** Stores the value unless the newest version has it, and begins the updates that are due. */
+    SecretApi.Stored set(String project, String name, String value);
+
+    /** Refused while a deployment runs it, is being updated to it or has it staged. */
+    void remove(String project, String name);
+
+    /** @param version 0 for the newest */
+    SecretApi.Revealed reveal(String project, String name, int version);
+}
