@@ -9,6 +9,7 @@ import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.SavedDeployment;
+import io.lazuli.host.SecretRef;
 import io.lazuli.kernel.config.Secrets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +38,8 @@ public final class DeploymentJson {
         saved.ifPresent(deployment -> {
             properties.put("createdAt", Instant.ofEpochMilli(deployment.createdAtMillis()).toString());
             deployment.versions().forEach(version -> write(versions.addObject(), secrets, version));
+            deployment.versions().stream().flatMap(version -> version.overrides().secretRefs().stream()).map(SecretRef::name)
+                    .distinct().sorted().forEach(secret -> properties.withArrayProperty(Item.SECRETS).add(secret));
             deployment.missingSettings().forEach(versions.get(versions.size() - 1).<ArrayNode>withArray("secretSettings")::add);
         });
         return new Item(ItemKind.DEPLOYMENT, "", name, properties, secrets, "");

@@ -100,7 +100,8 @@ final class ScriptedCloud implements AutoCloseable {
         new DeploymentRoutes(deployments, gateways::urls).addTo(routes);
         new UpdateRoutes(deployments, packages, gateways::urls).addTo(routes);
         new PackageRoutes(packages, deployments).addTo(routes);
-        new JobRoutes(deployments.jobs()).addTo(routes);
+        new JobRoutes(deployments).addTo(routes);
+        ScriptedSecrets.routes(script).addTo(routes);
         new GatewayRoutes(gateways).addTo(routes);
         new EntityRoutes(fabric.entities()).addTo(routes);
         new QueueRoutes(storage.queues(), accounts).addTo(routes);

@@ -29,6 +29,7 @@ import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.Route;
 import io.lazuli.host.RunResult;
+import io.lazuli.host.SecretRef;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
@@ -110,7 +111,13 @@ record ScriptedFabric(Script script) {
                         new Overrides(Map.of("web.settings.password", "secret", "web.instances", "3"), true), List.of("r"), 9,
                         HistoryEntry.Outcome.FAILED, "not ready")));
         UpdateService.History calm = new UpdateService.History(1, 0, List.of(), Optional.empty(), List.of());
+        UpdateService.Config config = new UpdateService.Config(2, List.of(
+                new UpdateService.Setting("web", "DB", UpdateService.Source.ROLE, "", Optional.of(new SecretRef("db", 1))),
+                new UpdateService.Setting("web", "color", UpdateService.Source.PACKAGE, "red", Optional.empty()),
+                new UpdateService.Setting("web", "password", UpdateService.Source.DEPLOYMENT, "hunter2", Optional.empty())),
+                Map.of("db", 2));
         return script.fake(UpdateService.class, Map.of(
+                "config", config, "secretsOfRun", Map.of("DB", new SecretRef("db", 2)),
                 "deploy", accepted, "set", accepted, "rollBack", accepted, "swap", accepted, "resume", accepted, "nameOf", "shop",
                 "history", (Reply) given -> given[0].equals("shop") ? busy : calm,
                 "diff", List.of(new UpdateService.Difference("web.instances", Optional.of("1"), Optional.empty(), false),

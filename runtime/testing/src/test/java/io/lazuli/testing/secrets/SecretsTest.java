@@ -11,8 +11,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
-import io.lazuli.role.JobContext;
-import io.lazuli.role.JobRole;
+import io.lazuli.role.RoleContext;
+import io.lazuli.role.WorkerRole;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
@@ -62,10 +62,10 @@ class SecretsTest {
     private static Path jar;
 
     /** Prints its secret and fails with it. */
-    public static final class Report implements JobRole {
+    public static final class Report implements WorkerRole {
         @Override
-        public void run(JobContext context) {
-            String value = context.setting("ONCE").orElseThrow();
+        public void run(RoleContext context) {
+            String value = context.setting("ONCE");
             System.out.println("reversed " + new StringBuilder(value).reverse() + ", plain " + value);
             throw new IllegalStateException("refused " + value);
         }
