@@ -60,10 +60,6 @@ final class ClusterUpdateService implements UpdateService {
     private final PackageSource packages;
     private final SecretValues secrets;
 
-    ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages) {
-        this(actors, settings, packages, SecretValues.NONE);
-    }
-
     ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages, SecretValues secrets) {
         this.secrets = secrets;
         this.actors = actors;

@@ -154,7 +154,7 @@ final class JobBook extends EventSourcedBehavior<JobBook.Command, JobEvent, JobB
     private void tellNodes(JobBookState before, JobBookState after, JobView view) {
         Set<NodeId> nodes = new HashSet<>(before.busyNodes());
         nodes.addAll(after.busyNodes());
-        List<NodeId> open = view.cloud().openNodes();
+        List<NodeId> open = view.openNodes();
         if (open.isEmpty() || after.active().noneMatch(run -> run.isStartable(surroundings.clock().epochMillis()))) {
             candidates.clear();
         } else {
@@ -167,7 +167,7 @@ final class JobBook extends EventSourcedBehavior<JobBook.Command, JobEvent, JobB
         nodes.retainAll(view.cloud().agents().keySet());
         for (NodeId node : nodes) {
             List<JobProtocol.Order> orders =
-                    after.active().filter(run -> run.isOn(node)).map(run -> run.order(view.name(), view.generation())).toList();
+                    after.active().filter(run -> run.isOn(node)).map(run -> run.order(view)).toList();
             view.cloud().agents().get(node).tell(new JobProtocol.Sync(
                     view.name(), after.revision(), orders, context.messageAdapter(RunReport.class, Reported::new)));
         }

@@ -33,9 +33,17 @@ public final class JobBooks {
      * @param members all that the cluster has not declared dead
      * @param agents of those that are reachable
      * @param openNodes those that may get new runs
+     * @param withoutSandbox those that cannot run code in a sandbox
      */
     public record Cloud(
-            long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> openNodes) {}
+            long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> openNodes,
+            Set<NodeId> withoutSandbox) {
+
+        public Cloud(
+                long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> open) {
+            this(epoch, members, agents, open, Set.of());
+        }
+    }
 
     /**
      * What a book has stored.

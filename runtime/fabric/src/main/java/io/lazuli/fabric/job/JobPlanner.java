@@ -172,7 +172,7 @@ final class JobPlanner {
 
     /** Gives the oldest run that waits to the runner that has sent this report. */
     void place(RunReport report) {
-        if (report.accepting() && view.cloud().openNodes().contains(report.node())) {
+        if (report.accepting() && view.openNodes().contains(report.node())) {
             JobRun.Start start = new JobRun.Start(state.revision(), report.node(), report.runnerId(), nowMillis);
             state.active().filter(run -> run.isStartable(nowMillis)).findFirst()
                     .ifPresent(run -> save(run.with(Optional.of(start), RunResult.RUNNING, run.log(), nowMillis)));

@@ -64,10 +64,12 @@ public record JobRun(
         return Math.abs(nowMillis - changedAtMillis) >= millis;
     }
 
-    JobProtocol.Order order(String deployment, long generation) {
+    JobProtocol.Order order(JobView view) {
         InstanceSpec spec = new InstanceSpec(
-                new InstanceKey(deployment, role.name(), number), generation, packageDigest, RoleKind.JOB, role.roleClass(),
-                role.isolation(), role.settings(), role.stopTimeoutMillis(), role.memoryMib(), role.options());
+                new InstanceKey(view.name(), role.name(), number), view.generation(), packageDigest, RoleKind.JOB,
+                role.roleClass(), role.isolation(), role.settings(), role.stopTimeoutMillis(), role.memoryMib(), role.options())
+                .withSecrets(role.secrets()).withTenancy(view.deployment().tenancy())
+                .withTenure(view.deployment().tenure().number());
         Start started = start.orElseThrow();
         return new JobProtocol.Order(started.id(), started.runnerId(), spec, cause.arguments(), is(RunResult.State.STOPPING));
     }

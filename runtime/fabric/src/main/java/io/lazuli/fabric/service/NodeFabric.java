@@ -92,7 +92,7 @@ public final class NodeFabric implements Service {
             new DeploymentRoutes(fabric, urls::of).addTo(routes);
             new UpdateRoutes(fabric, packages, urls::of).addTo(routes);
             new PackageRoutes(packages, fabric).addTo(routes);
-            new JobRoutes(fabric.jobs()).addTo(routes);
+            new JobRoutes(fabric).addTo(routes);
             new DrainRoutes(fabric, node.require(Hooks.CloudNodes.class)::list,
                     (id, drained) -> node.runAll(Hooks.Drain.class, hook -> hook.setDrained(id, drained))).addTo(routes);
         });

@@ -1,9 +1,9 @@
 package io.lazuli.vault.secrets;
 
 import io.lazuli.api.ApiException;
-import io.lazuli.kernel.Backoff;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.keys.KeyringException;
 import io.lazuli.storage.store.Claim;

@@ -68,7 +68,7 @@ class SecretStoreTest {
     private final SecretWriter writer = writerAt(FormatLevel.TEAMS);
 
     private SecretWriter writerAt(int level) {
-        FormatLevel known = new FormatLevel(level);
+        FormatLevel known = FormatLevel.at(level);
         return new SecretWriter(new SecretRows(new MemoryRowStore() {
             @Override
             public FormatLevel formatLevel() {
