@@ -13,6 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Resource;
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.api.backup.Entry;
@@ -41,6 +43,7 @@ import io.lazuli.meter.usage.HourlyRows;
 import io.lazuli.meter.usage.StoredQuotas;
 import io.lazuli.service.backup.AttemptRows;
 import io.lazuli.service.documents.StoredDocuments;
+import io.lazuli.service.projects.Project;
 import io.lazuli.service.usage.Owner;
 import io.lazuli.storage.journal.ClaimedRows;
 import io.lazuli.storage.journal.JournalExport;
@@ -74,6 +77,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -92,20 +96,24 @@ class FabricTransfersTest {
             roles.main { class = "%s", kind = worker, instances = 1, required-settings = [password], settings.size = 1 }
             """.formatted(IdleWorker.class.getName());
     private static final SnapshotRows.Selection NEWEST = new SnapshotRows.Selection(0, Long.MAX_VALUE, 0, Long.MAX_VALUE);
+    private static final List<Resource> FORGOTTEN = new CopyOnWriteArrayList<>();
 
     @TempDir
     private static Path directory;
 
     private static FabricCloud cloud;
+    private static AccountOwners owners;
     private static AccountTransfer accounts;
     private static DeploymentTransfer deployments;
 
     @BeforeAll
     static void start() throws IOException {
         cloud = new FabricCloud(directory);
-        accounts = new AccountTransfer(cloud.store, cloud.configured, new AccountOwners(cloud.accounts, cloud.configured.names(),
-                cloud.store.formatLevel(), () -> CompletableFuture.completedStage(List.of()), List::of),
-                cloud.stack.services, rows -> List.of());
+        owners = new AccountOwners(cloud.accounts, cloud.configured.names(), FormatLevel.at(FormatLevel.TEAMS),
+                () -> CompletableFuture.completedStage(
+                        List.of(new Project("default", "devstoreaccount1", false), new Project("team", "teamdata", true))),
+                () -> List.of(resource -> CompletableFuture.completedStage(FORGOTTEN.add(resource))));
+        accounts = new AccountTransfer(cloud.store, cloud.configured, owners, cloud.stack.services, rows -> List.of());
         deployments = new DeploymentTransfer(cloud.store, cloud.stack.stores.leaderBoard(), cloud.fabric, cloud.packages,
                 (rows, name) -> false);
     }
@@ -150,6 +158,31 @@ class FabricTransfersTest {
         await(cloud.stack.queues.createQueue("emptied", "work", Map.of()));
         await(cloud.stack.queues.deleteQueue("emptied", "work"));
         assertEquals(List.of("devstoreaccount1", "photos", "unlisted"), accounts.accounts(cloud.rows));
+    }
+
+    @Test
+    void anAccountMovesByTheRulesAndComesBackToItsProject() {
+        await(owners.create("teamdata", "team"));
+        await(owners.create("teamdata", "team"));
+        await(cloud.accounts.create("notes"));
+        assertThrows(ApiException.class, () -> await(owners.move("teamdata", "default", Optional.empty())));
+        assertThrows(ApiException.class, () -> await(owners.move("notes", "nowhere", Optional.empty())));
+        assertThrows(FabricException.class, () -> await(owners.move("notes", "team", Optional.of("team"))));
+        assertThrows(FabricException.class, () -> await(cloud.accounts.in("team").keys("notes")));
+        assertEquals(List.of(), FORGOTTEN);
+        await(owners.move("notes", "team", Optional.of("default")));
+        assertEquals(List.of(Resource.account("notes")), FORGOTTEN);
+
+        Item item = cloud.item(accounts, "notes", "notes");
+        await(owners.move("notes", "default", Optional.empty()));
+        assertEquals(Reason.EXISTS, refusal(() -> cloud.restore(accounts, item, List.of(), KEEP)));
+        cloud.restore(accounts, item, List.of(), REPLACE);
+        cloud.restore(accounts, renamed(item, "twin"), List.of(), KEEP);
+        item.properties().put("project", "gone");
+        cloud.restore(accounts, renamed(item, "orphan"), List.of(), KEEP);
+        List<String> made = List.of("teamdata", "notes", "twin", "orphan");
+        assertEquals(List.of("team", "team", "team", "default"), made.stream().map(await(owners.all())::get).toList());
+        made.forEach(name -> await(owners.deleteWithProject(name, await(owners.of(name)).orElseThrow())));
     }
 
     @Test
