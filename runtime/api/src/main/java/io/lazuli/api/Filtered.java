@@ -3,7 +3,7 @@ package io.lazuli.api;
 /**
  * A reply or a live event that can show the things of several projects. The {@link RouteTable} cuts it down to the caller's
  * view before it is sent. A handler that pages must also filter by {@link Routes#view} before it cuts the page, or the marker
- * tells a name.
+ * tells a name. An endpoint that needs no token has no caller, and its reply is sent whole.
  *
  * @param <R> the record itself
  */

@@ -49,7 +49,7 @@ public final class RouteTable implements Routes {
             throw new IllegalArgumentException(endpoint + " is served twice");
         }
         routes.add(new Route<>(endpoint, (request, call) -> handler.apply(request, call).thenCompose(answer ->
-                answer.reply() instanceof Filtered<?> all
+                endpoint.permission() != Permission.NONE && answer.reply() instanceof Filtered<?> all
                         ? filtered(all, call.caller(), call.project())
                                 .thenApply(visible -> new Answer<>(answer.status(), endpoint.reply().cast(visible)))
                         : CompletableFuture.completedStage(answer))));
