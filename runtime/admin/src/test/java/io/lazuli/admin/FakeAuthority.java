@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -26,6 +27,7 @@ final class FakeAuthority implements Documents, Projects {
     final Map<Resource, String> owners = new ConcurrentHashMap<>(Map.of(Resource.deployment("cart"), "shop",
             Resource.account("shop"), "shop", Resource.deployment("wiki"), "docs", Resource.account("docs"), "docs"));
     final List<AuditEntry> entries = new CopyOnWriteArrayList<>();
+    final Semaphore entered = new Semaphore(0);
     volatile CompletionStage<Void> recorded = CompletableFuture.completedStage(null);
     volatile boolean away;
     volatile Optional<String> document = Optional.empty();
@@ -34,6 +36,7 @@ final class FakeAuthority implements Documents, Projects {
     Authority ofNode(Clock clock) {
         return new Authority(new AccessStore(this, FormatLevel.at(FormatLevel.TEAMS), clock), this, entry -> {
             entries.add(entry);
+            entered.release();
             return recorded;
         });
     }

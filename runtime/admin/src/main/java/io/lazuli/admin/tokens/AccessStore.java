@@ -33,7 +33,7 @@ public final class AccessStore {
     public static final long NEWEST_MILLIS = 100;
     /** After so long a read is late, and an older copy is used. */
     private static final long PATIENCE_MILLIS = 1_500;
-    private static final long READ_TIMEOUT_MILLIS = 8_000;
+    private static final long READ_TIMEOUT_MILLIS = 5_000;
     private static final int MAX_QUEUED_CHANGES = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(AccessStore.class);
