@@ -1,6 +1,7 @@
 package io.lazuli.host;
 
 import com.typesafe.config.Config;
+import io.lazuli.host.sandbox.SandboxSettings;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.net.client.TrustFiles;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 public record HostSettings(
         int maxInstances, long reportDelayMillis, RestartSettings restart, long interruptAfterMillis, long logMaxBytes,
         RoleHostSettings roleHost, QueueSettings queue, PortSettings ports, HealthSettings health, long packageSweepIntervalMillis,
-        long diskCheckIntervalMillis, RoleEnvironment environment) {
+        long diskCheckIntervalMillis, RoleEnvironment environment, SandboxSettings sandbox) {
 
     private static final long SECOND = 1_000;
     private static final long MINUTE = 60 * SECOND;
@@ -60,7 +61,8 @@ public record HostSettings(
                 health(reader),
                 reader.millisIn("package-sweep-interval", 10, 24 * HOUR),
                 reader.millisIn("disk-check-interval", 10, MINUTE),
-                new RoleEnvironment(reader.strings("environment.inherit"), reader.strings("environment.withhold"), trust));
+                new RoleEnvironment(reader.strings("environment.inherit"), reader.strings("environment.withhold"), trust),
+                SandboxSettings.of(config));
     }
 
     private static PortSettings ports(SettingsReader reader) {

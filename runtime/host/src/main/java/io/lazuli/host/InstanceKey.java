@@ -7,9 +7,14 @@ public record InstanceKey(String deployment, String role, int index) implements 
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
+    /** Whether a deployment or role can have this name. */
+    public static boolean isName(String name) {
+        return NAME.matcher(name).matches();
+    }
+
     /** For use in a path or URL. @throws IllegalArgumentException if no deployment or role can have this name */
     public static String checkedName(String name) {
-        if (!NAME.matcher(name).matches()) {
+        if (!isName(name)) {
             throw new IllegalArgumentException("not the name of a deployment or role: '" + name + "'");
         }
         return name;

@@ -24,7 +24,7 @@ public final class OomScore {
     }
 
     /** To be called before role code runs, so that the processes which it starts inherit the value. Needs no privilege. */
-    public static void raise(Process role) {
+    public static void raise(ProcessHandle role) {
         if (!Files.exists(OWN)) {
             return;
         }

@@ -2,7 +2,8 @@ package io.lazuli.host;
 
 import io.lazuli.kernel.FormatLevel;
 import java.net.URI;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Where the web instances of a node listen, and how its roles reach web roles and the workflow port.
@@ -10,9 +11,10 @@ import java.util.function.Function;
  * @param host as in {@link WebInstance}
  * @param bindHost the address that web instances listen on
  * @param gateway such as {@code http://127.0.0.1:10088}, without a path
- * @param workflows by the name of a deployment
+ * @param workflows by an instance, and its project's account unless that is the node's own
  */
-public record RoleNetwork(String host, String bindHost, URI gateway, Function<String, WorkflowAccess> workflows) {
+public record RoleNetwork(
+        String host, String bindHost, URI gateway, BiFunction<InstanceSpec, Optional<StorageAccess>, WorkflowAccess> workflows) {
 
     /** Below it a gateway serves every web role as {@code DEPLOYMENT/ROLE/}, so that no name has to be resolved. */
     public static final String ROLES_PATH = "/.lazuli/roles/";
@@ -22,7 +24,7 @@ public record RoleNetwork(String host, String bindHost, URI gateway, Function<St
 
     /** Instances listen on the address at which they are reached. There is no workflow port. */
     public RoleNetwork(String host, URI gateway) {
-        this(host, host, gateway, deployment -> WorkflowAccess.NONE);
+        this(host, host, gateway, (spec, storage) -> WorkflowAccess.NONE);
     }
 
     /** A role's URL is this, its name and a slash. */

@@ -7,6 +7,8 @@ import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.RunListener;
+import io.lazuli.host.StorageAccess;
+import io.lazuli.host.Supplies;
 import io.lazuli.host.WorkflowAccess;
 import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.disk.DiskNeeds;
@@ -77,15 +79,19 @@ public final class NodeRoles implements Service {
         Optional<HostPort> relay = RelayPort.address(node);
         String workflowUrl = urls.of("workflow", endpoints.workflows());
         WorkflowAccess.Source hubs = node.require(WorkflowAccess.Source.class);
+        StorageAccess ownAccount = endpoints.storageAccess(node.require(ConfiguredAccounts.class).home(), urls);
         RoleNetwork network = new RoleNetwork(relay.map(HostPort::toString).orElse(place.host()),
                 relay.isPresent() ? LoopbackPort.HOST : place.bindHost(), gateway,
-                deployment -> hubs.of(deployment, workflowUrl));
+                (spec, storage) -> hubs.of(spec, storage.orElse(ownAccount), workflowUrl));
+        Supplies supplies = new CloudSupplies(
+                node, (account, key) -> endpoints.storageAccess(new ConfiguredAccounts.Credential(account, key), urls));
+        PurgedNames.watch(node);
         ActorRef<NodeAgentProtocol.Command> agent = node.spawn(NodeAgent.create(
                 HostSettings.of(node.config(), node.all(TrustFiles.class).stream().findAny()), place.id(),
                 place.facts().faultDomain(), place.directory(), node.require(PackageSource.class),
-                endpoints.storageAccess(node.require(ConfiguredAccounts.class).home(), urls), network,
+                ownAccount, network,
                 node.require(NodeServices.class).and(node.require(NodeServices.OfWorkflows.class)),
-                node.require(RunListener.class), disk(node, fabric)), "agent");
+                node.require(RunListener.class), disk(node, fabric), supplies), "agent");
         if (relay.isPresent()) {
             node.provide(Hooks.DiagnosisTopic.class,
                     new Hooks.DiagnosisTopic(CertificateApi.EXPOSED_TOPIC, () -> exposed(node.system(), agent)));

@@ -3,12 +3,11 @@ package io.lazuli.host.agent;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Tenancy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * What a node agent has to do for its node to run what it was assigned. Pure. A copy of an instance starts when the one before
@@ -36,9 +35,11 @@ record AssignmentPlan(List<InstanceSpec> toStart, List<CopyId> toStop) {
                 toStart.add(spec);
             }
         }
-        Set<CopyId> wanted = assigned.stream().map(InstanceSpec::copy).collect(Collectors.toSet());
-        return new AssignmentPlan(toStart, held.stream().filter(copy -> !copy.stopping()).map(copy -> copy.spec().copy())
-                .filter(copy -> !wanted.contains(copy)).toList());
+        // A copy that has another tenancy now is restarted, so that none stays outside of its sandbox.
+        Map<CopyId, Tenancy> wanted = new HashMap<>();
+        assigned.forEach(spec -> wanted.put(spec.copy(), spec.tenancy()));
+        return new AssignmentPlan(toStart, held.stream().filter(copy -> !copy.stopping()).map(Held::spec)
+                .filter(spec -> !spec.tenancy().equals(wanted.get(spec.copy()))).map(InstanceSpec::copy).toList());
     }
 
     private static boolean mayOverlap(InstanceSpec one, InstanceSpec other) {

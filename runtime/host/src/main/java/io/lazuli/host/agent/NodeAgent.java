@@ -2,6 +2,7 @@ package io.lazuli.host.agent;
 
 import io.lazuli.host.CopyId;
 import io.lazuli.host.HostSettings;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
@@ -18,11 +19,14 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.RunListener;
 import io.lazuli.host.StorageAccess;
+import io.lazuli.host.Supplies;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.code.CodeRunner;
+import io.lazuli.host.code.Errors;
 import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.disk.DiskHolds;
 import io.lazuli.host.disk.DiskNeeds;
+import io.lazuli.host.instance.Grants;
 import io.lazuli.host.instance.RoleInstance;
 import io.lazuli.host.job.NodeJobs;
 import io.lazuli.host.link.LinkServer;
@@ -30,13 +34,19 @@ import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.PackageCache;
 import io.lazuli.host.packages.RoleClassLoader;
+import io.lazuli.host.place.NameFiles;
 import io.lazuli.host.place.Places;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.queue.QueueClient;
+import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.NodeWarnings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -60,6 +70,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs what the fabric controller assigns to its node, and goes on running it when no controller is reachable. One per
@@ -88,6 +100,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private static final Duration LAST_REQUESTS_TIMEOUT = Duration.ofSeconds(3);
     /** Gateways need a moment to hear of a stop, however short the role's stop timeout is. */
     private static final long MIN_DRAIN_MILLIS = 2_000;
+    /** So a node notices that bubblewrap was installed. */
+    private static final Duration SANDBOX_RETRY = Duration.ofSeconds(30);
+    private static final String SANDBOX_WARNING = "sandbox";
+    private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
 
     /**
      * Before the node leaves: starts no instance any more, and stops all but the web instances, which serve until the controller
@@ -104,7 +120,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private record SubscriberGone(ActorRef<NodeReport> subscriber) implements LocalCommand {}
 
-    private enum Timeout implements LocalCommand { CONTROLLER, LAST_REQUESTS, SUSPENSION, PACKAGES }
+    private enum Timeout implements LocalCommand { CONTROLLER, LAST_REQUESTS, SUSPENSION, PACKAGES, SANDBOX }
+
+    private record SandboxChanged() implements LocalCommand {}
+
+    private record SandboxTried(String problem, ActorRef<NodeReport> replyTo) implements LocalCommand {}
 
     private record ReportNow() implements LocalCommand {}
 
@@ -119,6 +139,9 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final Executor blocking;
     private final PackageSweeper packageSweeper;
     private final InstanceLogs logs;
+    private final NameFiles files;
+    private final Sandboxes sandboxes;
+    private final NodeWarnings warnings;
     private final PeerBoard peers = new PeerBoard();
     private final RoleInstance.Surroundings instanceSurroundings;
     private final RoleHosts roleHosts;
@@ -138,7 +161,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private NodeAgent(
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
             Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network, NodeServices services,
-            RunListener runs, DiskNeeds disk) {
+            RunListener runs, DiskNeeds disk, Supplies supplies) {
         super(context);
         this.timers = timers;
         this.settings = settings;
@@ -153,13 +176,19 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         timers.startTimerWithFixedDelay(Timeout.PACKAGES, Duration.ofMillis(settings.packageSweepIntervalMillis()));
         Path logDirectory = dataDirectory.resolve("log/instances");
         this.logs = new InstanceLogs(logDirectory, settings.logMaxBytes());
-        CodeRunner runner = new CodeRunner(logs, peers, new QueueClient(storage, settings.queue()));
+        CodeRunner runner = new CodeRunner(logs::of, peers, new QueueClient(storage, settings.queue()));
         this.services = services;
         this.links = new LinkServer(services);
         Places places = new Places(settings.ports(), network, FormatLevels.of(context.getSystem()), links,
                 dataDirectory.resolve("host/instances"), blocking);
-        this.instanceSurroundings =
-                new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places, storage, runs);
+        ActorRef<Command> self = context.getSelf();
+        this.files = new NameFiles(dataDirectory);
+        this.sandboxes = new Sandboxes(
+                settings.sandbox(), settings.environment(), dataDirectory, blocking, () -> self.tell(new SandboxChanged()));
+        this.warnings = disk.warnings();
+        warnings.clear(SANDBOX_WARNING);
+        this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places,
+                storage, runs, new Grants(supplies, sandboxes, files, blocking));
         this.roleHosts = new RoleHosts(
                 context, new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work")));
         this.jobs = new NodeJobs(context, node, instanceSurroundings, dataDirectory, blocking);
@@ -176,15 +205,16 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services) {
         return create(settings, node, faultDomain, dataDirectory, source, storage, network, services, spec -> () -> { },
-                DiskNeeds.unlimited());
+                DiskNeeds.unlimited(), Supplies.NONE);
     }
 
     public static Behavior<Command> create(
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
-            StorageAccess storage, RoleNetwork network, NodeServices services, RunListener runs, DiskNeeds disk) {
+            StorageAccess storage, RoleNetwork network, NodeServices services, RunListener runs, DiskNeeds disk,
+            Supplies supplies) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
                 context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network,
-                services, runs, disk)));
+                services, runs, disk, supplies)));
     }
 
     @Override
@@ -193,6 +223,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 .onMessage(Assign.class, this::onAssign)
                 .onMessage(Report.class, this::onReport)
                 .onMessage(ReadLog.class, this::onReadLog)
+                .onMessage(NodeAgentProtocol.Purge.class, this::onPurge)
+                .onMessage(NodeAgentProtocol.TrySandbox.class, this::onTrySandbox)
+                .onMessage(SandboxTried.class, this::onSandboxTried)
+                .onMessage(SandboxChanged.class, this::onSandboxChanged)
                 .onMessage(JobProtocol.Request.class, jobs::forward)
                 .onMessage(HandOver.class, this::onHandOver)
                 .onMessage(NodeAgentProtocol.Suspend.class, this::onSuspend)
@@ -244,7 +278,52 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onReadLog(ReadLog read) {
-        blocking.execute(() -> read.replyTo().tell(logs.read(read.key(), read.offset(), read.maxBytes())));
+        blocking.execute(() -> read.replyTo().tell(hasTenure(read) ? logs.read(read.key(), read.offset(), read.maxBytes())
+                : new NodeAgentProtocol.LogPage(read.key(), Math.max(0, read.offset()), "")));
+        return this;
+    }
+
+    private boolean hasTenure(ReadLog read) {
+        try {
+            return InstanceKey.isName(read.key().deployment()) && files.tenureOf(read.key().deployment()) == read.tenure();
+        } catch (IOException e) {
+            LOG.warn("Cannot tell whose the logs of {} are: {}", read.key().deployment(), e.toString());
+            return false;
+        }
+    }
+
+    private Behavior<Command> onPurge(NodeAgentProtocol.Purge purge) {
+        blocking.execute(() -> {
+            try {
+                files.purge(purge.deployment(), purge.tenure());
+                purge.replyTo().tell(Done.getInstance());
+            } catch (IOException | UncheckedIOException e) {
+                LOG.warn("The files of the purged deployment {} are not deleted yet: {}", purge.deployment(), e.toString());
+            }
+        });
+        return this;
+    }
+
+    private Behavior<Command> onTrySandbox(NodeAgentProtocol.TrySandbox request) {
+        getContext().pipeToSelf(sandboxes.tryOne(), (problem, failure) ->
+                new SandboxTried(failure == null ? problem : Errors.describe(Failures.cause(failure)), request.replyTo()));
+        return this;
+    }
+
+    private Behavior<Command> onSandboxTried(SandboxTried tried) {
+        tried.replyTo().tell(report(tried.problem()));
+        return this;
+    }
+
+    private Behavior<Command> onSandboxChanged(SandboxChanged changed) {
+        if (sandboxes.problem().isEmpty()) {
+            timers.cancel(Timeout.SANDBOX);
+            warnings.clear(SANDBOX_WARNING);
+        } else {
+            timers.startTimerWithFixedDelay(Timeout.SANDBOX, SANDBOX_RETRY);
+            warnings.raise(SANDBOX_WARNING, node + " cannot run the sandbox that a project needs: " + sandboxes.problem());
+        }
+        changed();
         return this;
     }
 
@@ -283,6 +362,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             case CONTROLLER -> workload.leave(spec -> false);
             case LAST_REQUESTS -> publisher.tell(new WebPublisher.CutShort());
             case PACKAGES -> packageSweeper.sweep(jobs::withPackagesOfRuns);
+            case SANDBOX -> sandboxes.tryOne();
             case SUSPENSION -> workload.suspend(false);
         }
         reconcile();
@@ -423,11 +503,15 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private NodeReport report() {
+        return report(sandboxes.problem());
+    }
+
+    private NodeReport report(String sandboxProblem) {
         Stream<InstanceStatus> held = workload.instances().stream()
                 .filter(spec -> diskHolds.isHeld(spec) && !running.containsKey(spec.copy())).map(diskHolds::status);
         return new NodeReport(
                 node, faultDomain, controllerEpoch, settings.maxInstances(),
                 Stream.concat(running.values().stream().map(Running::shown), held).toList(),
-                catalog.drainedNodes().contains(node), workload.isLeaving());
+                catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem);
     }
 }

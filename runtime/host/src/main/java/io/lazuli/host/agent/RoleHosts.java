@@ -5,6 +5,8 @@ import io.lazuli.host.Isolation;
 import io.lazuli.host.NodeAgentProtocol.Command;
 import io.lazuli.host.NodeAgentProtocol.LocalCommand;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
+import io.lazuli.host.SecretRef;
+import io.lazuli.host.Tenancy;
 import io.lazuli.host.process.RoleHost;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +17,17 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 /** The role hosts of a node, one for each generation of a role with isolation {@code service}. Part of its {@link NodeAgent}. */
 final class RoleHosts {
 
-    record RoleKey(String deployment, String role, long roleGeneration) {
+    /** Code that may see different things never shares a process, whatever its generations say. */
+    record RoleKey(
+            String deployment, String role, long roleGeneration, String packageDigest, Tenancy tenancy, long tenure,
+            Map<String, SecretRef> secrets) {
+
+        static RoleKey of(InstanceSpec spec) {
+            return new RoleKey(spec.key().deployment(), spec.key().role(), spec.roleGeneration(), spec.packageDigest(),
+                    spec.tenancy(), spec.tenure(), spec.secrets());
+        }
         boolean hosts(InstanceSpec spec) {
-            return inRoleHostOf(deployment, spec) && spec.key().role().equals(role) && spec.roleGeneration() == roleGeneration;
+            return inRoleHostOf(deployment, spec) && equals(of(spec));
         }
     }
 
@@ -48,7 +58,7 @@ final class RoleHosts {
     }
 
     ActorRef<RoleHost.Command> of(InstanceSpec spec) {
-        return hosts.computeIfAbsent(new RoleKey(spec.key().deployment(), spec.key().role(), spec.roleGeneration()), role -> {
+        return hosts.computeIfAbsent(RoleKey.of(spec), role -> {
             ActorRef<RoleHost.Command> host =
                     agent.spawnAnonymous(RoleHost.create(role.deployment(), role.role(), heapMib(spec, assigned), surroundings));
             agent.watchWith(host, new Terminated(role, host));

@@ -1,31 +1,38 @@
 package io.lazuli.host.code;
 
 import com.sun.net.httpserver.HttpHandler;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.StorageAccess;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogger;
-import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.role.WorkerRole;
 import io.lazuli.role.WorkflowRole;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** Runs instances' code in this JVM; the same in a node and in a role host. */
 public final class CodeRunner {
 
-    private final InstanceLogs logs;
+    private final Function<InstanceKey, InstanceLog> logs;
     private final PeerBoard peers;
-    private final QueueClient queues;
+    private final QueueClient ownQueues;
+    /** Of other accounts, by their names. */
+    private final Map<String, QueueClient> otherQueues = new ConcurrentHashMap<>();
 
-    public CodeRunner(InstanceLogs logs, PeerBoard peers, QueueClient queues) {
+    public CodeRunner(Function<InstanceKey, InstanceLog> logs, PeerBoard peers, QueueClient queues) {
         this.logs = logs;
         this.peers = peers;
-        this.queues = queues;
+        this.ownQueues = queues;
     }
 
     /** Starts a worker or a handler, or an actor role by way of {@code spawner}; returns at once. */
     public InstanceCode start(CodeSpec spec, CodeEvents events, Consumer<Behavior<RoleActorSupervisor.Command>> spawner) {
-        InstanceLog log = logs.of(spec.key());
+        InstanceLog log = logs.apply(spec.key()).masking(spec.grant().mask());
+        QueueClient queues = spec.grant().storage().map(this::queuesOf).orElse(ownQueues);
         InstanceContext context = new InstanceContext(spec, peers, new InstanceLogger(spec.key().toString(), log), queues);
         long heartbeatMillis = spec.options().heartbeatTimeoutMillis();
         CodeEvents watched = heartbeatMillis > 0 ? new HeartbeatWatch(heartbeatMillis, context, events) : events;
@@ -38,5 +45,10 @@ public final class CodeRunner {
                     spec, context, log, watched, role -> new WorkflowWorker(spec, (WorkflowRole<?, ?>) role, context, log));
             case ACTOR -> ActorCode.start(spec, context, log, watched, spawner);
         };
+    }
+
+    private QueueClient queuesOf(StorageAccess access) {
+        return access.equals(ownQueues.access()) ? ownQueues : otherQueues.compute(access.account(),
+                (account, known) -> known != null && known.access().equals(access) ? known : ownQueues.with(access));
     }
 }

@@ -3,7 +3,10 @@ package io.lazuli.host.code;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.host.log.Mask;
 import io.lazuli.host.packages.RoleJars;
+import io.lazuli.kernel.config.Secrets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -14,14 +17,20 @@ import java.util.Map;
  * @param interruptAfterMillis from being asked to stop to being interrupted
  * @param memoryMib the role's {@code memory}
  * @param arguments of a job
+ * @param grant its secrets are added to the settings
  */
 public record CodeSpec(
         InstanceKey key, long generation, long run, RoleKind kind, String roleClass, Map<String, String> settings,
         long stopTimeoutMillis, long interruptAfterMillis, RoleJars jars, RoleOptions options, int memoryMib, CodePlace place,
-        List<String> arguments) {
+        List<String> arguments, Grant grant) {
+
+    /** Shorter plain settings are words such as {@code true}, whatever their names say. */
+    private static final int MIN_PASSWORD_CHARS = 8;
 
     public CodeSpec {
-        settings = Map.copyOf(settings);
+        Map<String, String> all = new HashMap<>(settings);
+        all.putAll(grant.secrets());
+        settings = Map.copyOf(all);
         arguments = List.copyOf(arguments);
     }
 
@@ -30,7 +39,20 @@ public record CodeSpec(
             long stopTimeoutMillis, long interruptAfterMillis, RoleJars jars, RoleOptions options, int memoryMib,
             CodePlace place) {
         this(key, generation, run, kind, roleClass, settings, stopTimeoutMillis, interruptAfterMillis, jars, options, memoryMib,
-                place, List.of());
+                place, List.of(), Grant.NONE);
+    }
+
+    /** Errors are stored and shown to readers. So this also hides the plain settings that look like secrets. */
+    public Mask errorMask() {
+        return Mask.of(settings.entrySet().stream().filter(setting -> grant.secrets().containsKey(setting.getKey())
+                || (setting.getValue().length() >= MIN_PASSWORD_CHARS && Secrets.isSecret(setting.getKey(), setting.getValue())))
+                .map(Map.Entry::getValue).toList());
+    }
+
+    /** Without the settings. */
+    @Override
+    public String toString() {
+        return "CodeSpec[" + key + ", run " + run + "]";
     }
 
     /** How long work may go on after a stop. The rest of the stop timeout is left for interrupts and for cleaning up. */

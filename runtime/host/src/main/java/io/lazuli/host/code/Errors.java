@@ -17,6 +17,11 @@ public final class Errors {
         } catch (RuntimeException e) {
             line = thrown.getClass().getName();
         }
+        return cut(line);
+    }
+
+    /** Also for what a role host says, which is not trusted. */
+    public static String cut(String line) {
         return line.length() <= MAX_CHARS ? line : line.substring(0, MAX_CHARS - 1) + "…";
     }
 }

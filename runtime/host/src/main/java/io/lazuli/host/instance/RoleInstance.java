@@ -6,15 +6,18 @@ import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RunListener;
+import io.lazuli.host.StartFailure;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeRunner;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.code.Errors;
+import io.lazuli.host.code.Grant;
 import io.lazuli.host.code.RoleActorSupervisor;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.log.Mask;
 import io.lazuli.host.packages.PackageCache;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.place.Places;
@@ -52,6 +55,14 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
 
     private record CodeHeard(CodeEvent event) implements Command {}
 
+    private record Granted(long run, Grant grant) implements Command {}
+
+    private record NotGranted(long run, StartFailure why) implements Command {}
+
+    private record KeyDue(long run) implements Command {}
+
+    private record KeyRead(long run, boolean rolled) implements Command {}
+
     private record PackageOpened(long run, RoleJars jars) implements Command {}
 
     private record PlaceTaken(long run, RoleJars jars, CodePlace place) implements Command {}
@@ -83,11 +94,12 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     /** What the instances of a node have in common. */
     public record Surroundings(
             HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, Places places,
-            StorageAccess storage, RunListener runs) {}
+            StorageAccess storage, RunListener runs, Grants grants) {}
 
     private static final DispatcherSelector ROLE_DISPATCHER = DispatcherSelector.fromConfig("lazuli.host.role-dispatcher");
     private static final long NO_PID = 0;
     private static final long MAX_EXIT_MILLIS = 5_000;
+    private static final Duration KEY_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final TimerScheduler<Command> timers;
     private final InstanceSpec spec;
@@ -101,6 +113,9 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     private Optional<CompletionStage<CodePlace>> place = Optional.empty();
     /** Of the newest run that had code; null before the first. */
     private RunHealth health;
+    /** Of the newest run that has got one. */
+    private Optional<Grant> grant = Optional.empty();
+    private Mask errorMask = Mask.NONE;
     private long pid = NO_PID;
     private Runnable reportEnd = () -> { };
 
@@ -197,6 +212,27 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 yield nothingRuns ? life.ended(life.run(), "", nowMillis) : steps;
             }
             case CodeHeard heard -> onCode(heard.event(), nowMillis);
+            case Granted granted -> {
+                if (life.isCurrent(granted.run())) {
+                    grant = Optional.of(granted.grant());
+                    openPackage(granted.run());
+                }
+                yield List.of();
+            }
+            case NotGranted refused -> ended(
+                    refused.run(), refused.why().getMessage(), refused.why().kind() == StartFailure.Kind.LASTING, nowMillis);
+            case KeyDue due -> {
+                Optional<StorageAccess> given = grant.orElseThrow().storage();
+                getContext().pipeToSelf(surroundings.grants().storageOf(spec, given),
+                        (now, failure) -> new KeyRead(due.run(), failure == null && !now.equals(given)));
+                yield List.of();
+            }
+            case KeyRead read -> {
+                if (life.isWanted(read.run()) && !read.rolled()) {
+                    timers.startSingleTimer(KeyDue.class, new KeyDue(read.run()), KEY_CHECK_INTERVAL);
+                }
+                yield read.rolled() ? life.recycle(read.run(), "restarted for the new key of its account", nowMillis) : List.of();
+            }
             case PackageOpened opened -> {
                 if (life.isCurrent(opened.run())) {
                     takePlace(opened.run(), opened.jars());
@@ -209,7 +245,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 }
                 yield List.of();
             }
-            case CannotStart failed -> ended(failed.run(), failed.why(), nowMillis);
+            case CannotStart failed -> ended(failed.run(), failed.why(), false, nowMillis);
             case StartTick tick -> judge(tick.run(), RunHealth::startTick, nowMillis);
             case CheckDue due -> {
                 if (life.isWanted(due.run())) {
@@ -237,7 +273,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
             case CodeEvent.Ready ready -> judge(ready.run(), RunHealth::codeReady, nowMillis);
             case CodeEvent.Hung hung -> judge(hung.run(), RunHealth::hung, nowMillis);
             case CodeEvent.Problem problem -> {
-                life.note(problem.run(), problem.error());
+                life.note(problem.run(), errorMask.apply(problem.error()));
                 yield List.of();
             }
             case CodeEvent.HostSilent heard -> {
@@ -246,7 +282,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 }
                 yield List.of();
             }
-            case CodeEvent.Ended ended -> ended(ended.run(), ended.error(), nowMillis);
+            case CodeEvent.Ended ended -> ended(ended.run(), errorMask.apply(ended.error()), false, nowMillis);
         };
     }
 
@@ -279,10 +315,11 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                         running.run(), failure == null ? result : HealthProbe.Result.failed(Errors.describe(failure))));
     }
 
-    private List<InstanceLife.Step> ended(long run, String error, long nowMillis) {
+    /** @param lasting whether it counts as a failure of the code even if none has run */
+    private List<InstanceLife.Step> ended(long run, String error, boolean lasting, long nowMillis) {
         boolean current = life.isCurrent(run);
         List<InstanceLife.Step> steps =
-                code.isPresent() ? life.ended(run, error, nowMillis) : life.notStarted(run, error, nowMillis);
+                code.isPresent() || lasting ? life.ended(run, error, nowMillis) : life.notStarted(run, error, nowMillis);
         if (current) {
             forgetRun();
             log(life.state() == InstanceState.STOPPED ? "stopped" : "ended: " + life.lastError());
@@ -296,9 +333,9 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         for (InstanceLife.Step step : steps) {
             switch (step) {
                 case InstanceLife.Step.StartCode start -> getContext().pipeToSelf(
-                        surroundings.packages().open(spec.packageDigest()),
-                        (jars, failure) -> failure == null ? new PackageOpened(start.run(), jars) : new CannotStart(
-                                start.run(), "the node cannot get the package: " + Errors.describe(Failures.cause(failure))));
+                        surroundings.grants().prepare(spec, grant),
+                        (granted, failure) -> failure == null ? new Granted(start.run(), granted)
+                                : new NotGranted(start.run(), StartFailure.of("the node cannot start it", failure)));
                 case InstanceLife.Step.StopCode stop -> {
                     code.ifPresent(host::stop);
                     timers.startSingleTimer(StopTimeout.class, new StopTimeout(), Duration.ofMillis(spec.stopTimeoutMillis()));
@@ -316,8 +353,14 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         return finished;
     }
 
+    private void openPackage(long run) {
+        getContext().pipeToSelf(surroundings.packages().open(spec.packageDigest()), (jars, failure) -> failure == null
+                ? new PackageOpened(run, jars)
+                : new CannotStart(run, "the node cannot get the package: " + Errors.describe(Failures.cause(failure))));
+    }
+
     private void takePlace(long run, RoleJars jars) {
-        place = Optional.of(surroundings.places().take(spec));
+        place = Optional.of(surroundings.places().take(spec, grant.orElseThrow().storage()));
         getContext().pipeToSelf(place.get(), (taken, failure) -> failure == null
                 ? new PlaceTaken(run, jars, taken)
                 : new CannotStart(run, String.valueOf(Failures.cause(failure).getMessage())));
@@ -326,8 +369,13 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     private void startCode(long run, RoleJars jars, CodePlace taken) {
         CodeSpec starting = new CodeSpec(
                 spec.key(), spec.generation(), run, spec.kind(), spec.roleClass(), spec.settings(), spec.stopTimeoutMillis(),
-                surroundings.settings().interruptAfterMillis(), jars, spec.options(), spec.memoryMib(), taken);
+                surroundings.settings().interruptAfterMillis(), jars, spec.options(), spec.memoryMib(), taken, List.of(),
+                grant.orElseThrow());
         code = Optional.of(starting);
+        errorMask = starting.errorMask();
+        if (starting.grant().storage().isPresent()) {
+            timers.startSingleTimer(KeyDue.class, new KeyDue(run), KEY_CHECK_INTERVAL);
+        }
         health = new RunHealth(surroundings.settings().health(), spec.kind(), spec.options(), taken.port());
         timers.startTimerWithFixedDelay(StartTick.class, new StartTick(run), Duration.ofMillis(health.startTickMillis()));
         reportEnd = surroundings.runs().started(spec);

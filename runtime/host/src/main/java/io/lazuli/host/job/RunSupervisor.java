@@ -9,12 +9,15 @@ import io.lazuli.host.JobProtocol;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RunResult;
 import io.lazuli.host.RunResult.State;
+import io.lazuli.host.StartFailure;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.code.Errors;
+import io.lazuli.host.code.Grant;
 import io.lazuli.host.instance.CodeHost;
 import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.log.Mask;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramExit;
@@ -46,23 +49,27 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
     /** Asks the code to stop. The run then has this result, however the code ends. */
     record Stop(RunResult result) implements Command {}
 
-    private record Prepared(RoleJars jars, CodePlace place) implements Command {}
+    private record Granted(Grant grant) implements Command {}
 
-    private record NotPrepared(Throwable failure) implements Command {}
+    private record Prepared(Grant grant, RoleJars jars, CodePlace place) implements Command {}
+
+    private record NotPrepared(StartFailure why) implements Command {}
 
     private record Heard(CodeEvent event) implements Command {}
 
     private record Finish(RunResult result) implements Command {}
 
-    private enum Timer implements Command { FETCH, START, RUN, STOP, KILLED }
+    private enum Timer implements Command { FETCH, DECLINE, START, RUN, STOP, KILLED }
 
     private final TimerScheduler<Command> timers;
     private final JobProtocol.Order order;
     private final InstanceSpec spec;
     private final JobRunner.Surroundings node;
     private final Consumer<RunResult> finished;
-    private final CompletionStage<CodePlace> place;
+    /** If the fabric has sent the run nevertheless, it knows no better node. */
+    private final boolean knownToLackSandbox;
     private final Countdown startTimeout;
+    private Optional<CompletionStage<CodePlace>> place = Optional.empty();
     private int fetches;
     /** Null until the code is started, as the next. */
     private CodeSpec code;
@@ -79,7 +86,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         this.spec = order.spec();
         this.node = node;
         this.finished = finished;
-        this.place = node.shared().places().take(spec.asJob());
+        this.knownToLackSandbox = !node.shared().grants().sandboxes().problem().isEmpty();
         long ownMillis = spec.options().startTimeoutMillis();
         this.startTimeout = new Countdown(ownMillis > 0 ? ownMillis : node.shared().settings().health().startTimeoutMillis());
         prepare();
@@ -97,15 +104,16 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
             if (code != null && spec.isolation() == Isolation.PROCESS) {
                 host.end(code);
             }
-            node.shared().places().release(place);
+            place.ifPresent(node.shared().places()::release);
             return this;
         }).build();
     }
 
     private Behavior<Command> onCommand(Command command) {
         return switch (command) {
+            case Granted granted -> fetch(granted.grant());
             case Prepared prepared -> start(prepared);
-            case NotPrepared failed -> prepareAgain(failed.failure());
+            case NotPrepared failed -> prepareAgain(failed.why());
             case Stop stop -> stop(stop.result());
             case Finish finish -> finish(finish.result());
             case Heard(CodeEvent.Ended ended) -> onEnded(ended);
@@ -117,6 +125,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
             case Heard other -> this;
             case Timer timer -> switch (timer) {
                 case FETCH -> prepare();
+                case DECLINE -> finish(RunResult.PENDING);
                 case START -> startTimeout.tick() ? fail("exceeded 'start-timeout': its work has not begun") : this;
                 case RUN -> fail("exceeded 'timeout' (" + spec.options().job().timeoutMillis() / 1_000 + " s)");
                 case STOP -> kill();
@@ -127,17 +136,29 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
 
     private Behavior<Command> prepare() {
         fetches++;
-        getContext().pipeToSelf(
-                node.shared().packages().open(spec.packageDigest()).thenCombine(place, Prepared::new),
-                (prepared, failure) -> failure == null ? prepared : new NotPrepared(Failures.cause(failure)));
+        getContext().pipeToSelf(node.shared().grants().prepare(spec, Optional.empty()), (grant, failure) -> failure == null
+                ? new Granted(grant) : new NotPrepared(StartFailure.of("the node cannot start it", failure)));
         return this;
     }
 
-    private Behavior<Command> prepareAgain(Throwable failure) {
-        if (fetches >= MAX_FETCHES) {
-            return fail("the node cannot get the package: " + Errors.describe(failure));
+    private Behavior<Command> fetch(Grant grant) {
+        place = place.or(() -> Optional.of(node.shared().places().take(spec.asJob(), grant.storage())));
+        getContext().pipeToSelf(
+                node.shared().packages().open(spec.packageDigest())
+                        .thenCombine(place.get(), (jars, taken) -> new Prepared(grant, jars, taken)),
+                (prepared, failure) -> failure == null ? prepared : new NotPrepared(new StartFailure(StartFailure.Kind.TEMPORARY,
+                        "the node cannot get the package: " + Errors.describe(Failures.cause(failure)))));
+        return this;
+    }
+
+    /** A run is declined after a wait, in which the fabric hears that this node has no sandbox. */
+    private Behavior<Command> prepareAgain(StartFailure why) {
+        boolean decline = why.kind() == StartFailure.Kind.NO_SANDBOX && !knownToLackSandbox;
+        if (!decline && (fetches >= MAX_FETCHES || why.kind() != StartFailure.Kind.TEMPORARY)) {
+            return fail(why.getMessage());
         }
-        timers.startSingleTimer(Timer.FETCH, Duration.ofMillis(node.shared().settings().restart().minBackoffMillis()));
+        timers.startSingleTimer(
+                decline ? Timer.DECLINE : Timer.FETCH, Duration.ofMillis(node.shared().settings().restart().minBackoffMillis()));
         return this;
     }
 
@@ -146,7 +167,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         code = new CodeSpec(
                 spec.key(), spec.generation(), 1, RoleKind.JOB, spec.roleClass(), spec.settings(), spec.stopTimeoutMillis(),
                 node.shared().settings().interruptAfterMillis(), prepared.jars(), spec.options(), spec.memoryMib(),
-                prepared.place(), order.arguments());
+                prepared.place(), order.arguments(), prepared.grant());
         reportEnd = node.shared().runs().started(spec);
         host.start(code);
         timers.startTimerWithFixedDelay(Timer.START, Duration.ofMillis(startTimeout.tickMillis()));
@@ -205,11 +226,12 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
             return finish(stoppedAs.get());
         }
         if (!ended.error().isEmpty() && !ended.error().endsWith(Exits.describe(exitCode))) {
-            return finish(new RunResult(State.FAILED, exitCode, ended.error()));
+            return finish(new RunResult(State.FAILED, exitCode, code.errorMask().apply(ended.error())));
         }
+        Mask errorMask = code.errorMask();
         // Only the exit code is known, so the reason is what the job said last.
         getContext().pipeToSelf(
-                CompletableFuture.supplyAsync(() -> node.logs().lastOutput(spec), node.blocking()),
+                CompletableFuture.supplyAsync(() -> errorMask.apply(node.logs().lastOutput(spec)), node.blocking()),
                 (output, failure) -> new Finish(new RunResult(
                         State.FAILED, exitCode, ProgramExit.describe(exitCode, output == null ? "" : output, spec.memoryMib()))));
         return this;

@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 
 /**
  * Writes one instance's log: lines with a time stamp, appended unbuffered, so that what was written is there after any
@@ -38,6 +39,9 @@ public final class InstanceLog implements AutoCloseable {
 
     private final Path file;
     private final long maxBytes;
+    private final Mask mask;
+    /** Takes the level and the text of each record in place of the file. Null if there is a file. */
+    private final BiConsumer<String, String> relay;
     private final ReentrantLock lock = new ReentrantLock();
     /** Not a channel: those are closed by an interrupt of the thread that writes, and role code is interrupted to stop. */
     private FileOutputStream out;
@@ -46,15 +50,35 @@ public final class InstanceLog implements AutoCloseable {
     private long bytes;
 
     public InstanceLog(Path file, long maxBytes) {
+        this(file, maxBytes, Mask.NONE, null);
+    }
+
+    private InstanceLog(Path file, long maxBytes, Mask mask, BiConsumer<String, String> relay) {
         this.file = file;
         this.maxBytes = maxBytes;
+        this.mask = mask;
+        this.relay = relay;
+    }
+
+    /** For a process that must not write the file itself. The consumer gets the level and the text of each record. */
+    public static InstanceLog relayedTo(BiConsumer<String, String> relay) {
+        return new InstanceLog(null, 0, Mask.NONE, relay);
+    }
+
+    /** Another writer of the same log. */
+    public InstanceLog masking(Mask other) {
+        return new InstanceLog(file, maxBytes, other, relay);
     }
 
     /** Appends a record; its further lines are kept as they are. */
     public void write(String level, String text) {
         String bounded = text.length() <= MAX_RECORD_CHARS ? text : text.substring(0, MAX_RECORD_CHARS) + "…";
-        append((STAMP.format(Instant.now()) + " " + level + " " + CurrentRequest.logPrefix() + bounded.stripTrailing() + "\n")
-                .getBytes(StandardCharsets.UTF_8));
+        String record = mask.apply(CurrentRequest.logPrefix() + bounded.stripTrailing());
+        if (relay != null) {
+            relay.accept(level, record);
+        } else {
+            append((STAMP.format(Instant.now()) + " " + level + " " + record + "\n").getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     public void write(String level, String text, Throwable thrown) {

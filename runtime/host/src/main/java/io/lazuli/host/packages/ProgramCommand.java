@@ -10,9 +10,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The rules for a role's {@code command}: a program and its arguments. */
 public final class ProgramCommand {
+
+    /** {@code $(NAME)}, with the name as second group. The first has a further {@code $} before it, which escapes it. */
+    public static final Pattern REFERENCE = Pattern.compile("(\\$?)\\$\\(([A-Za-z0-9._-]+)\\)");
 
     /** Runs the package as the executable jar that it is. */
     static final List<String> OWN_JAR = List.of("java", "-jar", "$(" + ProgramVariables.PACKAGE + ")");
@@ -31,6 +35,12 @@ public final class ProgramCommand {
     /** Whether it is {@link #OWN_JAR}, with any options and arguments. */
     public static boolean runsOwnJar(List<String> command) {
         return isJava(command) && Collections.indexOfSubList(command, OWN_JAR.subList(1, OWN_JAR.size())) > 0;
+    }
+
+    /** One of these keys that the command refers to. A secret setting must not get onto a command line that way. */
+    public static Optional<String> referenceTo(List<String> command, Set<String> keys) {
+        return command.stream().flatMap(word -> REFERENCE.matcher(word).results()).filter(found -> found.group(1).isEmpty())
+                .map(found -> found.group(2)).filter(keys::contains).findFirst();
     }
 
     static List<String> read(SettingsReader role) {

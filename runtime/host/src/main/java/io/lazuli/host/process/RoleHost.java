@@ -7,6 +7,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.code.Errors;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
 import java.nio.file.Path;
@@ -184,7 +185,15 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         if (!up || missedHeartbeats > 0) {
             start.replyTo().tell(new CodeEvent.HostSilent(start.code().run(), true));
         }
+        if (relaysLogs(start.code())) {
+            process.relay(start.code().key(), surroundings.logs().of(start.code().key()).masking(start.code().grant().mask()));
+        }
         process.tell(new RoleHostMessage.StartCode(start.code()));
+    }
+
+    /** Code in a sandbox must not write a file that the node reads. Secrets are hidden on the way. */
+    private static boolean relaysLogs(CodeSpec code) {
+        return code.grant().sandboxes().isPresent() || !code.grant().secrets().isEmpty();
     }
 
     private void stopWaiting(InstanceKey key) {
@@ -202,11 +211,11 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         heartbeat = false;
         missedHeartbeats = 0;
         ActorRef<Command> self = getContext().getSelf();
-        InstanceLog log = surroundings.logs().ofRoleHost(deployment, role);
+        InstanceLog log = surroundings.logs().ofRoleHost(deployment, role).masking(code.grant().mask());
         process = RoleHostProcess.start(
-                RoleHostCommandLine.of(settings.roleHost(), heapMib, code.kind()), settings.environment(),
-                surroundings.workDirectory().resolve(deployment),
-                log, code.kind() == RoleKind.JOB ? surroundings.logs().of(code.key()) : log,
+                new RoleHostLaunch(RoleHostCommandLine.of(settings.roleHost(), heapMib, code.kind()), settings.environment(),
+                        surroundings.workDirectory().resolve(deployment), code),
+                log, code.kind() == RoleKind.JOB ? surroundings.logs().of(code.key()).masking(code.grant().mask()) : log,
                 new RoleHostExit(code.memoryMib(), heapMib),
                 new RoleHostProcess.Listener() {
                     @Override
@@ -225,8 +234,9 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
                     }
                 });
         process.tell(new RoleHostMessage.Configure(
-                ProcessHandle.current().pid(), surroundings.logDirectory(), settings.logMaxBytes(),
-                settings.roleHost().heartbeatIntervalMillis(), surroundings.access(), settings.queue()));
+                code.grant().sandboxes().isPresent() ? RoleHostMessage.Configure.SANDBOXED : ProcessHandle.current().pid(),
+                surroundings.logDirectory(), settings.logMaxBytes(), settings.roleHost().heartbeatIntervalMillis(),
+                code.grant().storage().orElse(surroundings.access()), settings.queue(), relaysLogs(code)));
         process.tell(new RoleHostMessage.Peers(peers));
         timers.startSingleTimer(StartTimeout.class, new StartTimeout(number), Duration.ofMillis(settings.roleHost().startTimeoutMillis()));
         timers.startTimerWithFixedDelay(Watch.class, new Watch(number), Duration.ofMillis(settings.roleHost().heartbeatIntervalMillis()));
@@ -253,7 +263,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
             }
             case RoleHostMessage.CodeProblem problem -> {
                 if (hosts(problem.key(), problem.run())) {
-                    hosted.get(problem.key()).replyTo().tell(new CodeEvent.Problem(problem.run(), problem.error()));
+                    hosted.get(problem.key()).replyTo().tell(new CodeEvent.Problem(problem.run(), Errors.cut(problem.error())));
                 }
             }
             case RoleHostMessage.CodeReady ready -> {
@@ -265,7 +275,8 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
                 if (ended.givenUp() && hosts(ended.key(), ended.run())) {
                     killFor(ended.key());
                 } else if (hosts(ended.key(), ended.run())) {
-                    hosted.remove(ended.key()).replyTo().tell(new CodeEvent.Ended(ended.run(), ended.error(), ended.exitCode()));
+                    hosted.remove(ended.key()).replyTo()
+                            .tell(new CodeEvent.Ended(ended.run(), Errors.cut(ended.error()), ended.exitCode()));
                 }
             }
         }

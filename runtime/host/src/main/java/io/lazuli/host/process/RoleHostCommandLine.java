@@ -14,10 +14,12 @@ import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.event.slf4j.Slf4jLogger;
 import org.slf4j.Logger;
@@ -99,6 +101,15 @@ final class RoleHostCommandLine {
         command.addAll(settings.jvmOptions());
         command.addAll(List.of("-cp", settings.classPath().isEmpty() ? classPath() : settings.classPath(), RoleHostMain.class.getName()));
         return command;
+    }
+
+    /** The files that a command of {@link #of} names: the class path and the archive. */
+    static List<Path> filesOf(List<String> command) {
+        Stream<String> archive = Stream.ofNullable(System.getProperty(SHARING_PROPERTY))
+                .map(option -> option.substring(option.indexOf('=') + 1));
+        Stream<String> classPath = Arrays.stream(command.get(command.size() - 2).split(File.pathSeparator))
+                .map(entry -> entry.endsWith("/*") ? entry.substring(0, entry.length() - 1) : entry);
+        return Stream.concat(archive, classPath).filter(path -> path.startsWith("/")).map(Path::of).toList();
     }
 
     private static String classPath() {

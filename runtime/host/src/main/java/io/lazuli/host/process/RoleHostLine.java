@@ -18,6 +18,7 @@ import io.lazuli.host.StorageAccess;
 import io.lazuli.host.WorkflowAccess;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.code.Grant;
 import io.lazuli.host.link.LinkAddress;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.process.RoleHostMessage.CodeEnded;
@@ -38,6 +39,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Writes and reads {@link RoleHostMessage}s as lines of JSON. Pure. */
 final class RoleHostLine {
@@ -47,6 +50,9 @@ final class RoleHostLine {
 
     private static final ConfigParseOptions JSON = ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON);
     private static final String TYPE = "type";
+    /** Records of logs are many, so they are no JSON. Their line ends travel as this separator, which also begins the line. */
+    private static final char SEPARATOR = 0x1e;
+    private static final Pattern LOGGED = Pattern.compile(SEPARATOR + "([0-9]{1,9}) ([A-Z]{1,10}) (.*)", Pattern.DOTALL);
 
     private RoleHostLine() {}
 
@@ -61,6 +67,9 @@ final class RoleHostLine {
             case EndCode end -> instance(json, end.key(), end.run());
             case Peers peers -> json.put("peers", peers.peers().stream()
                     .map(peer -> Map.of("instance", peer.key().toString(), "node", peer.node(), "state", peer.state().name())).toList());
+            case RoleHostMessage.Logged logged -> {
+                return "" + SEPARATOR + logged.index() + " " + logged.level() + " " + logged.text().replace('\n', SEPARATOR);
+            }
             case Up up -> { }
             case Heartbeat heartbeat -> { }
             case CodeReady ready -> instance(json, ready.key(), ready.run());
@@ -81,12 +90,17 @@ final class RoleHostLine {
 
     /** Empty if the line is none of ours: role code can write to the role host's standard output behind our back. */
     static Optional<RoleHostMessage> read(String line) {
+        Matcher logged = LOGGED.matcher(line);
+        if (logged.matches()) {
+            return Optional.of(new RoleHostMessage.Logged(
+                    Integer.parseInt(logged.group(1)), logged.group(2), logged.group(3).replace(SEPARATOR, '\n')));
+        }
         if (!line.startsWith("{")) {
             return Optional.empty();
         }
         try {
             return Optional.of(message(ConfigFactory.parseString(line, JSON)));
-        } catch (ConfigException | IllegalArgumentException e) {
+        } catch (ConfigException | IllegalArgumentException | ClassCastException | StackOverflowError e) {
             return Optional.empty();
         }
     }
@@ -97,12 +111,11 @@ final class RoleHostLine {
             case "Configure" -> new Configure(
                     json.getLong("nodePid"), Path.of(json.getString("logDirectory")), json.getLong("logMaxBytes"),
                     json.getLong("heartbeatIntervalMillis"),
-                    new StorageAccess(
-                            json.getString("connectionString"), json.getStringList("queueEndpoints").stream().map(URI::create).toList(),
-                            json.getString("account"), json.getString("accountKey")),
+                    storage(json),
                     new QueueSettings(
                             json.getLong("retryForMillis"), json.getLong("minBackoffMillis"), json.getLong("maxBackoffMillis"),
-                            json.getLong("requestTimeoutMillis")));
+                            json.getLong("requestTimeoutMillis")),
+                    json.getBoolean("relaysLogs"));
             case "StartCode" -> new StartCode(code(json));
             case "StopCode" -> new StopCode(key(json), json.getLong("run"));
             case "EndCode" -> new EndCode(key(json), json.getLong("run"));
@@ -125,14 +138,25 @@ final class RoleHostLine {
         json.put("logDirectory", configure.logDirectory().toString());
         json.put("logMaxBytes", configure.logMaxBytes());
         json.put("heartbeatIntervalMillis", configure.heartbeatIntervalMillis());
-        json.put("connectionString", configure.access().connectionString());
-        json.put("queueEndpoints", configure.access().queueEndpoints().stream().map(URI::toString).toList());
-        json.put("account", configure.access().account());
-        json.put("accountKey", configure.access().accountKey());
+        json.put("relaysLogs", configure.relaysLogs());
+        storage(json, configure.access());
         json.put("retryForMillis", configure.queue().retryForMillis());
         json.put("minBackoffMillis", configure.queue().minBackoffMillis());
         json.put("maxBackoffMillis", configure.queue().maxBackoffMillis());
         json.put("requestTimeoutMillis", configure.queue().requestTimeoutMillis());
+    }
+
+    private static void storage(Map<String, Object> json, StorageAccess access) {
+        json.put("connectionString", access.connectionString());
+        json.put("queueEndpoints", access.queueEndpoints().stream().map(URI::toString).toList());
+        json.put("account", access.account());
+        json.put("accountKey", access.accountKey());
+    }
+
+    private static StorageAccess storage(Config json) {
+        return new StorageAccess(
+                json.getString("connectionString"), json.getStringList("queueEndpoints").stream().map(URI::create).toList(),
+                json.getString("account"), json.getString("accountKey"));
     }
 
     /** Of the options only the heartbeat, the queue, HTTP commands, pipelined writes and steps concern a role host. */
@@ -155,6 +179,7 @@ final class RoleHostLine {
                 "name", queue.name(), "concurrency", queue.concurrency(), "maxAttempts", queue.maxAttempts(),
                 "base64", queue.base64(), "retryDelayMillis", queue.retryDelayMillis(),
                 "visibilityTimeoutMillis", queue.visibilityTimeoutMillis()));
+        code.grant().storage().ifPresent(access -> storage(json, access));
         json.put("arguments", code.arguments());
         json.put("memoryMib", code.memoryMib());
         json.put("host", code.place().host());
@@ -186,7 +211,8 @@ final class RoleHostLine {
                         URI.create(json.getString("rolesUrl")),
                         new LinkAddress(json.getInt("linkPort"), json.getString("linkToken"), json.getInt("maxFrameBytes")),
                         new WorkflowAccess(json.getString("workflowConnectionString"), json.getString("workflowToken"))),
-                json.getStringList("arguments"));
+                json.getStringList("arguments"),
+                new Grant(json.hasPath("account") ? Optional.of(storage(json)) : Optional.empty(), Map.of(), Optional.empty()));
     }
 
     private static QueueOptions queue(Config json) {

@@ -8,13 +8,14 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.code.InstanceCode;
 import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.code.RoleOutput;
+import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.place.WorkDirectories;
 import io.lazuli.host.process.RoleHostMessage.CodeEnded;
 import io.lazuli.host.process.RoleHostMessage.CodeHung;
 import io.lazuli.host.process.RoleHostMessage.CodeReady;
 import io.lazuli.host.process.RoleHostMessage.Configure;
 import io.lazuli.host.process.RoleHostMessage.EndCode;
-import io.lazuli.host.process.RoleHostMessage.FromRoleHost;
 import io.lazuli.host.process.RoleHostMessage.Heartbeat;
 import io.lazuli.host.process.RoleHostMessage.Peers;
 import io.lazuli.host.process.RoleHostMessage.StartCode;
@@ -27,7 +28,9 @@ import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +39,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * A role host: the process in which the instances of one role on one node run, started by the node and told what to
  * do over its standard streams. It owns nothing that outlives it, and it does not outlive its node: it ends at once when
- * its standard input ends, or when the node's process is gone.
+ * its standard input ends, or when the node's process is gone. In a sandbox the kernel sees to the latter.
  *
  * <p>Standard output is the node's alone; what role code prints is routed to its instance's log, or else to standard
  * error, which the node keeps in {@code <role>.host.log}.
@@ -47,20 +50,29 @@ public final class RoleHostMain {
     static final int EXIT_ORPHANED = 10;
 
     private final OutputStream toNode;
-    private final ReentrantLock writing = new ReentrantLock();
+    private final boolean sandboxed;
+    /** Fair, so that much logging does not keep the heartbeats out. */
+    private final ReentrantLock writing = new ReentrantLock(true);
     private final RoleActors actors = new RoleActors();
     private final PeerBoard peers = new PeerBoard();
     private final Map<InstanceKey, RunningCode> running = new HashMap<>();
     private final CodeRunner runner;
     /** A process that a job starts may leave half a line on standard output, which would hide the job's end. */
-    private volatile String beforeMessage = "";
+    private volatile String beforeMessage;
 
     private record RunningCode(long run, InstanceCode code) {}
 
     private RoleHostMain(Configure configure, OutputStream toNode) {
         this.toNode = toNode;
+        this.sandboxed = configure.nodePid() == Configure.SANDBOXED;
+        this.beforeMessage = configure.relaysLogs() ? "\n" : "";
         this.runner = new CodeRunner(
-                new InstanceLogs(configure.logDirectory(), configure.logMaxBytes()), peers, new QueueClient(configure.access(), configure.queue()));
+                configure.relaysLogs() ? this::relayedLog : new InstanceLogs(configure.logDirectory(), configure.logMaxBytes())::of,
+                peers, new QueueClient(configure.access(), configure.queue()));
+    }
+
+    private InstanceLog relayedLog(InstanceKey key) {
+        return InstanceLog.relayedTo((level, text) -> tell(new RoleHostMessage.Logged(key.index(), level, text)));
     }
 
     public static void main(String[] args) throws IOException {
@@ -96,7 +108,7 @@ public final class RoleHostMain {
     }
 
     private void start(CodeSpec spec) {
-        beforeMessage = spec.kind() == RoleKind.JOB ? "\n" : "";
+        beforeMessage = spec.kind() == RoleKind.JOB ? "\n" : beforeMessage;
         CodeEvents events = new CodeEvents() {
             @Override
             public void ready() {
@@ -116,16 +128,28 @@ public final class RoleHostMain {
             @Override
             public void ended(String error, boolean givenUp, int exitCode) {
                 tell(new CodeEnded(spec.key(), spec.run(), error, givenUp, exitCode));
+                if (sandboxed) {
+                    Thread.ofVirtual().start(() -> remove(spec.place().workDirectory()));
+                }
             }
         };
         running.put(spec.key(), new RunningCode(spec.run(), runner.start(spec, events, actors::spawn)));
+    }
+
+    /** The node removes nothing in a sandbox while that runs. */
+    private static void remove(Path workDirectory) {
+        try {
+            WorkDirectories.remove(workDirectory);
+        } catch (IOException | UncheckedIOException e) {
+            System.err.println("The working directory stays until the role host ends: " + e);
+        }
     }
 
     private Optional<InstanceCode> code(InstanceKey key, long run) {
         return Optional.ofNullable(running.get(key)).filter(code -> code.run() == run).map(RunningCode::code);
     }
 
-    private void tell(FromRoleHost message) {
+    private void tell(RoleHostMessage message) {
         byte[] line = (beforeMessage + RoleHostLine.write(message) + "\n").getBytes(StandardCharsets.UTF_8);
         writing.lock();
         try {
@@ -139,8 +163,8 @@ public final class RoleHostMain {
 
     /** On a platform thread, so that busy role code, which has the virtual ones, does not look like a hung process. */
     private void beat(Configure configure) {
-        Optional<ProcessHandle> node = ProcessHandle.of(configure.nodePid());
-        while (node.isPresent() && node.get().isAlive()) {
+        Optional<ProcessHandle> node = sandboxed ? Optional.empty() : ProcessHandle.of(configure.nodePid());
+        while (sandboxed || (node.isPresent() && node.get().isAlive())) {
             tell(new Heartbeat());
             try {
                 Thread.sleep(configure.heartbeatIntervalMillis());

@@ -21,10 +21,27 @@ sealed interface RoleHostMessage {
     /** What the role host says. */
     sealed interface FromRoleHost extends RoleHostMessage {}
 
-    /** The first message, once. @param nodePid whose death ends the role host */
+    /**
+     * The first message, once.
+     *
+     * @param nodePid whose death ends the role host; {@link #SANDBOXED} if it cannot see its node
+     * @param relaysLogs whether it sends {@link Logged} and writes no log itself
+     */
     record Configure(
-            long nodePid, Path logDirectory, long logMaxBytes, long heartbeatIntervalMillis, StorageAccess access, QueueSettings queue)
-            implements ToRoleHost {}
+            long nodePid, Path logDirectory, long logMaxBytes, long heartbeatIntervalMillis, StorageAccess access,
+            QueueSettings queue, boolean relaysLogs) implements ToRoleHost {
+
+        static final long SANDBOXED = 0;
+
+        Configure(
+                long nodePid, Path logDirectory, long logMaxBytes, long heartbeatIntervalMillis, StorageAccess access,
+                QueueSettings queue) {
+            this(nodePid, logDirectory, logMaxBytes, heartbeatIntervalMillis, access, queue, false);
+        }
+    }
+
+    /** A record for the log of the instance with this index. */
+    record Logged(int index, String level, String text) implements RoleHostMessage {}
 
     record StartCode(CodeSpec code) implements ToRoleHost {}
 

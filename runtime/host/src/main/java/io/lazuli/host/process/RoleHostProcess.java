@@ -1,23 +1,24 @@
 package io.lazuli.host.process;
 
 import io.lazuli.host.Exits;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.OomScore;
-import io.lazuli.host.RoleEnvironment;
 import io.lazuli.host.log.InstanceLog;
+import io.lazuli.host.sandbox.Sandbox;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
+import java.nio.file.InvalidPathException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * The node's end of one role-host process: four small platform threads, which start it and write what it is told, read
- * what it says, keep its standard error in the role host's log, and wait for its end. Its methods return at once; the listener is called by those
+ * The node's end of one role-host process: four small platform threads, which start it and wait for its end, write what it is
+ * told, read what it says, and keep its standard error in the role host's log. Its methods return at once; the listener is called by those
  * threads, {@link Listener#exited} last.
  */
 final class RoleHostProcess {
@@ -39,9 +40,9 @@ final class RoleHostProcess {
         void exited(String why, int exitCode);
     }
 
-    private final List<String> command;
-    private final RoleEnvironment environment;
-    private final Path directory;
+    private final RoleHostLaunch launch;
+    /** Of the instances whose records it sends, by index. It can write to no other log. */
+    private final Map<Integer, InstanceLog> relayed = new ConcurrentHashMap<>();
     private final InstanceLog log;
     /** For what the JVM itself and the processes below it print. */
     private final InstanceLog output;
@@ -55,24 +56,25 @@ final class RoleHostProcess {
     private volatile String lacking = "";
 
     private RoleHostProcess(
-            List<String> command, RoleEnvironment environment, Path directory, InstanceLog log, InstanceLog output,
-            RoleHostExit exit, Listener listener) {
-        this.command = command;
-        this.environment = environment;
-        this.directory = directory;
+            RoleHostLaunch launch, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
+        this.launch = launch;
         this.log = log;
         this.output = output;
         this.exit = exit;
         this.listener = listener;
     }
 
-    /** @param directory where its code runs, made if missing; @param log closed when the process has ended */
+    /** @param log closed when the process has ended */
     static RoleHostProcess start(
-            List<String> command, RoleEnvironment environment, Path directory, InstanceLog log, InstanceLog output,
-            RoleHostExit exit, Listener listener) {
-        RoleHostProcess host = new RoleHostProcess(command, environment, directory, log, output, exit, listener);
-        thread("role-host-stdin", host::launchAndWrite);
+            RoleHostLaunch launch, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
+        RoleHostProcess host = new RoleHostProcess(launch, log, output, exit, listener);
+        thread("role-host", host::live);
         return host;
+    }
+
+    /** Takes the records of this instance from now on. The log is closed when the process has ended. */
+    void relay(InstanceKey key, InstanceLog to) {
+        relayed.putIfAbsent(key.index(), to);
     }
 
     void tell(RoleHostMessage.ToRoleHost message) {
@@ -100,31 +102,37 @@ final class RoleHostProcess {
         return killedBecause.isPresent();
     }
 
-    private void launchAndWrite() {
-        Process started;
-        try {
-            Files.createDirectories(directory);
+    /** This thread outlives the process, because a sandbox ends with the thread that has started it. */
+    private void live() {
+        try (Sandbox sandbox = launch.openSandbox()) {
+            ProcessBuilder builder = sandbox == null ? launch.plain() : launch.in(sandbox);
+            Process started;
             synchronized (this) {
                 if (killedBecause.isPresent()) {
                     finish(killedBecause.get(), Exits.NO_CODE);
                     return;
                 }
-                ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
-                builder.environment().entrySet()
-                        .removeIf(variable -> !environment.reachesRoleHost(variable.getKey(), variable.getValue()));
                 started = builder.start();
                 process = started;
             }
-        } catch (IOException e) {
-            finish("the role host cannot be started: " + e.getMessage(), Exits.NO_CODE);
-            return;
+            ProcessHandle jvm = sandbox == null ? started.toHandle() : enter(sandbox, started);
+            OomScore.raise(jvm);
+            listener.started(jvm.pid());
+            Thread errors = thread("role-host-stderr", () -> keepErrors(started.getErrorStream()));
+            Thread words = thread("role-host-stdout", () -> listen(started.getInputStream()));
+            thread("role-host-stdin", () -> write(started.getOutputStream()));
+            awaitExit(started, words, errors);
+        } catch (IOException | InvalidPathException e) {
+            kill("the role host cannot be started: " + e.getMessage());
+            finish(killedBecause.orElseThrow(), Exits.NO_CODE);
         }
-        OomScore.raise(started);
-        listener.started(started.pid());
-        Thread errors = thread("role-host-stderr", () -> keepErrors(started.getErrorStream()));
-        Thread words = thread("role-host-stdout", () -> listen(started.getInputStream()));
-        thread("role-host-exit", () -> awaitExit(started, words, errors));
-        write(started.getOutputStream());
+    }
+
+    private static ProcessHandle enter(Sandbox sandbox, Process started) throws IOException {
+        if (started.getInputStream().read() != '\n') {
+            throw new IOException(new LineReader(started.getErrorStream(), MAX_ERROR_LINE_BYTES).next());
+        }
+        return sandbox.enter(started);
     }
 
     private void write(OutputStream toRoleHost) {
@@ -147,6 +155,8 @@ final class RoleHostProcess {
                 Optional<RoleHostMessage> message = RoleHostLine.read(line);
                 if (message.isPresent() && message.get() instanceof RoleHostMessage.FromRoleHost said) {
                     listener.said(said);
+                } else if (message.orElse(null) instanceof RoleHostMessage.Logged logged && relayed.containsKey(logged.index())) {
+                    relayed.get(logged.index()).write(logged.level(), logged.text());
                 } else if (!line.isEmpty()) {
                     keep("OUT", line);
                 }
@@ -197,6 +207,7 @@ final class RoleHostProcess {
         log.write("INFO", why);
         log.close();
         output.close();
+        relayed.values().forEach(InstanceLog::close);
         listener.exited(why, exitCode);
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,13 +23,17 @@ final class Executables {
 
     /**
      * @param searchPath as in {@code PATH}; it is searched after the working directory for a name without a slash
+     * @param visible whether the program will see a file
      * @return a path that holds in the working directory
      * @throws FileNotFoundException with a sentence for the user
      */
-    static String locate(String program, Path workDirectory, String searchPath) throws IOException {
+    static String locate(String program, Path workDirectory, String searchPath, Predicate<Path> visible) throws IOException {
         String path = program.contains("/") ? program : search(program, workDirectory, ".:" + searchPath).orElseThrow(
                 () -> new FileNotFoundException("'" + program + "' was not found in the package or on the PATH of this node"));
         Path file = PackageFiles.resolve(workDirectory, path);
+        if (!visible.test(file)) {
+            throw new FileNotFoundException("'" + program + "' was not found in its sandbox");
+        }
         if (!isExecutable(file)) {
             throw new FileNotFoundException(
                     "'" + program + (Files.exists(file) ? "' is not an executable file" : "' was not found on this node"));
@@ -36,7 +41,8 @@ final class Executables {
         if (Files.isReadable(file)) {
             try (InputStream in = Files.newInputStream(file)) {
                 Matcher shebang = SHEBANG.matcher(new String(in.readNBytes(MAX_SHEBANG_BYTES), StandardCharsets.UTF_8));
-                if (shebang.lookingAt() && !isExecutable(PackageFiles.resolve(workDirectory, shebang.group(1)))) {
+                if (shebang.lookingAt() && !visible.and(Executables::isExecutable)
+                        .test(PackageFiles.resolve(workDirectory, shebang.group(1)))) {
                     throw new FileNotFoundException(
                             "the interpreter " + shebang.group(1) + " of '" + program + "' was not found on this node");
                 }

@@ -1,6 +1,7 @@
 package io.lazuli.host.program;
 
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.StartFailure;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.ProgramVariables;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** What a program is started with. Touches no files. @param environment all of it */
 record Launch(String program, List<String> arguments, Map<String, String> environment) {
@@ -23,9 +23,12 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
 
     private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
     private static final String UTF_8_LOCALE = System.getProperty("os.name").startsWith("Mac") ? "en_US.UTF-8" : "C.UTF-8";
-    private static final Pattern REFERENCE = Pattern.compile("(\\$?)\\$\\(([A-Za-z0-9._-]+)\\)");
 
     static Launch of(CodeSpec code, String connectionString, Map<String, String> inherited) {
+        ProgramCommand.referenceTo(code.options().command(), code.grant().secrets().keySet()).ifPresent(key -> {
+            throw new StartFailure(StartFailure.Kind.LASTING, "$(" + key + ") would put a secret on its command line;"
+                    + " let it read the variable " + key);
+        });
         Map<String, String> environment = defaults(inherited);
         environment.putIfAbsent(ProgramVariables.WORKFLOWS, code.place().workflows().connectionString());
         environment.putAll(code.settings());
@@ -37,7 +40,8 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
             return new Launch(expand(command.getFirst(), environment), arguments, environment);
         }
         // A JVM reports this variable in the role's log. Its own option needs no such line.
-        TrustFiles.javaOptionIn(environment.getOrDefault(TrustFiles.JAVA_VARIABLE, "")).ifPresent(option -> {
+        boolean secret = code.grant().secrets().containsKey(TrustFiles.JAVA_VARIABLE);
+        TrustFiles.javaOptionIn(secret ? "" : environment.getOrDefault(TrustFiles.JAVA_VARIABLE, "")).ifPresent(option -> {
             environment.remove(TrustFiles.JAVA_VARIABLE);
             arguments.addFirst(option);
         });
@@ -77,16 +81,17 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
 
     /** {@code $(NAME)} becomes the variable's value if there is one; {@code $$(NAME)} becomes {@code $(NAME)}. */
     static String expand(String word, Map<String, String> environment) {
-        return REFERENCE.matcher(word).replaceAll(found -> Matcher.quoteReplacement(
+        return ProgramCommand.REFERENCE.matcher(word).replaceAll(found -> Matcher.quoteReplacement(
                 found.group(1).isEmpty() ? environment.getOrDefault(found.group(2), found.group()) : found.group().substring(1)));
     }
 
     /**
      * What makes a shell become the program. Shells drop names such as {@code a.b} and change others such as {@code IFS}, so
      * {@code env} sets them all. With {@code -S} it takes the values from numbered variables. BusyBox has no {@code -S}; there
-     * they are on its command line for a moment. The braces keep a script that was cut off from running.
+     * they are on its command line for a moment, unless some are secret. The braces keep a script that was cut off from
+     * running.
      */
-    String script(String executable) {
+    String script(String executable, boolean hasSecrets) {
         StringBuilder script = new StringBuilder("{\n");
         StringJoiner byEnv = new StringJoiner(" ", "-i ", "");
         StringJoiner byShell = new StringJoiner(" ");
@@ -101,7 +106,8 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         arguments.forEach(argument -> script.append(" " + quote(argument)));
         return script + "\nif [ \"$(V=1 env -S '-i a.b=${V}' 2>/dev/null)\" = a.b=1 ]; then\n"
                 + "exec env -S " + quote(byEnv.toString()) + " \"$@\" </dev/null\nfi\n"
-                + "exec env -i " + byShell + " \"$@\" </dev/null\n}\n";
+                + (hasSecrets ? "echo 'secret settings need a program env that knows -S; install GNU coreutils'; exit 126"
+                        : "exec env -i " + byShell + " \"$@\" </dev/null") + "\n}\n";
     }
 
     private static String quote(String text) {

@@ -1,48 +1,78 @@
 package io.lazuli.host.program;
 
 import io.lazuli.host.OomScore;
+import io.lazuli.host.sandbox.Sandbox;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** A program with the processes that it starts. They end with this JVM at the latest. For one thread; blocks. */
 final class ProcessGroup implements AutoCloseable {
 
     /** A service manager may send these to all processes of the node at once. */
     private static final String IGNORE_SIGNALS = "trap '' HUP INT TERM; ";
-    private static final String WATCH = "while read -r signal; do kill -$signal -$1; done; kill -KILL -$1";
+    private static final String WATCH = "while read -r signal; do kill -$signal -$1; done; kill -KILL -$1 $2";
+    private static final int MAX_COMPLAINT_BYTES = 300;
 
     private final Machine machine;
     private final Process leader;
     private final Process relay;
+    private final Optional<Sandbox> sandbox;
+    /** Leads the group of the program. In a sandbox it is a descendant of the leader, which is bubblewrap. */
+    private ProcessHandle program;
     /** Null until the program is started. */
     private Process watcher;
 
     /** Its leader is a shell that waits for {@link #run}. */
     ProcessGroup(Machine machine, Path workDirectory) throws IOException {
-        List<Process> pipeline = ProcessBuilder.startPipeline(List.of(
-                machine.shell("-s").directory(workDirectory.toFile()), machine.shell("-c", IGNORE_SIGNALS + "exec cat")));
+        this(machine, workDirectory, Optional.empty());
+    }
+
+    ProcessGroup(Machine machine, Path workDirectory, Optional<Sandbox> sandbox) throws IOException {
+        ProcessBuilder shell = sandbox.isEmpty() ? machine.shell("-s").directory(workDirectory.toFile())
+                : sandbox.get().builder(workDirectory, List.of("/bin/sh", "-s")).redirectErrorStream(true);
+        List<Process> pipeline = ProcessBuilder.startPipeline(List.of(shell, machine.shell("-c", IGNORE_SIGNALS + "exec cat")));
         this.machine = machine;
         this.leader = pipeline.getFirst();
         this.relay = pipeline.getLast();
+        this.sandbox = sandbox;
+        this.program = leader.toHandle();
     }
 
     void run(String script) throws IOException {
         try (OutputStream shell = leader.getOutputStream()) {
             // Once the shell has answered, the group exists and no signal to it is lost.
             send(shell, "echo\n");
-            if (output().read() != '\n') {
-                throw new IOException("/bin/sh and cat do not start in sessions of their own");
+            int first = output().read();
+            if (first != '\n') {
+                throw new IOException(sandbox.isEmpty() || first < 0 ? "/bin/sh and cat do not start in sessions of their own"
+                        : (char) first + complaint(shell));
             }
-            OomScore.raise(leader);
+            if (sandbox.isPresent()) {
+                program = sandbox.get().enter(leader);
+            }
+            OomScore.raise(program);
             keepWatched();
             send(shell, script);
         }
     }
 
+    /** The rest of what bubblewrap says when it cannot make the sandbox. */
+    private String complaint(OutputStream shell) throws IOException {
+        shell.close();
+        return new String(output().readNBytes(MAX_COMPLAINT_BYTES), StandardCharsets.UTF_8).strip();
+    }
+
+    /** Of the program and of its process group. */
+    long pid() {
+        return program.pid();
+    }
+
+    /** It ends with the program, and has its exit code. */
     Process leader() {
         return leader;
     }
@@ -55,14 +85,16 @@ final class ProcessGroup implements AutoCloseable {
     /** Starts a watcher unless one lives. */
     void keepWatched() throws IOException {
         if (watcher == null || !watcher.isAlive()) {
-            watcher = machine.shell("-c", IGNORE_SIGNALS + WATCH, "lazuli-watcher", Long.toString(leader.pid()))
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+            ProcessBuilder builder = machine.shell("-c", IGNORE_SIGNALS + WATCH, "lazuli-watcher", Long.toString(pid()));
+            // The end of bubblewrap's group is the end of all in the sandbox.
+            sandbox.ifPresent(any -> builder.command().add("-" + leader.pid()));
+            watcher = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
         }
     }
 
     /** Without {@code /proc}: whether the leader lives or anybody can still write output. */
     boolean isAlive() throws IOException {
-        return leader.isAlive() || (machine.hasProc() ? !ProcFiles.membersOf(leader.pid()).isEmpty() : relay.isAlive());
+        return leader.isAlive() || (machine.hasProc() ? !ProcFiles.membersOf(pid()).isEmpty() : relay.isAlive());
     }
 
     void terminate() throws IOException {
@@ -76,6 +108,7 @@ final class ProcessGroup implements AutoCloseable {
         keepWatched();
         send(watcher.getOutputStream(), "KILL\n");
         descendants.forEach(ProcessHandle::destroyForcibly);
+        sandbox.ifPresent(Sandbox::kill);
     }
 
     private static void send(OutputStream shell, String text) throws IOException {

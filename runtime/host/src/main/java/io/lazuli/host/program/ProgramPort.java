@@ -42,7 +42,7 @@ final class ProgramPort {
         }
     }
 
-    Owner owner(Process leader) throws IOException {
+    Owner owner(ProcessGroup group) throws IOException {
         if (!machine.hasProc()) {
             return isTaken() ? Owner.HIDDEN : Owner.NOBODY;
         }
@@ -50,7 +50,7 @@ final class ProgramPort {
         if (before.isEmpty()) {
             return Owner.NOBODY;
         }
-        OpenFiles own = openFiles(leader);
+        OpenFiles own = openFiles(group);
         if (own.names().containsAll(before)) {
             return Owner.PROGRAM;
         }
@@ -62,12 +62,12 @@ final class ProgramPort {
     }
 
     /** The other addresses and ports on which the program listens, for people; none without {@code /proc}. */
-    List<String> elsewhere(Process leader) throws IOException {
+    List<String> elsewhere(ProcessGroup group) throws IOException {
         if (!machine.hasProc()) {
             return List.of();
         }
         InetAddress address = InetAddress.getByName(host);
-        Set<String> own = openFiles(leader).names();
+        Set<String> own = openFiles(group).names();
         return ProcFiles.listeners().stream().filter(listener -> own.contains(listener.name()) && !serves(listener, address))
                 .map(listener -> listener.address().getHostAddress() + " port " + listener.port()).toList();
     }
@@ -81,10 +81,10 @@ final class ProgramPort {
         return listener.port() == port && (listener.address().isAnyLocalAddress() || listener.address().equals(address));
     }
 
-    private static OpenFiles openFiles(Process leader) throws IOException {
-        Set<Long> members = ProcFiles.membersOf(leader.pid());
+    private static OpenFiles openFiles(ProcessGroup group) throws IOException {
+        Set<Long> members = ProcFiles.membersOf(group.pid());
         Set<Long> pids = new HashSet<>(members);
-        leader.descendants().forEach(descendant -> pids.add(descendant.pid()));
+        group.leader().descendants().forEach(descendant -> pids.add(descendant.pid()));
         Set<String> names = new HashSet<>();
         boolean complete = true;
         for (long pid : pids) {

@@ -3,6 +3,7 @@ package io.lazuli.host.program;
 import io.lazuli.host.Exits;
 import io.lazuli.host.RoleEnvironment;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.StartFailure;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodeSpec;
@@ -13,6 +14,7 @@ import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.program.ProgramPort.Owner;
+import io.lazuli.host.sandbox.Sandbox;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -64,9 +67,10 @@ public final class ProgramRun {
     static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, Consumer<CodeEvent> events,
             Machine machine) {
-        ProgramRun run = new ProgramRun(code, machine, logs.of(code.key()), events);
+        ProgramRun run = new ProgramRun(code, machine, logs.of(code.key()).masking(code.grant().mask()), events);
         // Not virtual: a thread that waits for a pipe keeps its carrier.
-        Thread.ofPlatform().daemon().name("program " + code.key()).start(() -> run.live(storage, environment));
+        Thread.ofPlatform().daemon().name("program " + code.key())
+                .start(() -> run.live(code.grant().storage().orElse(storage), environment));
         return run;
     }
 
@@ -84,14 +88,14 @@ public final class ProgramRun {
 
     private void live(StorageAccess storage, RoleEnvironment environment) {
         String reason = "the node failed while it ran the program";
-        try (log) {
-            String script = prepare(Launch.of(code, storage.connectionString(), environment.ofProgram(System.getenv())));
+        try (log; Sandbox sandbox = openSandbox()) {
+            String script = prepare(storage, environment, Optional.ofNullable(sandbox));
             if (code.kind() == RoleKind.WEB && port.isTaken()) {
                 reason = takenByStranger();
             } else if (!stopping) {
-                reason = execute(script);
+                reason = execute(script, Optional.ofNullable(sandbox));
             }
-        } catch (FileNotFoundException | InvalidPackageException e) {
+        } catch (FileNotFoundException | InvalidPackageException | StartFailure e) {
             reason = "the program cannot start: " + e.getMessage();
         } catch (FileSystemException e) {
             // The reason stands before the long path.
@@ -104,28 +108,42 @@ public final class ProgramRun {
         }
     }
 
+    /** Null for code that needs none. */
+    private Sandbox openSandbox() throws IOException {
+        return code.grant().sandboxes().isPresent() ? code.grant().sandboxes().get().open(code.key()) : null;
+    }
+
     /** Fills the working directory. @return the script that starts the program there */
-    private String prepare(Launch launch) throws IOException, InvalidPackageException {
+    private String prepare(StorageAccess storage, RoleEnvironment environment, Optional<Sandbox> sandbox)
+            throws IOException, InvalidPackageException {
+        Launch launch = Launch.of(code, storage.connectionString(), sandbox.isPresent()
+                ? sandbox.get().environment(environment, System.getenv()) : environment.ofProgram(System.getenv()));
         Path directory = code.place().makeWorkDirectory();
+        if (sandbox.isPresent()) {
+            sandbox.get().write(directory);
+            sandbox.get().read(code.jars().jar());
+        }
         if (ProgramCommand.isJava(code.options().command())) {
             Files.createDirectory(directory.resolve(Launch.JAVA_TEMPORARY_DIRECTORY));
         }
         if (!ProgramCommand.runsOwnJar(code.options().command())) {
             PackageFiles.unpack(code.jars().jar(), directory, () -> stopping);
         }
-        return launch.script(Executables.locate(launch.program(), directory, launch.environment().get("PATH")));
+        String executable = Executables.locate(launch.program(), directory, launch.environment().get("PATH"),
+                file -> sandbox.isEmpty() || sandbox.get().shows(file));
+        return launch.script(executable, !code.grant().secrets().isEmpty());
     }
 
     /** @return why it has ended, unless it was asked to */
-    private String execute(String script) throws IOException, InterruptedException {
-        try (ProcessGroup group = new ProcessGroup(machine, code.place().workDirectory())) {
+    private String execute(String script, Optional<Sandbox> sandbox) throws IOException, InterruptedException {
+        try (ProcessGroup group = new ProcessGroup(machine, code.place().workDirectory(), sandbox)) {
             group.run(script);
             Process leader = group.leader();
             var unused = leader.onExit().thenRun(news::release);
             ProgramOutput output = new ProgramOutput();
             Thread copier = Thread.ofPlatform().daemon().name("output " + code.key())
                     .start(() -> output.copy(group.output(), log));
-            events.accept(new CodeEvent.Placed(code.run(), leader.pid()));
+            events.accept(new CodeEvent.Placed(code.run(), group.pid()));
             boolean stranger = code.kind() == RoleKind.WEB && awaitListener(group) == Owner.STRANGER;
             if (!stranger) {
                 serve(group);
@@ -143,7 +161,7 @@ public final class ProgramRun {
                 return "";
             }
             exitCode = leader.exitValue();
-            return ProgramExit.describe(exitCode, output.tail(), code.memoryMib());
+            return ProgramExit.describe(exitCode, code.errorMask().apply(output.tail()), code.memoryMib());
         }
     }
 
@@ -153,7 +171,7 @@ public final class ProgramRun {
         boolean hinted = false;
         for (long polls = 1; !stopping; polls++) {
             boolean ended = !group.leader().isAlive();
-            Owner owner = port.owner(group.leader());
+            Owner owner = port.owner(group);
             // A process that forks or ends while /proc is read looks like a stranger or hides its files, but not twice.
             boolean settled = owner == Owner.NOBODY ? ended : owner == Owner.PROGRAM || owner == before;
             if (settled) {
@@ -167,7 +185,7 @@ public final class ProgramRun {
     }
 
     private boolean hintAtOtherPorts(ProcessGroup group) throws IOException {
-        List<String> others = port.elsewhere(group.leader());
+        List<String> others = port.elsewhere(group);
         if (!others.isEmpty()) {
             log.write("WARNING", "the program listens on " + String.join(", ", others) + "; it is Ready only when it listens on "
                     + port + ", see the variables HOST and PORT");

@@ -52,6 +52,11 @@ public final class QueueClient {
                 .trusting(TrustFiles.trustOfThisProcess());
     }
 
+    /** A client with the same settings for another account or key. */
+    public QueueClient with(StorageAccess other) {
+        return new QueueClient(other, settings);
+    }
+
     public StorageAccess access() {
         return access;
     }

@@ -17,6 +17,7 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageFetcher;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
+import io.lazuli.host.Supplies;
 import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.kernel.NodeId;
@@ -79,6 +80,10 @@ abstract class AgentFixture {
         return DiskNeeds.unlimited();
     }
 
+    Supplies supplies() {
+        return Supplies.NONE;
+    }
+
     static String digestOf(Path jar) throws Exception {
         return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar)));
     }
@@ -94,7 +99,8 @@ abstract class AgentFixture {
             HostSettings.of(config), new NodeId("node-1"), "rack-1", directory, new OneJar(), new StorageAccess(
                     "connection string", List.of(URI.create("http://127.0.0.1:1/account")), "account",
                     Base64.getEncoder().encodeToString(new byte[32])),
-            new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1")), NodeServices.NONE, spec -> () -> { }, disk()));
+            new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1")), NodeServices.NONE, spec -> () -> { }, disk(),
+            supplies()));
     }
 
     @AfterEach

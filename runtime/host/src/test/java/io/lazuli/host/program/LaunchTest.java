@@ -56,7 +56,7 @@ class LaunchTest {
 
     private String outputOf(Launch launch) throws IOException {
         try (ProcessGroup group = new ProcessGroup(new Machine(directory + ":" + Machine.THIS.toolPath(), false), directory)) {
-            group.run(launch.script(launch.program()));
+            group.run(launch.script(launch.program(), false));
             return new String(group.output().readAllBytes(), UTF_8);
         }
     }

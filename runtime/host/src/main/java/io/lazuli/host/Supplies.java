@@ -1,0 +1,28 @@
+package io.lazuli.host;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** What a node reads from its cloud for the code of projects. Methods return at once. */
+public interface Supplies {
+
+    /** For an agent without a cloud around it. */
+    Supplies NONE = new Supplies() {
+        @Override
+        public CompletionStage<StorageAccess> storage(Tenancy tenancy) {
+            return CompletableFuture.failedStage(new StartFailure(StartFailure.Kind.LASTING, "this node knows no accounts"));
+        }
+
+        @Override
+        public CompletionStage<Optional<String>> secret(String project, SecretRef secret) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+    };
+
+    /** The access to the account that the tenancy names. It fails with a lasting {@link StartFailure} if there is none. */
+    CompletionStage<StorageAccess> storage(Tenancy tenancy);
+
+    /** It is empty if there is no such secret or version. */
+    CompletionStage<Optional<String>> secret(String project, SecretRef secret);
+}

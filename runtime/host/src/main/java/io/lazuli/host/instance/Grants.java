@@ -1,0 +1,90 @@
+package io.lazuli.host.instance;
+
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.StartFailure;
+import io.lazuli.host.StorageAccess;
+import io.lazuli.host.Supplies;
+import io.lazuli.host.Tenancy;
+import io.lazuli.host.code.Grant;
+import io.lazuli.host.place.NameFiles;
+import io.lazuli.host.sandbox.Sandboxes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/** Does what must precede each start of code on a node. Methods return at once; stages fail with a {@link StartFailure}. */
+public record Grants(Supplies supplies, Sandboxes sandboxes, NameFiles files, Executor blocking) {
+
+    private static final long TIMEOUT_SECONDS = 30;
+
+    /** @param earlier of the same instance. With it the code also restarts while the store has no majority */
+    public CompletionStage<Grant> prepare(InstanceSpec spec, Optional<Grant> earlier) {
+        return CompletableFuture.runAsync(() -> claim(spec), blocking).thenCompose(claimed -> sandboxesOf(spec)).thenCompose(
+                confined -> storageOf(spec, earlier.flatMap(Grant::storage)).thenCombine(
+                        earlier.isPresent() ? CompletableFuture.completedStage(earlier.get().secrets()) : secretsOf(spec),
+                        (storage, secrets) -> new Grant(storage, secrets, confined)));
+    }
+
+    /** Empty for the node's own account. Only the default project gets that. */
+    CompletionStage<Optional<StorageAccess>> storageOf(InstanceSpec spec, Optional<StorageAccess> earlier) {
+        Tenancy tenancy = spec.tenancy();
+        if (tenancy.account().isEmpty() && tenancy.project().equals(Tenancy.DEFAULT.project())) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        return inTime(supplies.storage(tenancy)).thenApply(Optional::of).exceptionally(failure -> {
+            StartFailure why = StartFailure.of("the node cannot read the key of account '" + tenancy.account() + "'", failure);
+            if (earlier.isEmpty() || why.kind() != StartFailure.Kind.TEMPORARY) {
+                throw why;
+            }
+            return earlier;
+        });
+    }
+
+    private void claim(InstanceSpec spec) {
+        try {
+            files.claim(spec.key().deployment(), spec.tenure());
+        } catch (IOException | UncheckedIOException e) {
+            throw StartFailure.of("the node cannot delete the files of the name's former owner", e);
+        }
+    }
+
+    private CompletionStage<Optional<Sandboxes>> sandboxesOf(InstanceSpec spec) {
+        if (!spec.tenancy().sandbox()) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        if (spec.isolation() == Isolation.NODE) {
+            throw new StartFailure(StartFailure.Kind.LASTING,
+                    "'isolation = node' cannot run in the sandbox of project '" + spec.tenancy().project() + "'");
+        }
+        return sandboxes.require().thenApply(Optional::of);
+    }
+
+    private CompletionStage<Map<String, String>> secretsOf(InstanceSpec spec) {
+        String project = spec.tenancy().project();
+        Map<String, String> values = new ConcurrentHashMap<>();
+        List<CompletableFuture<Void>> reads = new ArrayList<>();
+        spec.secrets().forEach((key, secret) -> reads.add(inTime(supplies.secret(project, secret)).handle((value, failure) -> {
+            if (failure != null) {
+                throw StartFailure.of("the node cannot read secret '" + secret.name() + "'", failure);
+            }
+            values.put(key, value.orElseThrow(() -> new StartFailure(StartFailure.Kind.LASTING, "secret '" + secret.name()
+                    + "' has no version " + secret.version() + " in project '" + project
+                    + "'; set it with 'lazuli secret set'")));
+            return null;
+        })));
+        return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new)).thenApply(all -> values);
+    }
+
+    private static <T> CompletableFuture<T> inTime(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().copy().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,165 @@
+package io.lazuli.host.sandbox;
+
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.RoleEnvironment;
+import io.lazuli.host.place.WorkDirectories;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The namespaces and files of one role host or program. For one thread; blocks.
+ *
+ * <pre>
+ * node ─ bwrap ─ bwrap, as pid 1 of the sandbox ─ the code
+ *        └────── one process group ───────────┘   a session and group of its own
+ * </pre>
+ *
+ * The outer bwrap ends with the code, and has its exit code. Signals for the code go to the inner group, and so spare both.
+ * When pid 1 ends, the kernel ends all that is left inside.
+ */
+public final class Sandbox implements AutoCloseable {
+
+    static final String PATH = "/usr/local/bin:/usr/bin:/bin";
+
+    private static final Logger LOG = LoggerFactory.getLogger(Sandbox.class);
+    private static final Path TMP = Path.of("/tmp");
+    private static final Duration POLL = Duration.ofMillis(5);
+    private static final int MAX_POLLS = 4_000;
+
+    private final List<String> bubblewrap;
+    private final FileView view;
+    private final Path runs;
+    private final WorkDirectories directories;
+    /** Is named like the directory of a run, so that the disk watch counts it for the role. */
+    private final Path own;
+    private final List<Path> held = new ArrayList<>();
+    private Optional<ProcessHandle> init = Optional.empty();
+
+    Sandbox(List<String> bubblewrap, FileView view, Path runs, InstanceKey key) throws IOException {
+        this.bubblewrap = bubblewrap;
+        this.view = view;
+        this.runs = runs;
+        this.directories = new WorkDirectories(runs);
+        this.own = directories.reserve(key);
+        try {
+            Files.createDirectories(own, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            view.write(TMP, Files.createDirectory(own.resolve("tmp")));
+        } catch (IOException e) {
+            directories.release(own);
+            throw e;
+        }
+    }
+
+    /** Shows a file or directory read-only, if it exists. */
+    public void read(Path path) throws IOException {
+        view.read(path);
+    }
+
+    /** Lets the code write to a directory. The node removes nothing there until the sandbox is closed. */
+    public void write(Path directory) throws IOException {
+        WorkDirectories.hold(directory);
+        held.add(directory);
+        view.write(directory, directory);
+    }
+
+    /** Gives a role host an empty directory in the place of the one that has the working directories of all runs. */
+    public void hostRuns() throws IOException {
+        view.write(runs, Files.createDirectory(own.resolve("runs")));
+    }
+
+    public boolean shows(Path path) {
+        return view.shows(path);
+    }
+
+    /** All variables that the code gets from its node. */
+    public Map<String, String> environment(RoleEnvironment rules, Map<String, String> ofNode) {
+        Map<String, String> variables = rules.ofProgram(ofNode);
+        variables.put("HOME", TMP.toString());
+        variables.put("TMPDIR", TMP.toString());
+        variables.put("PATH", Arrays.stream((variables.getOrDefault("PATH", "") + ":" + PATH).split(":"))
+                .filter(directory -> directory.startsWith("/") && shows(Path.of(directory))).distinct()
+                .collect(Collectors.joining(":")));
+        variables.putIfAbsent("LANG", "C.UTF-8");
+        return variables;
+    }
+
+    /** What is left inside lives on after the command has ended, until the builder's process group is killed. */
+    public ProcessBuilder builder(Path directory, List<String> command) {
+        return builder(bubblewrap, view, List.of("--chdir", directory.toString()), command);
+    }
+
+    /** All inside is killed when the command ends, or the platform thread that has started it. */
+    public ProcessBuilder builderBoundToThread(Path directory, List<String> command) {
+        return builder(bubblewrap, view, List.of("--die-with-parent", "--chdir", directory.toString()), command);
+    }
+
+    /** The code can read the command line and the environment of pid 1. So both have nothing private. */
+    static ProcessBuilder builder(List<String> bubblewrap, FileView view, List<String> options, List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(
+                Stream.of(bubblewrap, view.arguments(), options, List.of("--remount-ro", "/", "--", "setsid"), command)
+                        .flatMap(List::stream).toList());
+        builder.environment().clear();
+        builder.environment().put("PATH", PATH);
+        return builder;
+    }
+
+    /**
+     * Finds the process of the command. That must have given a sign of life, and must not have run any code of the role yet.
+     *
+     * @param started from a builder of this sandbox
+     */
+    public ProcessHandle enter(Process started) throws IOException {
+        init = started.children().findFirst();
+        return init.flatMap(parent -> parent.children().findFirst())
+                .orElseThrow(() -> new IOException("the sandbox has ended at once"));
+    }
+
+    /** Kills all inside, without waiting. */
+    public void kill() {
+        init.ifPresent(ProcessHandle::destroyForcibly);
+    }
+
+    /** Kills all inside. Pid 1 ends last, so afterwards nobody changes the files while the node removes them. */
+    @Override
+    public void close() {
+        kill();
+        try {
+            for (int polls = 0; init.filter(Sandbox::runs).isPresent(); polls++) {
+                if (polls == MAX_POLLS) {
+                    LOG.warn("The processes of a sandbox do not end. {} stays until the node's next start", own);
+                    return;
+                }
+                Thread.sleep(POLL);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return;
+        }
+        held.forEach(WorkDirectories::letGo);
+        held.clear();
+        directories.release(own);
+    }
+
+    /** A zombie does not. In a container perhaps nobody reaps it. */
+    private static boolean runs(ProcessHandle process) {
+        try {
+            String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"), StandardCharsets.ISO_8859_1);
+            return process.isAlive() && !stat.startsWith(") Z", stat.lastIndexOf(')'));
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package io.lazuli.host.sandbox;
+
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.RoleEnvironment;
+import io.lazuli.host.StartFailure;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes the sandboxes of a node, and knows whether that works. It starts no process until it is asked to. Any thread. */
+public final class Sandboxes {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Sandboxes.class);
+    private static final long TRIAL_TIMEOUT_SECONDS = 30;
+    private static final int MAX_COMPLAINT_BYTES = 300;
+    /** All are in bubblewrap 0.6. {@code /proc} is read-only because a node that runs as root owns the kernel's settings. */
+    private static final List<String> OPTIONS = List.of(
+            "--unshare-user", "--unshare-pid", "--unshare-ipc", "--unshare-cgroup-try", "--cap-drop", "ALL",
+            "--proc", "/proc", "--remount-ro", "/proc", "--dev", "/dev");
+    /** From 0.8 on. In a user namespace of its own the code would have capabilities again. */
+    private static final String NO_NESTING = "--disable-userns";
+    /** The directory of a cloud that {@code lazuli up} has made has such nodes, and its CA. */
+    private static final Pattern NODE_OF_LOCAL_CLOUD = Pattern.compile("node-[0-9]+");
+
+    private final SandboxSettings settings;
+    private final RoleEnvironment environment;
+    private final Path data;
+    private final Executor blocking;
+    private final Runnable onChange;
+    /** How bubblewrap is called here; empty until a trial has succeeded. */
+    private volatile List<String> bubblewrap = List.of();
+    private volatile String problem = "";
+    /** Guarded by this object. */
+    private CompletableFuture<String> trial = CompletableFuture.completedFuture("");
+
+    /** @param onChange is run when {@link #problem} has changed */
+    public Sandboxes(SandboxSettings settings, RoleEnvironment environment, Path data, Executor blocking, Runnable onChange) {
+        this.settings = settings;
+        this.environment = environment;
+        this.data = data;
+        this.blocking = blocking;
+        this.onChange = onChange;
+    }
+
+    /** Why code that needs a sandbox could not start. It is empty before any has tried, and for good after a success. */
+    public String problem() {
+        return problem;
+    }
+
+    /** Fails with a {@link StartFailure} unless sandboxes work. */
+    public CompletionStage<Sandboxes> require() {
+        return !bubblewrap.isEmpty() ? CompletableFuture.completedStage(this) : tryOne().thenApply(found -> {
+            note(found);
+            if (!found.isEmpty()) {
+                throw new StartFailure(StartFailure.Kind.NO_SANDBOX, "the node cannot run a sandbox: " + found);
+            }
+            return this;
+        });
+    }
+
+    /** Runs an empty program in a sandbox. Gives the reason why that has failed, or an empty text. */
+    public synchronized CompletionStage<String> tryOne() {
+        if (trial.isDone()) {
+            trial = CompletableFuture.supplyAsync(this::findProblem, blocking);
+        }
+        return trial;
+    }
+
+    /** Makes the files of one sandbox, after {@link #require} has succeeded. Blocks. */
+    public Sandbox open(InstanceKey key) throws IOException {
+        if (bubblewrap.isEmpty()) {
+            throw new IllegalStateException("no trial has succeeded");
+        }
+        return new Sandbox(bubblewrap, view(), data.resolve("host/instances"), key);
+    }
+
+    private synchronized void note(String found) {
+        String now = bubblewrap.isEmpty() ? found : "";
+        if (!now.equals(problem)) {
+            problem = now;
+            LOG.warn(now.isEmpty() ? "This node can run sandboxes now" : "This node cannot run a sandbox: " + now);
+            onChange.run();
+        }
+    }
+
+    private String findProblem() {
+        if (!System.getProperty("os.name").equals("Linux")) {
+            return "sandboxes need Linux";
+        }
+        Optional<Path> setsid = find("setsid");
+        Optional<Path> program = find(settings.program());
+        if (program.isEmpty() || setsid.isEmpty()) {
+            return program.isEmpty() ? "'" + settings.program() + "' is missing; install the package bubblewrap"
+                    : "'setsid' is missing; install the package util-linux";
+        }
+        List<String> plain =
+                Stream.concat(Stream.of(setsid.get().toString(), program.get().toString()), OPTIONS.stream()).toList();
+        try {
+            String complaint = "";
+            for (List<String> command : List.of(Stream.concat(plain.stream(), Stream.of(NO_NESTING)).toList(), plain)) {
+                complaint = complaintOf(command);
+                if (complaint.isEmpty()) {
+                    bubblewrap = bubblewrap.isEmpty() ? command : bubblewrap;
+                    note("");
+                    return "";
+                }
+            }
+            return complaint + "; see the page \"Sandbox\" of the manual";
+        } catch (IOException e) {
+            return "bubblewrap cannot be started: " + e.getMessage();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "the trial was interrupted";
+        }
+    }
+
+    private String complaintOf(List<String> command) throws IOException, InterruptedException {
+        Process process = Sandbox.builder(command, view(), List.of(), List.of("/bin/sh", "-c", ":"))
+                .redirectErrorStream(true).start();
+        try {
+            if (!process.waitFor(TRIAL_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                return "bubblewrap has not ended within " + TRIAL_TIMEOUT_SECONDS + " s";
+            }
+            if (process.exitValue() == 0) {
+                return "";
+            }
+            return new String(process.getInputStream().readNBytes(MAX_COMPLAINT_BYTES), StandardCharsets.UTF_8).strip().lines()
+                    .findFirst().orElse("bubblewrap has exited with code " + process.exitValue());
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private FileView view() throws IOException {
+        FileView view = new FileView();
+        view.hide(data);
+        if (NODE_OF_LOCAL_CLOUD.matcher(String.valueOf(data.getFileName())).matches()) {
+            view.hide(data.getParent());
+        }
+        view.hide(Path.of(System.getProperty("user.home")));
+        for (String path : settings.hidden()) {
+            if (new File(path).exists()) {
+                view.hide(Path.of(path));
+            }
+        }
+        view.readSystem();
+        view.read(Path.of(System.getProperty("java.home")));
+        if (environment.trust().isPresent()) {
+            view.read(environment.trust().get().directory());
+        }
+        for (String path : settings.readOnly()) {
+            view.read(Path.of(path));
+        }
+        return view;
+    }
+
+    private static Optional<Path> find(String program) {
+        return Arrays.stream((Sandbox.PATH + ":" + System.getenv().getOrDefault("PATH", "")).split(":"))
+                .filter(directory -> directory.startsWith("/")).map(directory -> Path.of(directory).resolve(program))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)).findFirst();
+    }
+}
