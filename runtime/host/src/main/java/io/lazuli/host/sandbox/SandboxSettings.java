@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.lazuli.kernel.SettingsReader;
+import java.io.File;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,6 +43,9 @@ public record SandboxSettings(String program, List<String> readOnly, List<String
         } else {
             if (value.origin().filename() != null && value.origin().resource() == null) {
                 hidden.add(value.origin().filename());
+                if (value.unwrapped() instanceof String text && text.startsWith("../")) {
+                    hidden.add(new File(new File(value.origin().filename()).getAbsoluteFile().getParent(), text).getPath());
+                }
             }
             if (isPrivate && value.unwrapped() instanceof String text && text.startsWith("/")) {
                 hidden.add(text);

@@ -49,6 +49,7 @@ class RoleHostLineTest {
                 new RoleHostMessage.Peers(List.of(new PeerInfo(KEY, "node-1", InstanceState.CYCLING))),
                 new RoleHostMessage.Peers(List.of()),
                 new RoleHostMessage.Up(),
+                new RoleHostMessage.Logged(3, "OUT", ODD),
                 new RoleHostMessage.Heartbeat(),
                 new RoleHostMessage.CodeReady(KEY, 3),
                 new RoleHostMessage.CodeHung(KEY, 3),
