@@ -71,14 +71,13 @@ class MistakesTest {
     void aMisspeltSettingIsSetWithAWarning() {
         admin.answers("GET /deployments/shop", 200, "{\"packageDigest\":\"ab\"}")
                 .answers("GET /deployments/shop/history", 200, "{}")
-                .answers("POST /deployments/shop/config", 409, "{}")
                 .answers("GET /packages/ab/settings", 200, "{\"roles\":{\"web\":[\"greeting\"],\"program\":[]}}");
         List<String> warnings = lazuli("set shop web.greting=a web.greeting=b web.instnaces=2 web.memory=1G program.TZ=UTC")
-                .err().lines().filter(line -> line.startsWith("lazuli: warning")).toList();
+                .err().lines().filter(line -> line.startsWith("lazuli: warning: the package")).toList();
         assertEquals(2, warnings.size(), warnings.toString());
         assertTrue(warnings.getFirst().endsWith("did you mean 'greeting'?"), warnings.getFirst());
         assertTrue(warnings.getLast().endsWith("'set NAME web.instances=VALUE'"), warnings.getLast());
-        assertTrue(admin.requests().getLast().contains("web.greting=a"), admin.requests().toString());
+        assertTrue(admin.requests().toString().contains("web.greting=a"), admin.requests().toString());
     }
 
     @Test

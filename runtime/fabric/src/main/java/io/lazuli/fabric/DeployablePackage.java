@@ -16,6 +16,7 @@ import io.lazuli.host.SecretRef;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.RolePackage;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
@@ -142,6 +143,10 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         Map<String, Integer> counts = roles.stream().collect(Collectors.toMap(RoleSpec::name, RoleSpec::instances));
         Scaling.check(name, roles, counts, settings.maxInstancesPerRole()).ifPresent(DeployablePackage::refuse);
         for (RoleSpec role : roles) {
+            ProgramCommand.referenceTo(role.options().command(), role.secrets().keySet()).ifPresent(key -> {
+                throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the command of role '" + role.name() + "' has $(" + key
+                        + "), so all users of the machine could read that secret; let the program read its environment instead");
+            });
             if (role.secrets().size() > MAX_SECRETS_PER_ROLE) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "role '" + role.name() + "' can use at most "
                         + MAX_SECRETS_PER_ROLE + " secrets, not " + role.secrets().size());

@@ -187,8 +187,8 @@ class SecretsTest {
         run(0, "start", "shop");
         run(0, "backup", backup.toString());
         run(0, "support-bundle", bundle.toString());
-        List.of("ps", "jobs", "audit").forEach(command -> run(0, command, "--json"));
-        SAID.add(cloud.admin().get("/events").toString());
+        List.of("ps", "jobs").forEach(command -> run(0, command, "--json"));
+        List.of("/events", "/audit").forEach(path -> SAID.add(cloud.admin().get(path).toString()));
         SAID.add(run(0, "history", "shop"));
         ProcessHandle.current().descendants().forEach(process -> SAID.add(process.info().commandLine().orElse("")));
 
