@@ -87,7 +87,8 @@ class SecretSettingsTest {
         assertEquals(List.of("mail DB ROLE plain", "mail PORT DEPLOYMENT 3000", "mail a PACKAGE 0", "mail b DEPLOYMENT 1",
                 "web DB DEPLOYMENT db", "web b DEPLOYMENT 1"),
                 AppliedSettings.list(checked.roles(), checked.overrides()).stream().map(one -> String.join(" ",
-                        one.role(), one.key(), one.source().name(), one.secret().map(SecretRef::name).orElse(one.value()))).toList());
+                        one.role(), one.key(), one.source().name(), one.secret().map(SecretRef::name).orElse(one.value())))
+                        .toList());
         assertEquals(FormatLevel.TEAMS, deployed(Map.of("*.settings.DB", "x")).formatLevel());
         assertThrows(FabricException.class, () -> deployed(Map.of("*.secrets.DB", "db@1", "web.secrets.PORT", "db@1")));
     }
@@ -96,7 +97,8 @@ class SecretSettingsTest {
     void aSecretReplacesAPlainValueAndIsUnsetLikeOne() {
         Overrides plain = new Overrides(Map.of("*.settings.DB", "x"), true);
         Overrides secret = new Overrides(Map.of("*.secrets.DB", "db@1"), true);
-        assertEquals(secret, RoleValues.carriedOver(plain, PACKAGE, new Change("", secret, Set.of(), false, UpdatePolicy.DEFAULT)));
+        assertEquals(secret, RoleValues.carriedOver(
+                plain, PACKAGE, new Change("", secret, Set.of(), false, UpdatePolicy.DEFAULT)));
         assertEquals(Overrides.NONE, RoleValues.carriedOver(
                 secret, PACKAGE, new Change("", Overrides.NONE, Set.of("*.settings.DB"), false, UpdatePolicy.DEFAULT)));
     }

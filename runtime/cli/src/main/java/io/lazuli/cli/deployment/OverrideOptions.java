@@ -60,7 +60,8 @@ final class OverrideOptions {
     /** The settings among the arguments of {@code lazuli set}. */
     static List<SettingWarnings.Key> settingKeys(List<String> assignments) {
         return assignments.stream().map(OverrideOptions::assignment).filter(set -> !PROPERTIES.contains(set.group(2)))
-                .map(set -> new SettingWarnings.Key(set.group(1), property(set.group(1), set.group(2)).substring(SETTINGS.length()))).toList();
+                .map(set -> new SettingWarnings.Key(
+                        set.group(1), property(set.group(1), set.group(2)).substring(SETTINGS.length()))).toList();
     }
 
     boolean setsMemory() {

@@ -32,7 +32,8 @@ final class SettingOptions {
             boolean ofRole = parts.length == 2 && parts[0].matches(Name.ROLE.pattern()) && !Files.exists(Path.of(given));
             Path file = Path.of(ofRole ? parts[1] : given);
             Map<String, String> values = EnvFile.read(file);
-            values.forEach((key, value) -> all.settings().add((ofRole ? parts[0] : Overrides.ALL_ROLES) + "." + key + "=" + value));
+            String role = ofRole ? parts[0] : Overrides.ALL_ROLES;
+            values.forEach((key, value) -> all.settings().add(role + "." + key + "=" + value));
             List<String> suspects = values.keySet().stream()
                     .filter(key -> !values.get(key).isEmpty() && Secrets.isSecret(key, values.get(key)))
                     .filter(key -> secrets.stream().noneMatch(secret -> ("." + secret).contains("." + key + "="))).toList();

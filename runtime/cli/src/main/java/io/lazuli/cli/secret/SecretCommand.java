@@ -151,7 +151,8 @@ public final class SecretCommand {
                 table.row(secret.name(), version == 0 ? "no value" : version,
                         newest.map(one -> Instant.ofEpochSecond(one.atMillis() / 1_000)).orElse(null),
                         secret.usedBy().stream()
-                                .map(use -> use.deployment() + (use.version() == version ? "" : " (version " + use.version() + ")"))
+                                .map(use -> use.deployment()
+                                        + (use.version() == version ? "" : " (version " + use.version() + ")"))
                                 .collect(Collectors.joining(", ")));
             }
             return all.secrets().isEmpty()

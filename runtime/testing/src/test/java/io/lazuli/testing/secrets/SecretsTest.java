@@ -36,7 +36,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** The life of one secret in a cloud, whose roles print it. The steps share the cloud, and the last one searches for the value. */
+/** The life of one secret in a cloud, whose roles print it. The steps share the cloud and build on each other. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecretsTest {
 
@@ -136,6 +136,7 @@ class SecretsTest {
         run(1, "secret", "show", "db", "--project=default", "--token", token);
         assertEquals(KNOWN, cloud.command("secret", "show", "db").text());
         run(1, "secret", "set", "db", KNOWN);
+        run(0, "project", "rm", "other");
     }
 
     @Test
@@ -208,9 +209,9 @@ class SecretsTest {
         String backup = files.resolve("backup").toString();
         run(0, "rm", "shop");
         run(0, "secret", "rm", "db");
-        run(0, "restore", backup, "--deployment=shop", "--without-secrets");
+        run(0, "restore", backup, "--replace", "--without-secrets");
         assertHas("no value: db", run(1, "start", "shop"));
-        run(0, "restore", backup, "--deployment=shop", "--replace");
+        run(0, "restore", backup, "--replace");
         assertEquals(KNOWN, cloud.command("secret", "show", "db", "--at=1").text());
         assertHas("[secret db, version 1; the newest is 3]", run(0, "config", "shop"));
     }

@@ -73,7 +73,8 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
         int newest = Blocking.await(writer.rows().newest(project, name)).orElseThrow(() -> noSecret(project, name));
         int number = version == 0 ? newest : version;
         return new SecretApi.Revealed(name, number, Blocking.await(writer.rows().value(project, name, number))
-                .orElseThrow(() -> new ApiException(404, "SecretNotFound", "the secret '" + name + "' has no version " + number)));
+                .orElseThrow(() -> new ApiException(
+                        404, "SecretNotFound", "the secret '" + name + "' has no version " + number)));
     }
 
     private static List<SecretApi.Use> usesOf(String name, List<SecretUse> uses) {
