@@ -167,7 +167,9 @@ class RightsTest {
             String named = list + (list.contains("?") ? "&" : "?") + "project=";
 
             assertEquals(List.of("indigo"), colorsIn(send(team, "GET", list, "")), list);
-            assertEquals(List.of("indigo"), colorsIn(send(ADMIN, "GET", named + "indigo", "")), list);
+            // The switch of the console needs all projects.
+            assertEquals(list.endsWith("/projects") ? COLORS : List.of("indigo"),
+                    colorsIn(send(ADMIN, "GET", named + "indigo", "")), list);
             Reply foreign = send(team, "GET", named + "default", "");
             assertTrue(!foreign.body().contains("taupe"), list + ": " + foreign);
         }
@@ -249,7 +251,8 @@ class RightsTest {
         HttpResponse<InputStream> response = HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream()).join();
         try (InputStream in = response.body()) {
             boolean live = response.headers().allValues("Content-Type").contains("text/event-stream");
-            return new Reply(response.statusCode(), live ? firstEvents(in) : new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            return new Reply(response.statusCode(),
+                    live ? firstEvents(in) : new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
