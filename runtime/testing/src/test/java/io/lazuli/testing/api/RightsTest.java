@@ -97,7 +97,7 @@ class RightsTest {
         }
         withoutGrant = must("PUT", "/tokens/bare", "{\"scope\": \"cloud\"}").get("secret").asText();
         must("PUT", "/tokens/spare", "{\"scope\": \"project/crimson\"}");
-        String owner = HOLDERS.get(ROLES.indexOf("owner")).token();
+        String owner = tokenOf("owner of cloud");
         VOID.put("no", "");
         VOID.put("a wrong", owner.substring(0, owner.length() - 8) + new StringBuilder(owner).reverse().substring(0, 8));
         VOID.put("an expired", token("expired", "owner", "cloud", 1));
@@ -136,43 +136,54 @@ class RightsTest {
                 }
             });
         }
-        assertEquals("", String.join("\n", faults));
+        requireNone(faults);
     }
 
     @Test
     void eachRoleMayDoWhatTheTableSaysAndLearnsNothingOfOtherProjects() throws IOException {
         List<String> faults = new ArrayList<>();
         for (Right row : Right.table()) {
+            makeFresh(row);
             Map<Holder, CompletableFuture<Reply>> replies = new LinkedHashMap<>();
             for (Holder holder : HOLDERS) {
-                // Changes go one by one, so that none is refused for the sake of another.
-                replies.put(holder, row.method().equals("GET") || !row.admits(holder.scope().column(), holder.role())
+                // A node admits few scrapes at once, and one change may stand in the way of another.
+                boolean alone = row.uri().equals("/metrics")
+                        || !row.method().equals("GET") && row.admits(holder.scope().column(), holder.role());
+                replies.put(holder, !alone
                         ? CompletableFuture.supplyAsync(() -> send(holder.token(), row), Thread::startVirtualThread)
-                        : CompletableFuture.completedFuture(sendChange(holder, row)));
+                        : CompletableFuture.completedFuture(sendAlone(holder, row)));
             }
             replies.forEach((holder, reply) -> faultOf(row, row.admits(holder.scope().column(), holder.role()),
                     holder.scope().colors(), reply.join()).ifPresent(fault -> faults.add(row + " by the " + holder + fault)));
             faultOf(row, !row.needsGrant(), List.of(), send(withoutGrant, row))
                     .ifPresent(fault -> faults.add(row + " without a grant" + fault));
         }
-        assertEquals("", String.join("\n", faults));
+        requireNone(faults);
         assertEquals(digest, must("GET", "/deployments/crimsonapp", "").get("packageDigest").asText());
     }
 
     @Test
     void listsShowATeamItsOwnThingsAndNarrowToANamedProject() {
-        String team = HOLDERS.stream().filter(holder -> holder.toString().equals("owner of project/indigo"))
-                .findAny().orElseThrow().token();
+        String team = tokenOf("owner of project/indigo");
         for (String list : LISTS) {
             String named = list + (list.contains("?") ? "&" : "?") + "project=";
 
             assertEquals(List.of("indigo"), colorsIn(send(team, "GET", list, "")), list);
             // The switch of the console needs all projects.
             assertEquals(list.endsWith("/projects") ? COLORS : List.of("indigo"),
-                    colorsIn(send(ADMIN, "GET", named + "indigo", "")), list);
+                    colorsIn(send(tokenOf("owner of cloud"), "GET", named + "indigo", "")), list);
             Reply foreign = send(team, "GET", named + "default", "");
             assertTrue(!foreign.body().contains("taupe"), list + ": " + foreign);
         }
+    }
+
+    private static String tokenOf(String holder) {
+        return HOLDERS.stream().filter(one -> one.toString().equals(holder)).findAny().orElseThrow().token();
+    }
+
+    private static void requireNone(List<String> faults) {
+        faults.forEach(System.out::println);
+        assertEquals(List.of(), faults);
     }
 
     private static Optional<String> faultOf(Right row, boolean admitted, List<String> colors, Reply reply) {
@@ -210,21 +221,18 @@ class RightsTest {
         must("POST", "/budgets/" + color, "{\"scope\": \"project/" + project + "\", \"amount\": \"1000\"}");
     }
 
-    /** What is called fresh is there for each holder who may delete it. */
-    private static Reply sendChange(Holder holder, Right row) {
-        if (row.uri().endsWith("/fresh")) {
-            makeFresh(row);
-        }
+    private static Reply sendAlone(Holder holder, Right row) {
         Reply reply = send(holder.token(), row);
-        if (row.uri().endsWith("/fresh")) {
-            makeFresh(row);
-        }
+        makeFresh(row);
         return reply;
     }
 
+    /** What is called fresh is there for each holder who may delete it. */
     private static void makeFresh(Right row) {
-        send(ADMIN, row.uri().contains("/tokens/") ? "PUT" : "POST", row.uri(),
-                "{\"scope\": \"project/crimson\", \"amount\": \"1\"}");
+        if (row.uri().endsWith("/fresh")) {
+            send(ADMIN, row.uri().contains("/tokens/") ? "PUT" : "POST", row.uri(),
+                    "{\"scope\": \"project/crimson\", \"amount\": \"1\"}");
+        }
     }
 
     private static String token(String name, String role, String scope, long seconds) {
