@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * One row of {@code rights.txt}, which explains its form.
  *
  * @param least the role of each column
- * @param hides whether 404 counts as a refusal
+ * @param hides whether a refusal may say that there is no such thing
  * @param uri from the root of the server
  */
 record Right(List<String> least, boolean hides, String method, String uri, String body) {

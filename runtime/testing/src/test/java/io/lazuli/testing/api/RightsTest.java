@@ -187,7 +187,7 @@ class RightsTest {
     }
 
     private static Optional<String> faultOf(Right row, boolean admitted, List<String> colors, Reply reply) {
-        boolean refused = reply.status() == 403 || reply.status() == 404 && row.hides();
+        boolean refused = reply.status() == 403 || row.hides() && (reply.status() == 404 || reply.status() == 400);
         if (refused == admitted || reply.status() == 401 || reply.status() >= 500) {
             return Optional.of(" must be " + (admitted ? "admitted: " : "refused: ") + reply);
         }
