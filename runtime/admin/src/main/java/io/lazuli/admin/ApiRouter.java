@@ -155,8 +155,8 @@ final class ApiRouter implements Handler<HttpServerRequest> {
             Endpoint<?, ?> endpoint = reads ? ServerApi.READ_STORAGE : ServerApi.WRITE_STORAGE;
             Supplier<StorageTarget> parsed = () -> StorageTarget.parse(path, request.query());
             Visit.of(context).aimsAt(endpoint);
-            Gate.Demand demand =
-                    new Gate.Demand(endpoint.permission(), project -> Optional.of(Resource.account(parsed.get().account())), false);
+            Gate.Demand demand = new Gate.Demand(
+                    endpoint.permission(), project -> Optional.of(Resource.account(parsed.get().account())), false);
             admit(context, demand, admitted -> {
                 StorageTarget target = parsed.get();
                 if (!reads) {

@@ -104,7 +104,8 @@ public final class Gate {
     }
 
     /** Another node may have given a grant within the lease. */
-    private Future<Predicate<Caller>> decideAgain(RoutingContext context, Demand demand, Credential credential, Throwable failure) {
+    private Future<Predicate<Caller>> decideAgain(
+            RoutingContext context, Demand demand, Credential credential, Throwable failure) {
         if (!(failure instanceof ApiException refused) || refused.status() != 403) {
             return Future.failedFuture(failure);
         }

@@ -166,7 +166,8 @@ public final class LiveStreams {
 
         private void publish(Record event) {
             latest = streams.isEmpty() ? Optional.empty() : Optional.of(event);
-            streams.keySet().stream().collect(Collectors.groupingBy(stream -> streams.get(stream).audience())).forEach(this::tell);
+            streams.keySet().stream().collect(Collectors.groupingBy(stream -> streams.get(stream).audience()))
+                    .forEach(this::tell);
         }
 
         /** An event that is filtered only after the next one has come is dropped. */

@@ -77,8 +77,8 @@ public final class StorageProxy {
         transfers.hold(context);
         StorageTransfer transfer = new StorageTransfer(request, target);
         context.addEndHandler(end -> transfer.close());
-        return transfer.run(client().request(signed), answer ->
-                recorder.record(context, answer.statusCode(), Objects.requireNonNullElse(answer.getHeader("x-ms-error-code"), "")));
+        return transfer.run(client().request(signed), answer -> recorder.record(
+                context, answer.statusCode(), Objects.requireNonNullElse(answer.getHeader("x-ms-error-code"), "")));
     }
 
     /** {@code Host} is always an address, because a name may stand for an account. */

@@ -97,7 +97,8 @@ final class AccessTransfer implements ItemTransfer {
     private AccessTable withoutMissingScopes(AccessTable backup) {
         Set<Scope> existing = Blocking.await(projects.list()).stream().map(project -> Scope.ofProject(project.name()))
                 .collect(Collectors.toSet());
-        List<Scope> used = Stream.concat(backup.grants().stream().map(Grant::scope), backup.tokens().stream().map(StoredToken::home))
+        List<Scope> used = Stream
+                .concat(backup.grants().stream().map(Grant::scope), backup.tokens().stream().map(StoredToken::home))
                 .filter(scope -> !scope.equals(Scope.CLOUD) && !existing.contains(scope)).distinct().toList();
         AccessTable left = backup;
         for (Scope scope : used) {

@@ -51,7 +51,8 @@ record Delegation(AccessTable table, Caller caller, long nowMillis) {
     }
 
     List<StoredToken> tokens() {
-        return table.tokens().stream().filter(token -> owns(token.home())).sorted(Comparator.comparing(StoredToken::name)).toList();
+        return table.tokens().stream().filter(token -> owns(token.home()))
+                .sorted(Comparator.comparing(StoredToken::name)).toList();
     }
 
     List<Grant> grants() {
@@ -96,7 +97,7 @@ record Delegation(AccessTable table, Caller caller, long nowMillis) {
         return table.withoutTokens(token::equals);
     }
 
-    /** The token must be the caller's to manage: a foreign grant would change its only project, and keep it from being revoked. */
+    /** The token must be the caller's to manage: a foreign grant would change its only project, and bar its revocation. */
     AccessTable grant(String principal, Role role, Scope scope) {
         requireOwner(scope);
         managed(principal.substring(StoredToken.PRINCIPAL_PREFIX.length()));

@@ -25,7 +25,7 @@ public record EndedSessions(long upToMillis, List<Long> endsMillis) {
                 List.copyOf(ends.subList(dropped, ends.size())));
     }
 
-    /** @param latestMillis that a session can have as its end now. A wrong clock has set a later bound, which would lock out all */
+    /** @param latestMillis that a session can have as its end now. A later bound is from a wrong clock, and is ignored */
     boolean contains(long endMillis, long latestMillis) {
         return endsMillis.contains(endMillis) || endMillis <= upToMillis && upToMillis <= latestMillis;
     }

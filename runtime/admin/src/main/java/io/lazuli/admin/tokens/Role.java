@@ -28,7 +28,8 @@ public enum Role {
     /** The answer to a caller who lacks the permission on the resource. It names nothing that the request has not named. */
     public static ApiException lacking(Permission needed, Optional<Resource> resource) {
         Role least = Stream.of(values()).filter(role -> role.allows(needed)).findFirst().orElseThrow();
-        String where = resource.map(named -> named.equals(Resource.CLOUD) ? "on the cloud" : "on " + named).orElse("in some scope");
+        String where = resource.map(named -> named.equals(Resource.CLOUD) ? "on the cloud" : "on " + named)
+                .orElse("in some scope");
         return new ApiException(403, "Forbidden",
                 "this request needs the role " + least.word() + " " + where + "; 'lazuli whoami' lists your grants");
     }
