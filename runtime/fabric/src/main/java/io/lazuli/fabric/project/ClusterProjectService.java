@@ -10,10 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The projects as one node offers them. */
-record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Moves moves) implements ProjectService {
+record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Moves moves, Caller caller)
+        implements ProjectService {
 
     @Override
-    public CompletionStage<List<ProjectApi.Project>> list(Caller caller) {
+    public ProjectService on(Call call) {
+        return new ClusterProjectService(projects, changes, moves, call.caller());
+    }
+
+    @Override
+    public CompletionStage<List<ProjectApi.Project>> list() {
         View view = new View(caller, Optional.empty(), Map.of());
         return projects.inventory().thenApply(inventory -> inventory.table().listed().stream()
                 .flatMap(entry -> inventory.describe(entry, projects.accountOf(entry), view).stream()).toList());
@@ -43,12 +49,12 @@ record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Mov
     }
 
     @Override
-    public CompletionStage<ProjectApi.Moved> moveDeployment(String name, String to, Call call) {
-        return moves.deployment(name, to, call);
+    public CompletionStage<ProjectApi.Moved> moveDeployment(String name, String to) {
+        return moves.deployment(name, to, caller);
     }
 
     @Override
-    public CompletionStage<ProjectApi.Moved> moveAccount(String name, String to, Call call) {
-        return moves.account(name, to, call);
+    public CompletionStage<ProjectApi.Moved> moveAccount(String name, String to) {
+        return moves.account(name, to, caller);
     }
 }

@@ -1,6 +1,6 @@
 package io.lazuli.fabric.project;
 
-import io.lazuli.api.Call;
+import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
 import io.lazuli.api.project.ProjectApi.Moved;
@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 /** Takes deployments and accounts to another project. Grants that name them go first, so no crash leaves one in the new one. */
 record Moves(CloudProjects projects, Supplier<List<Departure>> departures) {
 
-    CompletionStage<Moved> deployment(String name, String to, Call call) {
+    CompletionStage<Moved> deployment(String name, String to, Caller caller) {
         projects.stored().requireLevel();
-        return origin(Resource.deployment(name), FabricErrorCode.DEPLOYMENT_NOT_FOUND, to, call).thenCompose(from ->
+        return origin(Resource.deployment(name), FabricErrorCode.DEPLOYMENT_NOT_FOUND, to, caller).thenCompose(from ->
                 from.equals(to) ? CompletableFuture.completedStage(new Moved(from, to, List.of()))
                         : projects.inventory().thenCompose(inventory -> move(name, from, inventory.table().get(to), inventory)));
     }
@@ -51,19 +51,18 @@ record Moves(CloudProjects projects, Supplier<List<Departure>> departures) {
                 .thenApply(moved -> new Moved(from, to.name(), warnings));
     }
 
-    CompletionStage<Moved> account(String name, String to, Call call) {
+    CompletionStage<Moved> account(String name, String to, Caller caller) {
         projects.stored().requireLevel();
-        return origin(Resource.account(name), FabricErrorCode.ACCOUNT_NOT_FOUND, to, call).thenCompose(from -> projects.accounts()
+        return origin(Resource.account(name), FabricErrorCode.ACCOUNT_NOT_FOUND, to, caller).thenCompose(from -> projects.accounts()
                 .move(name, to, Optional.of(from)).thenApply(moved -> new Moved(from, to, from.equals(to) ? List.of()
                         : List.of("whoever knows a key of the account can still use it; roll both keys to end that"))));
     }
 
     /** The project that has the resource. Fails unless the caller owns both projects. */
-    private CompletionStage<String> origin(Resource resource, FabricErrorCode notFound, String to, Call call) {
-        call.note("to project " + to);
+    private CompletionStage<String> origin(Resource resource, FabricErrorCode notFound, String to, Caller caller) {
         return projects.of(resource).thenApply(owner -> {
             String from = owner.orElseThrow(() -> new FabricException(notFound, "there is no " + resource));
-            if (!call.caller().mayInProject(Permission.OWN, from) || !call.caller().mayInProject(Permission.OWN, to)) {
+            if (!caller.mayInProject(Permission.OWN, from) || !caller.mayInProject(Permission.OWN, to)) {
                 throw new FabricException(FabricErrorCode.FORBIDDEN,
                         "a move needs the role owner in both projects, '" + from + "' and '" + to + "'");
             }

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.project;
 
+import io.lazuli.api.Caller;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.api.FabricService;
@@ -48,7 +49,7 @@ public final class NodeProjects implements Service {
         node.routes(routes -> {
             routes.findOwnersBy(() -> projects.ownership().thenApply(Ownership::projects));
             Moves moves = new Moves(projects, () -> node.all(Departure.class));
-            new ProjectRoutes(new ClusterProjectService(projects, changes, moves)).addTo(routes);
+            new ProjectRoutes(new ClusterProjectService(projects, changes, moves, Caller.ADMIN)).addTo(routes);
         });
     }
 }

@@ -1,7 +1,6 @@
 package io.lazuli.fabric.project;
 
 import io.lazuli.api.Call;
-import io.lazuli.api.Caller;
 import io.lazuli.api.project.ProjectApi;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -9,8 +8,11 @@ import java.util.concurrent.CompletionStage;
 /** What the management API does with projects. */
 public interface ProjectService {
 
+    /** The same service for the caller of a request. Without this, it acts for the owner of the cloud. */
+    ProjectService on(Call call);
+
     /** Those in which the caller sees something, with what the caller sees of them. */
-    CompletionStage<List<ProjectApi.Project>> list(Caller caller);
+    CompletionStage<List<ProjectApi.Project>> list();
 
     CompletionStage<ProjectApi.Project> show(String project);
 
@@ -21,7 +23,7 @@ public interface ProjectService {
 
     CompletionStage<Void> remove(String project, boolean deleteData);
 
-    CompletionStage<ProjectApi.Moved> moveDeployment(String name, String to, Call call);
+    CompletionStage<ProjectApi.Moved> moveDeployment(String name, String to);
 
-    CompletionStage<ProjectApi.Moved> moveAccount(String name, String to, Call call);
+    CompletionStage<ProjectApi.Moved> moveAccount(String name, String to);
 }

@@ -1,6 +1,7 @@
 package io.lazuli.fabric.routes;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Routes;
 import io.lazuli.api.project.ProjectApi;
@@ -13,7 +14,7 @@ public record ProjectRoutes(ProjectService projects) {
 
     public void addTo(Routes routes) {
         FabricErrors.addTo(routes);
-        routes.serve(ProjectApi.LIST, (request, call) -> projects.list(call.caller()).thenApply(ProjectApi.Projects::new));
+        routes.serve(ProjectApi.LIST, (request, call) -> projects.on(call).list().thenApply(ProjectApi.Projects::new));
         routes.serve(ProjectApi.SHOW, request -> projects.show(request.project()));
         routes.serve(ProjectApi.CREATE, (request, call) -> {
             call.note("sandbox " + request.sandbox());
@@ -28,19 +29,20 @@ public record ProjectRoutes(ProjectService projects) {
         routes.serve(ProjectApi.REMOVE,
                 request -> projects.remove(request.project(), request.deleteData()).thenApply(Empty::after));
         routes.serve(ProjectApi.MOVE_DEPLOYMENT,
-                (request, call) -> projects.moveDeployment(request.name(), target(request.to()), call));
+                (request, call) -> projects.on(call).moveDeployment(request.name(), target(request.to(), call)));
         routes.serve(ProjectApi.MOVE_ACCOUNT,
-                (request, call) -> projects.moveAccount(request.account(), target(request.to()), call));
+                (request, call) -> projects.on(call).moveAccount(request.account(), target(request.to(), call)));
     }
 
     private CompletionStage<ProjectApi.Changed> changed(String project, CompletionStage<List<String>> change) {
         return change.thenCompose(warnings -> projects.show(project).thenApply(shown -> new ProjectApi.Changed(shown, warnings)));
     }
 
-    private static String target(String to) {
+    private static String target(String to, Call call) {
         if (to == null) {
             throw ApiException.invalid("'to' must name the project that gets it");
         }
+        call.note("to project " + to);
         return to;
     }
 }

@@ -107,6 +107,7 @@ final class ScriptedCloud implements AutoCloseable {
         new QueueRoutes(storage.queues(), accounts).addTo(routes);
         new AccountRoutes(accounts, storage.blobSettings()).addTo(routes);
         ScriptedMasterKey.routes(script).addTo(routes);
+        ScriptedProjects.routes(script).addTo(routes);
         new LinkRoutes(accounts, clock).addTo(routes);
         new PartitionRoutes(storage.partitions(), storage.chunks()).addTo(routes);
         new QuotaRoutes(ScriptedMeter.quotas(script), owners).addTo(routes);
