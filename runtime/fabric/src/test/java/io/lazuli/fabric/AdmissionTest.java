@@ -1,0 +1,169 @@
+package io.lazuli.fabric;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.api.Caller;
+import io.lazuli.api.Permission;
+import io.lazuli.api.Resource;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.Quotas;
+import io.lazuli.fabric.api.Requester;
+import io.lazuli.fabric.api.Samples;
+import io.lazuli.fabric.api.StoredState.Disposal;
+import io.lazuli.fabric.api.UpdatePolicy;
+import io.lazuli.fabric.deployment.DeploymentEvent;
+import io.lazuli.fabric.deployment.DeploymentReply.Refused;
+import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.DeploymentSnapshot;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.Footprint;
+import io.lazuli.fabric.deployment.Owning;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.Terms;
+import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.fabric.durable.FabricDurableSerializer;
+import io.lazuli.fabric.project.ProjectEntry;
+import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.RoleKind;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The rules of projects for one deployment, from the admission to the entity's stored state. */
+class AdmissionTest {
+
+    private static final ProjectEntry OPEN = ProjectEntry.open("open", "open", false, new Quotas(9, 0), 1);
+    private static final ProjectEntry BOXED = ProjectEntry.open("boxed", "boxed", true, Quotas.NONE, 1);
+    private static final ProjectTable PROJECTS =
+            new ProjectTable(new TreeMap<>(Map.of("default", ProjectEntry.DEFAULT, "open", OPEN, "boxed", BOXED)));
+    private static final DeploymentState FREE = DeploymentState.absent("shop");
+    private static final RoleSpec WEB = Samples.webRole("web", 2);
+    private static final RoleSpec IN_NODE = new RoleSpec("work", RoleKind.WORKER, "a.B", Isolation.NODE, 128, 1, Map.of(), 1);
+    private static final FabricDurableSerializer SERIALIZER = new FabricDurableSerializer();
+
+    private record OperatorOf(String principal) implements Caller {
+
+        @Override
+        public boolean may(Permission needed, Resource resource, String project) {
+            return project.equals(principal);
+        }
+
+        @Override
+        public boolean mayAnywhere(Permission needed) {
+            return true;
+        }
+    }
+
+    @Test
+    void codeInsideTheNodesNeedsTheCloudsScopeAndNoSandbox() {
+        Requester team = new Requester(new OperatorOf("open"), Optional.empty(), Optional.of("open"));
+        assertRefused(FabricErrorCode.FORBIDDEN, FREE, deploy(IN_NODE), team);
+        assertRefused(FabricErrorCode.SANDBOX_IMPOSSIBLE, FREE, deploy(IN_NODE), Requester.within("boxed"));
+
+        DeploymentState trusted = after(FREE, deploy(IN_NODE), Requester.within("open"));
+        for (Cause cause : List.of(Cause.DEPLOY, Cause.SET, Cause.ROLLBACK, Cause.STAGE)) {
+            assertRefused(FabricErrorCode.FORBIDDEN, trusted, update(trusted, cause, IN_NODE), team);
+        }
+        assertRefused(FabricErrorCode.SANDBOX_IMPOSSIBLE, trusted, moveTo(BOXED), Requester.CLOUD);
+        assertEquals(3, after(trusted, new DeploymentRequest.Scale(Map.of("work", 3)), team).desiredInstances().size());
+    }
+
+    @Test
+    void aRequestThatWasAdmittedBeforeAMoveIsRefusedAfterIt() {
+        DeploymentState moved = after(after(FREE, deploy(WEB), Requester.within("open")), moveTo(BOXED), Requester.CLOUD);
+        for (DeploymentRequest request : List.of(new DeploymentRequest.Get(), new DeploymentRequest.Remove(), moveTo(OPEN))) {
+            assertEquals(Optional.of(FabricErrorCode.OTHER_PROJECT),
+                    Owning.decide(moved, request, Terms.within(Optional.of("open")), 9, 0).refusal().map(Refused::code));
+        }
+    }
+
+    @Test
+    void aChangeIsMadeOnlyToTheRevisionForWhichItWasAdmitted() {
+        DeploymentState state = after(FREE, deploy(WEB), Requester.within("open"));
+        DeploymentRequest scale = new DeploymentRequest.Scale(Map.of("web", 3));
+        Terms terms = admission(state, scale, Requester.CLOUD).terms();
+        DeploymentState other = after(state, new DeploymentRequest.Scale(Map.of("web", 1)), Requester.CLOUD);
+        assertEquals(Optional.of(FabricErrorCode.UNAVAILABLE),
+                Owning.decide(other, scale, terms, 9, 0).refusal().map(Refused::code));
+    }
+
+    @Test
+    void aSandboxReachesTheLiveAndTheStagedCopiesAsNewGenerations() {
+        DeploymentState live = after(FREE, deploy(WEB), Requester.CLOUD);
+        DeploymentState staging = after(live, update(live, Cause.STAGE, WEB), Requester.CLOUD);
+        assertEquals(4, Footprint.instances(staging));
+        assertRefused(FabricErrorCode.MOVE_REFUSED, staging, moveTo(OPEN), Requester.CLOUD);
+
+        DeploymentState boxed = after(staging, moveTo(ProjectEntry.open("default", "", true, Quotas.NONE, 0)), Requester.CLOUD);
+        List<InstanceSpec> copies = boxed.desiredCopies().stream().map(copy -> copy.spec()).toList();
+        assertEquals(4, copies.stream().map(InstanceSpec::copy).distinct().count());
+        assertTrue(copies.stream().allMatch(copy -> copy.tenancy().sandbox() && copy.generation() > staging.revision()
+                && copy.generation() <= boxed.revision()));
+    }
+
+    @Test
+    void aNameThatWasRemovedBeforeProjectsStaysTheDefaultProjectsUntilItIsPurged() {
+        DeploymentState removed = ended(after(FREE, deploy(WEB), Requester.CLOUD), Disposal.DELETE);
+        assertRefused(FabricErrorCode.OTHER_PROJECT, removed, deploy(WEB), Requester.within("open"));
+
+        DeploymentState purged = ended(removed, Disposal.PURGE);
+        assertEquals(Optional.empty(), purged.tenure().project());
+        InstanceSpec next = after(purged, deploy(WEB), Requester.within("open")).desiredInstances().getFirst();
+        assertEquals(OPEN.tenancy(), next.tenancy());
+        assertTrue(next.tenure() > removed.tenure().number());
+    }
+
+    @Test
+    void theStoredFormOfATenancyStaysReadable() {
+        byte[] stored = "{\"atMillis\":7,\"project\":\"boxed\",\"account\":\"boxed\",\"sandbox\":true}"
+                .getBytes(StandardCharsets.UTF_8);
+        assertEquals(new DeploymentEvent.TenancyChanged(BOXED.tenancy(), 7), SERIALIZER.fromBinary(stored, "tenancy-changed/1"));
+    }
+
+    private static DeploymentRequest deploy(RoleSpec role) {
+        return new DeploymentRequest.Deploy("request", Samples.DIGEST, List.of(role), Overrides.NONE);
+    }
+
+    private static DeploymentRequest update(DeploymentState state, Cause cause, RoleSpec role) {
+        return new DeploymentRequest.StartUpdate("update", state.revision(), cause,
+                new VersionSpec(Samples.OTHER_DIGEST, List.of(role), Overrides.NONE), Overrides.NONE, UpdatePolicy.DEFAULT);
+    }
+
+    private static DeploymentRequest moveTo(ProjectEntry project) {
+        return new DeploymentRequest.SetTenancy(project.tenancy(), false);
+    }
+
+    private static DeploymentState ended(DeploymentState state, Disposal disposal) {
+        DeploymentState removing = after(state, new DeploymentRequest.Remove(disposal), Requester.CLOUD);
+        return after(removing, new DeploymentRequest.ConfirmRemoved(removing.revision()), Requester.CLOUD);
+    }
+
+    private static Admission admission(DeploymentState state, DeploymentRequest request, Requester requester) {
+        return Admission.of(state, request, requester, PROJECTS, Samples.settings(), Optional.empty());
+    }
+
+    /** The state as a restarted entity reads it from its snapshot. */
+    private static DeploymentState after(DeploymentState state, DeploymentRequest request, Requester requester) {
+        Owning.Outcome outcome = Owning.decide(state, request, admission(state, request, requester).terms(), 9, 0);
+        outcome.refusal().ifPresent(refused -> {
+            throw new FabricException(refused.code(), refused.message());
+        });
+        DeploymentSnapshot snapshot = new DeploymentSnapshot(outcome.appliedTo(state));
+        assertEquals(snapshot, SERIALIZER.fromBinary(SERIALIZER.toBinary(snapshot), SERIALIZER.manifest(snapshot)));
+        return snapshot.state();
+    }
+
+    private static void assertRefused(FabricErrorCode code, DeploymentState state, DeploymentRequest request, Requester by) {
+        assertEquals(code, assertThrows(FabricException.class, () -> after(state, request, by)).code());
+    }
+}
