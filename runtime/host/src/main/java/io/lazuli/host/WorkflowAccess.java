@@ -13,10 +13,11 @@ public record WorkflowAccess(String connectionString, String token) {
     /** Gives the access to the hubs of deployments. It makes no hub, and does not block. */
     public interface Source {
 
-        /** @param endpoint the URL of a workflow port, without a path */
-        WorkflowAccess of(String deployment, String endpoint);
-
-        /** The same for a hub in the account that the roles get, with a token that is signed with their key. */
+        /**
+         * The hub is in the account that the roles get.
+         *
+         * @param endpoint the URL of a workflow port, without a path
+         */
         WorkflowAccess of(InstanceSpec spec, StorageAccess storage, String endpoint);
     }
 

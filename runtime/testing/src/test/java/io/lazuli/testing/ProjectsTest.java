@@ -25,6 +25,8 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Teams that share a cloud, through the command line. The roles are small shell programs. */
@@ -32,6 +34,7 @@ class ProjectsTest {
 
     private static final String SCRIPT = """
             echo "$WORD in $(env | grep -o 'AccountName=[a-z0-9]*' | head -n 1);"
+            if [ "$(readlink /proc/self/ns/pid)" = "$WORD" ]; then echo beside the node; else echo apart; fi
             exec sleep 3600
             """;
 
@@ -80,6 +83,17 @@ class ProjectsTest {
         cloud.command("project", "move", "account/photos", "green");
         assertEquals(List.of("green", "photos"), project("green").accounts());
         refused("cannot be moved", "project", "move", "account/green", "default");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aSandboxThatIsTurnedOnReachesWhatRuns() throws IOException {
+        cloud.command("project", "create", "later", "--no-sandbox");
+        cloud.command("deploy", worker, "--name", "boxed", "--project", "later",
+                "--set", "work.WORD=" + Files.readSymbolicLink(Path.of("/proc/self/ns/pid")));
+        assertFalse(awaitLog("boxed", "beside the node").contains("apart"));
+        cloud.command("project", "set", "later", "--sandbox");
+        awaitLog("boxed", "apart");
     }
 
     @Test

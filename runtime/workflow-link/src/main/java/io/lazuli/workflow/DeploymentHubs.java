@@ -40,20 +40,12 @@ record DeploymentHubs(Hubs hubs, ConfiguredAccounts accounts, Supplier<Deploymen
         return HubName.ofDeployment(ownAccount.orElse(accounts.home().account()), deployment);
     }
 
-    @Override
-    public WorkflowAccess of(String deployment, String endpoint) {
-        return access(nameOf(Optional.empty(), deployment), accounts.home().key(), endpoint);
-    }
-
+    /** The token is signed with the key that is in the roles' connection string for storage, so the two end together. */
     @Override
     public WorkflowAccess of(InstanceSpec spec, StorageAccess storage, String endpoint) {
-        return access(HubName.ofDeployment(storage.account(), spec.key().deployment()), storage.accountKey(), endpoint);
-    }
-
-    /** The token is signed with the key that is in the roles' connection string for storage, so the two end together. */
-    private static WorkflowAccess access(HubName hub, String key, String endpoint) {
+        HubName hub = HubName.ofDeployment(storage.account(), spec.key().deployment());
         return new WorkflowAccess("Endpoint=" + endpoint + ";TaskHub=" + hub.name() + ";Authentication=None",
-                new AccessToken(hub.account(), hub.name(), RIGHTS, 0).signedWith(SigningKey.ofBase64(key)));
+                new AccessToken(hub.account(), hub.name(), RIGHTS, 0).signedWith(SigningKey.ofBase64(storage.accountKey())));
     }
 
     /** A hub without workflows is deleted. Instances would make it again, or fill it meanwhile. */

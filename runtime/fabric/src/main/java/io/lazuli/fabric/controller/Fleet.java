@@ -216,7 +216,9 @@ final class Fleet {
 
     JobBooks.Cloud forJobs(long epoch, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents) {
         return new JobBooks.Cloud(epoch, Set.copyOf(nodes.keySet()), Map.copyOf(agents),
-                nodes.values().stream().filter(node -> presence(node) == Presence.AVAILABLE).map(ComputeNode::node).toList());
+                nodes.values().stream().filter(node -> presence(node) == Presence.AVAILABLE).map(ComputeNode::node).toList(),
+                reports.values().stream().filter(report -> !report.sandboxProblem().isEmpty()).map(NodeReport::node)
+                        .collect(Collectors.toSet()));
     }
 
     void drained(Set<NodeId> all) {

@@ -87,7 +87,9 @@ public record DeploymentState(
         missingSettings = missingSettings == null ? List.of() : List.copyOf(missingSettings);
         tenure = tenure == null ? Tenure.implied(revision) : tenure;
         if (versions == null) {
-            versions = phase == Phase.ABSENT ? Versions.NONE : Versions.first(requestId, packageDigest, Overrides.UNKNOWN, createdAtMillis);
+            // A removed deployment that is being purged has no package.
+            versions = phase == Phase.ABSENT || packageDigest.isEmpty() ? Versions.NONE
+                    : Versions.first(requestId, packageDigest, Overrides.UNKNOWN, createdAtMillis);
         }
     }
 
