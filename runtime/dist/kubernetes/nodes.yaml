@@ -79,10 +79,14 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/lazuli}
             - {name: configuration, mountPath: /etc/lazuli}
+            - {name: master-key, mountPath: /etc/lazuli-master-key, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: configuration
           configMap: {name: lazuli}
+        - name: master-key
+          # The mode is 0440.
+          secret: {secretName: lazuli-master-key, optional: true, defaultMode: 288}
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:

@@ -35,8 +35,9 @@ public final class SpeedBenchmark implements Callable<Integer> {
     /** Blobs fill the disk quickly, and little Java code moves them. */
     private static final Duration BLOB_WARM_UP = Duration.ofSeconds(9);
     private static final double SECOND_MILLIS = 1e3;
+    private static final int STARTS_PER_ROUND = 5;
 
-    enum Part { START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS }
+    enum Part { START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS, SANDBOX, DECISION }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
     private Path distribution;
@@ -54,8 +55,9 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private Optional<Path> azurite;
 
     @Option(names = "--parts", split = ",",
-            description = "What to measure. GATEWAY needs nginx and wrk. TLS, WORKFLOWS and SLEEPERS run only if named.")
-    private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.TLS, Part.WORKFLOWS, Part.SLEEPERS));
+            description = "What to measure. GATEWAY needs nginx and wrk, SANDBOX bubblewrap."
+                    + " TLS and the parts after it run only if named.")
+    private Set<Part> parts = EnumSet.range(Part.START, Part.GATEWAY);
 
     @Option(names = "--nodes", split = ",", defaultValue = "1,3", description = "The sizes of the clouds.")
     private List<Integer> sizes;
@@ -121,6 +123,12 @@ public final class SpeedBenchmark implements Callable<Integer> {
             }
             if (parts.contains(Part.SLEEPERS)) {
                 new WorkflowLoad(cloud(distribution, nodes), directory, table).measureSleepers(connections);
+            }
+            if (parts.contains(Part.SANDBOX)) {
+                new SandboxLoad(cloud(distribution, nodes), directory).measure(STARTS_PER_ROUND * roundCount, table);
+            }
+            if (parts.contains(Part.DECISION)) {
+                new DecisionLoad(cloud(distribution, nodes), table).measure(Duration.ofSeconds((long) roundCount * seconds));
             }
         }
         System.out.println(table + "\n");

@@ -18,8 +18,8 @@
  *     the files of another. This costs time and disk at each start. A jar that runs itself is not unpacked.
  * <li><b>A web program is Ready when one of its processes owns the listening socket.</b> Otherwise requests could go to a
  *     stranger. Without Linux' {@code /proc} the port must refuse connections before the start and accept them after it.
- * <li><b>A program inherits only a few of the node's variables</b> ({@code RoleEnvironment}). This is no sandbox: it runs as the
- *     node's user.
+ * <li><b>A program inherits only a few of the node's variables</b> ({@code RoleEnvironment}). It runs as the node's user.
+ * <li><b>In a {@code Sandbox} the shell runs below bubblewrap.</b> The script is read inside, so bubblewrap sees no setting.
  * </ul>
  */
 package io.lazuli.host.program;
