@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,6 +21,21 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class PlacementTest {
+
+    @Test
+    void sandboxedInstancesLeaveAndAvoidNodesWithoutASandbox() {
+        InstanceKey boxed = InstanceKey.parse("boxed/web/0");
+        InstanceKey plain = InstanceKey.parse("plain/web/0");
+        TreeSet<InstanceKey> desired = new TreeSet<>(Set.of(boxed, plain));
+        ComputeNode unable = new ComputeNode(node(1), "a", Presence.AVAILABLE, 64, "no bwrap");
+        ComputeNode able = new ComputeNode(node(2), "b", Presence.AVAILABLE, 64);
+        Map<InstanceKey, NodeId> before = Map.of(boxed, node(1), plain, node(1));
+
+        assertEquals(Map.of(boxed, node(2), plain, node(1)),
+                Placement.place(desired, Set.of(boxed), before, List.of(unable, able)).placed());
+        assertEquals(Map.of(boxed, "no node can run a sandbox; node-1: no bwrap"),
+                Placement.place(desired, Set.of(boxed), before, List.of(unable)).unplaced());
+    }
 
     @Test
     void oneInstanceGoesToEachNodeBeforeAnyGetsASecond() {
