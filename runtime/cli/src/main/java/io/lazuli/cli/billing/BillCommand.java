@@ -9,6 +9,6 @@ public final class BillCommand extends ReportCommand {
 
     @Override
     public Integer call() {
-        return report(admin().ask(BillingApi.BILL, new BillingApi.ShowBill(month, scope, by)), BillLayout::of);
+        return report(admin().ask(BillingApi.BILL, new BillingApi.ShowBill(month, scope, by, byProject)), BillLayout::of);
     }
 }

@@ -28,9 +28,8 @@ public final class BudgetCommand extends CloudCommand {
         for (BudgetApi.Budget budget : answer.budgets()) {
             StringJoiner warnAt = new StringJoiner(" ");
             budget.warnAt().forEach(percent -> warnAt.add(percent + "%"));
-            String scope = budget.scope();
             String stops = budget.resumed() ? "not this month" : "yes";
-            table.row(budget.name(), scope.isEmpty() ? "the cloud" : scope,
+            table.row(budget.name(), whom(budget),
                     Report.exact(budget.amount()) + " " + budget.currency(), Report.exact(budget.spent()),
                     Report.exact(budget.forecast()), warnAt, budget.stop() ? stops : "no",
                     budget.webhookHost());
@@ -39,6 +38,13 @@ public final class BudgetCommand extends CloudCommand {
             }
         }
         return answer.budgets().isEmpty() ? "No budgets." : table.toString() + warnings;
+    }
+
+    private static String whom(BudgetApi.Budget budget) {
+        if (budget.project() == null) {
+            return budget.scope().isEmpty() ? "the cloud" : budget.scope();
+        }
+        return (budget.scope().isEmpty() ? "all" : budget.scope()) + " in project " + budget.project();
     }
 
     @Command(name = "list", description = "Shows the budgets, and what is spent in the open month.")
@@ -62,8 +68,12 @@ public final class BudgetCommand extends CloudCommand {
         private String amount;
 
         @Option(names = "--for", paramLabel = "SCOPE",
-                description = "account/NAME, deployment/NAME or those with KEY=VALUE (default: the whole cloud).")
+                description = "account/NAME, deployment/NAME, project/NAME or those with KEY=VALUE (default: the whole "
+                        + "project, or without one the whole cloud).")
         private String scope;
+
+        @Option(names = "--cloud", description = "A budget of the cloud, although the context names a project.")
+        private boolean ofCloud;
 
         @Option(names = "--warn-at", paramLabel = "PERCENT", split = ",", description = "Besides 100 (default: 80).")
         private List<String> warnAt;
@@ -77,7 +87,8 @@ public final class BudgetCommand extends CloudCommand {
         @Override
         public Integer call() {
             BudgetApi.BudgetChange change = new BudgetApi.BudgetChange(scope, amount, warnAt, webhook, stop);
-            console().print(table(admin().call(BudgetApi.SET, new BudgetApi.SetBudget(name, change))));
+            console().print(table((ofCloud ? adminOfCloud() : admin())
+                    .call(BudgetApi.SET, new BudgetApi.SetBudget(name, change))));
             return 0;
         }
     }

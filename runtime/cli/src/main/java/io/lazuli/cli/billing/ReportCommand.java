@@ -24,11 +24,15 @@ abstract class ReportCommand extends CloudCommand {
     @Option(names = "--month", paramLabel = "YYYY-MM", description = "The month in UTC (default: the open one).")
     String month;
 
-    @Option(names = "--for", paramLabel = "SCOPE", description = "Only account/NAME, deployment/NAME or those with KEY=VALUE.")
+    @Option(names = "--for", paramLabel = "SCOPE",
+            description = "Only account/NAME, deployment/NAME, project/NAME or those with KEY=VALUE.")
     String scope;
 
     @Option(names = "--by", paramLabel = "KEY", description = "Split by the values of this tag.")
     String by;
+
+    @Option(names = "--by-project", description = "Split by project.")
+    Boolean byProject;
 
     @ArgGroup
     private Format format = new Format();

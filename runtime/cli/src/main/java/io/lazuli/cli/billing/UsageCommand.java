@@ -19,7 +19,7 @@ public final class UsageCommand extends ReportCommand {
 
     @Override
     public Integer call() {
-        return report(admin().ask(BillingApi.USAGE, new BillingApi.ShowUsage(from, to, month, per, scope, by)),
+        return report(admin().ask(BillingApi.USAGE, new BillingApi.ShowUsage(from, to, month, per, scope, by, byProject)),
                 usage -> UsageLayout.of(usage, per != null));
     }
 }

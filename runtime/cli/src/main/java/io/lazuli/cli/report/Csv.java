@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** RFC 4180. A cell that a spreadsheet would run as a formula gets an apostrophe in front. */
-final class Csv {
+public final class Csv {
     /** With the full-width forms, which spreadsheets take for the same in some locales. */
     private static final Pattern FORMULA = Pattern.compile("[\t\r\n]|[\\s\\h]*[=+@\\-\\uFF1D\\uFF0B\\uFF20\\uFF0D]");
     /** Where the separator is a semicolon, a cell begins behind it whatever the quotes say. */
@@ -14,7 +14,7 @@ final class Csv {
 
     private Csv() {}
 
-    static String of(List<List<String>> rows) {
+    public static String of(List<List<String>> rows) {
         return rows.stream().map(row -> row.stream().map(Csv::cell).collect(Collectors.joining(",", "", "\r\n")))
                 .collect(Collectors.joining());
     }

@@ -35,8 +35,8 @@ public record Report(
         return name.isEmpty() ? "(no " + tag + ")" : tag + "=" + name;
     }
 
-    static String scope(String scope) {
-        return scope.isEmpty() ? "" : " for " + scope;
+    static String scope(String scope, String projectOrNull) {
+        return (scope.isEmpty() ? "" : " for " + scope) + (projectOrNull == null ? "" : " in project " + projectOrNull);
     }
 
     /** With all its digits; empty for null. */

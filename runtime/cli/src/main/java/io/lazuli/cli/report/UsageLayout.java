@@ -34,7 +34,7 @@ public final class UsageLayout {
             lines.add(new Report.Line(Report.Kind.ITEM, cells.subList(first, cells.size())));
         }
         String days = "From " + usage.from() + " to " + usage.to() + " (UTC)";
-        return new Report("Usage" + Report.scope(usage.scope()),
+        return new Report("Usage" + Report.scope(usage.scope(), usage.project()),
                 List.of(days + (lines.isEmpty() ? " nothing was counted." : ".")),
                 columns.subList(first, columns.size()), Set.of("Quantity"), lines, records);
     }

@@ -9,6 +9,7 @@ import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.meter.MeterJson;
+import io.lazuli.meter.bill.Scope;
 import io.lazuli.meter.price.PriceVersions;
 import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.storage.store.RowStore;
@@ -65,6 +66,11 @@ record BillingDocuments(StoredDocuments documents) {
     /** The parts of closed months' charges, in order. */
     List<String> parts() {
         return documents.names(CHARGES).stream().filter(BillingDocuments::isPart).toList();
+    }
+
+    static boolean namesProjects(Item item) {
+        return item.properties().path(BUDGETS).path(BUDGETS).valueStream().map(entry -> entry.path("budget"))
+                .anyMatch(budget -> budget.has("project") || new Scope(budget.path("scope").asText()).project().isPresent());
     }
 
     static boolean isPart(String name) {

@@ -10,6 +10,10 @@ import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.Page;
 import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.meter.MeterJson;
+import io.lazuli.meter.project.StoredTenures;
+import io.lazuli.meter.project.Tenure;
 import io.lazuli.meter.usage.UsageTotals;
 import io.lazuli.service.backup.AttemptRows;
 import io.lazuli.service.backup.FrozenRows;
@@ -35,14 +39,18 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Prices, tags, budgets, the charges of closed months and the hourly usage, as one item. Entries wait in {@link AttemptRows}
- * until {@link #finish}. That raises each hourly counter to the backup's amount, so usage that the cloud has is not doubled.
+ * Prices, tags, budgets, the charges of closed months, tenures and the hourly usage, as one item. Entries wait in
+ * {@link AttemptRows} until {@link #finish}. That raises each hourly counter to the backup's amount, so usage that the cloud has
+ * is not doubled.
  */
 public final class BillingTransfer implements ItemTransfer {
 
     private static final String LABEL = "the billing";
     /** Begins a cursor that goes on with a counter's key in hex. Other cursors name the last part of charges. */
     private static final String USAGE = "usage/";
+    /** Begins a cursor that goes on behind an owner. */
+    private static final String TENURES = "tenures/";
+    private static final byte[] TENURE_NOTES = {'t'};
     private static final byte[] PART_NOTES = {'c'};
     private static final byte[] USAGE_NOTES = {'u'};
     private static final byte[] END = {(byte) 0xff};
@@ -69,12 +77,22 @@ public final class BillingTransfer implements ItemTransfer {
                             .map(total -> entry(UsageCounter.ofKey(total.getKey()), total.getValue())).toList(),
                     page.next().map(key -> USAGE + HexFormat.of().formatHex(key)).orElse(""));
         }
+        if (cursor.startsWith(TENURES)) {
+            List<Entry> page = new StoredTenures(rows.store()).all().tailMap(cursor.substring(TENURES.length()), false).entrySet()
+                    .stream().limit(PAGE_NOTES).map(owner -> entry(owner.getKey(), owner.getValue())).toList();
+            return new Page<>(page, page.size() < PAGE_NOTES ? USAGE : page.getLast().key());
+        }
         BillingDocuments documents = new BillingDocuments(rows.store());
         return documents.parts().stream().filter(part -> part.compareTo(cursor) > 0).findFirst().map(part -> {
             ObjectNode json = JsonNodeFactory.instance.objectNode().put("type", "charges").put("part", part)
                     .put("text", documents.read(part).orElseThrow());
             return new Page<>(List.of(new Entry(part, json)), part);
-        }).orElseGet(() -> new Page<>(List.of(), USAGE));
+        }).orElseGet(() -> new Page<>(List.of(), TENURES));
+    }
+
+    private static Entry entry(String owner, List<Tenure> tenures) {
+        return new Entry(TENURES + owner, JsonNodeFactory.instance.objectNode().put("type", "tenures").put("owner", owner)
+                .put("text", MeterJson.write(tenures)));
     }
 
     private static Entry entry(UsageCounter counter, long amount) {
@@ -90,8 +108,23 @@ public final class BillingTransfer implements ItemTransfer {
         return new BillingDocuments(store).hasAny();
     }
 
+    /** An earlier version would take the budget of a project for one of the cloud, and stop all deployments. */
+    @Override
+    public void check(Item item, RestoreOptions options) {
+        if (BillingDocuments.namesProjects(item)) {
+            requireProjects();
+        }
+    }
+
+    private void requireProjects() {
+        if (!store.formatLevel().hasReached(FormatLevel.TEAMS)) {
+            throw new BackupException(Reason.BUSY, "not all nodes know the bills of projects; finish the upgrade first");
+        }
+    }
+
     @Override
     public String begin(Item item, RestoreOptions options) {
+        check(item, options);
         AttemptRows attempt = new AttemptRows(store, LABEL);
         return attempt.restart(() -> dropNotes(attempt));
     }
@@ -101,12 +134,16 @@ public final class BillingTransfer implements ItemTransfer {
         AttemptRows attempt = AttemptRows.of(store, LABEL, handle);
         attempt.requireFilling();
         List<RowOp> counters = new ArrayList<>();
+        List<RowOp> tenures = new ArrayList<>();
         for (Entry entry : entries) {
             JsonNode json = entry.value();
             if (text(json, "type").equals("usage")) {
                 UsageCounter counter = new UsageCounter(UsageCounter.hourOf(Instant.parse(text(json, "hour")).toEpochMilli()),
                         text(json, "owner"), text(json, "meter"), text(json, "resource"), text(json, "variant"));
                 counters.add(new RowOp.Put(counter.key(), Counters.value(Long.parseLong(text(json, "amount")))));
+            } else if (text(json, "type").equals("tenures")) {
+                tenures.add(new RowOp.Put(text(json, "owner").getBytes(StandardCharsets.UTF_8),
+                        text(json, "text").getBytes(StandardCharsets.UTF_8)));
             } else if (BillingDocuments.isPart(text(json, "part"))) {
                 Blocking.await(attempt.notes().below(PART_NOTES).commit(List.of(new RowOp.Put(
                         text(json, "part").getBytes(StandardCharsets.UTF_8),
@@ -114,6 +151,10 @@ public final class BillingTransfer implements ItemTransfer {
             } else {
                 throw new BackupException(Reason.FAILED, "the billing has no entry '" + entry.key() + "'");
             }
+        }
+        if (!tenures.isEmpty()) {
+            requireProjects();
+            Blocking.await(attempt.notes().below(TENURE_NOTES).commit(tenures));
         }
         if (!counters.isEmpty()) {
             Blocking.await(attempt.notes().below(USAGE_NOTES).commit(counters));
@@ -136,6 +177,9 @@ public final class BillingTransfer implements ItemTransfer {
                     new String(row.key(), StandardCharsets.UTF_8), new String(row.value(), StandardCharsets.UTF_8))));
             documents.putClosedMonths(item);
             documents.putSettings(item);
+            forPages(attempt.notes().below(TENURE_NOTES), rows -> rows.forEach(row -> new StoredTenures(store).merge(
+                    new String(row.key(), StandardCharsets.UTF_8),
+                    List.of(MeterJson.read(new String(row.value(), StandardCharsets.UTF_8), Tenure[].class)))));
             UsageTotals totals = UsageTotals.ofAllGroups(store);
             forPages(attempt.notes().below(USAGE_NOTES), rows -> raise(attempt, totals, rows));
             attempt.advance(AttemptRows.Phase.FINISHED, 0);

@@ -1,5 +1,7 @@
 package io.lazuli.meter.bill;
 
+import io.lazuli.meter.project.Payer;
+import io.lazuli.meter.project.Payers;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Currency;
@@ -10,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What all owners owe for a month. It is stored once it is final.
+ * What all owners owe for a month. It is stored once it is final. Its owners are holdings ({@link Payer}).
  *
  * @param asOf the end of the time that it covers
  * @param tags by owner
@@ -20,28 +22,36 @@ public record Charges(
         String month, boolean estimate, String asOf, String currency, Map<String, Map<String, String>> tags, List<BillLine> lines,
         List<BillLine> forecast) {
 
-    public boolean covers(Scope scope, String owner) {
-        return scope.covers(owner, tags.getOrDefault(owner, Map.of()));
+    public boolean covers(Audience audience, Scope scope, String holding) {
+        return audience.covers(scope, holding, tagsOf(holding));
     }
 
-    /** The part of a scope, grouped by the values of a tag, or by owner if {@code byTag} is empty. */
+    /** For a cloud without projects. It is grouped by the values of a tag, or by owner if {@code byTag} is empty. */
     public Bill bill(Scope scope, String byTag) {
-        String key = byTag.isEmpty() ? null : Tags.key(byTag);
-        Function<BillLine, String> groupOf =
-                line -> key == null ? line.owner() : tags.getOrDefault(line.owner(), Map.of()).getOrDefault(key, "");
-        List<BillLine> owed = within(scope, lines);
-        List<BillLine> expected = within(scope, forecast == null ? lines : forecast);
+        return bill(Audience.ofAll(Payers.NONE), scope, new Grouping(byTag, false));
+    }
+
+    /** Its sums have only what the audience and the scope cover. */
+    public Bill bill(Audience audience, Scope scope, Grouping grouping) {
+        Function<BillLine, String> groupOf = line -> grouping.groupOf(line.owner(), tagsOf(line.owner()), audience.payers());
+        List<BillLine> owed = within(audience, scope, lines);
+        List<BillLine> expected = within(audience, scope, forecast == null ? lines : forecast);
         Map<String, List<BillLine>> owedByGroup = owed.stream().collect(Collectors.groupingBy(groupOf));
         List<Bill.Group> groups = new ArrayList<>();
         new TreeMap<>(expected.stream().collect(Collectors.groupingBy(groupOf))).forEach((name, expectedOfGroup) -> {
             List<BillLine> own = owedByGroup.getOrDefault(name, List.of());
             groups.add(new Bill.Group(name, sum(own), forecast == null ? null : sum(expectedOfGroup), own));
         });
-        return new Bill(month, estimate, asOf, currency, scope, key, sum(owed), forecast == null ? null : sum(expected), groups);
+        return new Bill(month, estimate, asOf, currency, scope, grouping.tagOrNull(), sum(owed),
+                forecast == null ? null : sum(expected), groups);
     }
 
-    private List<BillLine> within(Scope scope, List<BillLine> all) {
-        return all.stream().filter(line -> covers(scope, line.owner())).toList();
+    private Map<String, String> tagsOf(String holding) {
+        return tags.getOrDefault(holding, Map.of());
+    }
+
+    private List<BillLine> within(Audience audience, Scope scope, List<BillLine> all) {
+        return all.stream().filter(line -> covers(audience, scope, line.owner())).toList();
     }
 
     private BigDecimal sum(List<BillLine> some) {

@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Continues recent usage at its average rate to the end of the month. One thread at a time. */
 final class Forecast {
@@ -36,7 +37,9 @@ final class Forecast {
         since = row.hour().isBefore(since) ? row.hour() : since;
     }
 
-    DailyUsage extend(DailyUsage soFar) {
+    /** @param goesOn false for usage that has passed to another project */
+    DailyUsage extend(DailyUsage soFar, Predicate<UsageKey> goesOn) {
+        recent.keySet().removeIf(goesOn.negate());
         DailyUsage whole = soFar.copy();
         LocalDate today = Utc.day(now);
         boolean usedEarlier = !soFar.sum(LocalDate.EPOCH, Utc.day(since)).isEmpty();

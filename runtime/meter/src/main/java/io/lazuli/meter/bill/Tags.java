@@ -1,7 +1,7 @@
 package io.lazuli.meter.bill;
 
 import io.lazuli.meter.MeterException;
-import io.lazuli.service.usage.Owner;
+import io.lazuli.meter.project.Payer;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /**
  * The tags of accounts and deployments. A change applies to its whole month and to those after it.
  *
- * @param owners by owner, then by the month of a change, all tags from then on
+ * @param owners by holding ({@link Payer}), then by the month of a change, all tags from then on
  */
 public record Tags(SortedMap<String, NavigableMap<String, Map<String, String>>> owners) {
     private static final int MAX_PER_OWNER = 50;
@@ -39,18 +39,22 @@ public record Tags(SortedMap<String, NavigableMap<String, Map<String, String>>> 
     }
 
     /** Each change is {@code key=value}, or {@code key=} to remove the tag. */
-    Tags with(Owner owner, List<String> changes, YearMonth month) {
-        Map<String, String> tags = new TreeMap<>(of(owner.toString(), month));
+    Tags with(String holding, List<String> changes, YearMonth month) {
+        Map<String, String> tags = new TreeMap<>(of(holding, month));
         changes.stream().map(Tags::parse).forEach(tag -> tags.put(tag.getKey(), tag.getValue()));
         tags.values().removeIf(String::isEmpty);
         if (tags.size() > MAX_PER_OWNER) {
-            throw MeterException.invalid(owner + " can have at most " + MAX_PER_OWNER + " tags");
+            throw MeterException.invalid(Payer.ownerOf(holding) + " can have at most " + MAX_PER_OWNER + " tags");
         }
+        return replacing(holding, tags, month);
+    }
+
+    Tags replacing(String holding, Map<String, String> tags, YearMonth month) {
         Tags changed = new Tags(new TreeMap<>(owners));
         NavigableMap<String, Map<String, String>> history =
-                new TreeMap<>(owners.getOrDefault(owner.toString(), new TreeMap<>()).headMap(month.toString()));
+                new TreeMap<>(owners.getOrDefault(holding, new TreeMap<>()).headMap(month.toString()));
         history.put(month.toString(), tags);
-        changed.owners.put(owner.toString(), history);
+        changed.owners.put(holding, history);
         return changed;
     }
 

@@ -7,9 +7,8 @@ import java.time.LocalDate;
  * Which usage to show, and how to add it up.
  *
  * @param to the last day
- * @param byTag the key of the tag whose values take the place of owners; empty for none
  */
-public record UsageQuery(LocalDate from, LocalDate to, Interval interval, Scope scope, String byTag) {
+public record UsageQuery(LocalDate from, LocalDate to, Interval interval, Scope scope, Grouping grouping) {
 
     public enum Interval {
         TOTAL,
@@ -21,6 +20,5 @@ public record UsageQuery(LocalDate from, LocalDate to, Interval interval, Scope 
         if (to.isBefore(from)) {
             throw MeterException.invalid("the last day " + to + " is before the first day " + from);
         }
-        byTag = byTag.isEmpty() ? "" : Tags.key(byTag);
     }
 }

@@ -31,11 +31,12 @@ public record UsageReport(String from, String to, Scope scope, String by, List<L
     private record Cell(String start, String group, Meter meter, String resource, String variant) {}
 
     /** Blocks. */
-    static UsageReport read(HourlyUsage usage, UsageQuery query, Tags tags) {
+    static UsageReport read(HourlyUsage usage, UsageQuery query, Tags tags, Audience audience) {
         Map<Cell, BigInteger> sums = new TreeMap<>(Comparator.comparing(Cell::start).thenComparing(Cell::group)
                 .thenComparing(Cell::meter).thenComparing(Cell::resource).thenComparing(Cell::variant));
         Blocking.await(usage.read(Utc.start(query.from()), Utc.start(query.to().plusDays(1)), page -> {
-            page.forEach(row -> cellOf(row, query, tags).ifPresent(cell -> sums.merge(cell, row.quantity(), BigInteger::add)));
+            page.forEach(row -> cellOf(row, query, tags, audience)
+                    .ifPresent(cell -> sums.merge(cell, row.quantity(), BigInteger::add)));
             if (sums.size() > MAX_LINES) {
                 throw MeterException.invalid("the report has more than " + MAX_LINES + " lines; ask for fewer days or owners");
             }
@@ -44,14 +45,14 @@ public record UsageReport(String from, String to, Scope scope, String by, List<L
         sums.forEach((cell, sum) -> lines.add(new Line(cell.start(), cell.group(), cell.meter().id(), cell.resource(),
                 cell.variant(), new BigDecimal(sum), cell.meter().unit())));
         return new UsageReport(query.from().toString(), query.to().toString(), query.scope(),
-                query.byTag().isEmpty() ? null : query.byTag(), lines);
+                query.grouping().tagOrNull(), lines);
     }
 
-    private static Optional<Cell> cellOf(UsageRow row, UsageQuery query, Tags allTags) {
+    private static Optional<Cell> cellOf(UsageRow row, UsageQuery query, Tags allTags, Audience audience) {
         UsageKey key = row.key();
         String owner = key.owner().toString();
         Map<String, String> tags = allTags.of(owner, YearMonth.from(Utc.day(row.hour())));
-        if (!query.scope().covers(owner, tags)) {
+        if (!audience.covers(query.scope(), owner, tags)) {
             return Optional.empty();
         }
         String start = switch (query.interval()) {
@@ -59,7 +60,7 @@ public record UsageReport(String from, String to, Scope scope, String by, List<L
             case DAY -> Utc.day(row.hour()).toString();
             case HOUR -> row.hour().toString();
         };
-        String group = query.byTag().isEmpty() ? owner : tags.getOrDefault(query.byTag(), "");
+        String group = query.grouping().groupOf(owner, tags, audience.payers());
         return Optional.of(new Cell(start, group, key.meter(), key.resource(), key.variant()));
     }
 }

@@ -1,9 +1,13 @@
 package io.lazuli.meter.budget;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.lazuli.api.Resource;
 import io.lazuli.meter.MeterException;
+import io.lazuli.meter.bill.Audience;
 import io.lazuli.meter.bill.Bill;
 import io.lazuli.meter.bill.Scope;
+import io.lazuli.meter.project.Payer;
+import io.lazuli.meter.project.Payers;
 import io.lazuli.service.usage.Owner;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -18,9 +22,10 @@ import java.util.stream.Stream;
  * @param webhook a URL, which may hold a secret; empty for none
  * @param stop whether the scope's deployments are stopped at 100 percent
  * @param webhookIsJudged whether the rules on addresses hold for it; false for one that an earlier version has stored
+ * @param project to which the budget belongs, and beyond which it neither counts nor stops; null for one of the cloud
  */
 public record Budget(Scope scope, BigDecimal amount, String currency, List<Integer> warnAt, String webhook, boolean stop,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean webhookIsJudged) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean webhookIsJudged, Payer project) {
     static final int FULL_PERCENT = 100;
     private static final int MAX_PERCENT = 1_000;
     private static final int MAX_THRESHOLDS = 10;
@@ -43,6 +48,12 @@ public record Budget(Scope scope, BigDecimal amount, String currency, List<Integ
         }
     }
 
+    /** One of the cloud. */
+    public Budget(Scope scope, BigDecimal amount, String currency, List<Integer> warnAt, String webhook, boolean stop,
+            boolean webhookIsJudged) {
+        this(scope, amount, currency, warnAt, webhook, stop, webhookIsJudged, null);
+    }
+
     /** As an earlier version has stored it. */
     public Budget(Scope scope, BigDecimal amount, String currency, List<Integer> warnAt, String webhook, boolean stop) {
         this(scope, amount, currency, warnAt, webhook, stop, false);
@@ -56,6 +67,19 @@ public record Budget(Scope scope, BigDecimal amount, String currency, List<Integ
         } catch (URISyntaxException e) {
             return false;
         }
+    }
+
+    Audience audience(Payers payers) {
+        return project == null ? Audience.ofAll(payers)
+                : new Audience(payers, holding -> Payer.of(holding).equals(project));
+    }
+
+    /** Whether it loses its meaning when a project is removed, or when a deployment or an account leaves its project. */
+    boolean goesWith(Resource resource) {
+        boolean isScope = scope.text().equals(resource.toString());
+        return resource.kind() == Resource.Kind.PROJECT
+                ? isScope || (project != null && project.project().equals(resource.name()))
+                : isScope && project != null;
     }
 
     /** The highest percentage that the bill has reached; 0 for none, and for a bill in another currency. */

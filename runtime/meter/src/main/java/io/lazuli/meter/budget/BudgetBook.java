@@ -1,7 +1,9 @@
 package io.lazuli.meter.budget;
 
+import io.lazuli.api.Resource;
 import io.lazuli.meter.MeterException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -12,6 +14,7 @@ import java.util.TreeMap;
  */
 record BudgetBook(Map<String, Entry> budgets, Map<String, Deployments.Scale> stopped) {
     private static final int MAX_BUDGETS = 200;
+    private static final int MAX_BUDGETS_OF_PROJECT = 20;
 
     /**
      * A budget with its state in one month.
@@ -35,8 +38,12 @@ record BudgetBook(Map<String, Entry> budgets, Map<String, Deployments.Scale> sto
         if (!name.matches("[a-z0-9][a-z0-9-]{0,62}")) {
             throw MeterException.invalid("'" + name + "' is not a budget's name: 1 to 63 of a-z, 0-9 and -");
         }
-        if (budgets.size() >= MAX_BUDGETS && !budgets.containsKey(name)) {
-            throw new MeterException(MeterException.Reason.CONFLICT, "a cloud has at most " + MAX_BUDGETS + " budgets");
+        int max = budget.project() == null ? MAX_BUDGETS : MAX_BUDGETS_OF_PROJECT;
+        if (!budgets.containsKey(name)
+                && budgets.values().stream().filter(other -> Objects.equals(other.budget().project(), budget.project()))
+                        .count() >= max) {
+            throw new MeterException(MeterException.Reason.CONFLICT,
+                    (budget.project() == null ? "a cloud" : "a project") + " has at most " + max + " budgets");
         }
         return has(name, budget) ? this : withEntry(name, new Entry(budget, "", 0, false));
     }
@@ -44,6 +51,12 @@ record BudgetBook(Map<String, Entry> budgets, Map<String, Deployments.Scale> sto
     BudgetBook without(String name) {
         require(name);
         return withEntry(name, null);
+    }
+
+    BudgetBook forgetting(Resource resource) {
+        Map<String, Entry> rest = new TreeMap<>(budgets);
+        rest.values().removeIf(entry -> entry.budget().goesWith(resource));
+        return new BudgetBook(rest, stopped);
     }
 
     BudgetBook resumed(String name, String month) {
@@ -71,7 +84,7 @@ record BudgetBook(Map<String, Entry> budgets, Map<String, Deployments.Scale> sto
         return budgets.containsKey(name) && budgets.get(name).budget().equals(budget);
     }
 
-    private Entry require(String name) {
+    Entry require(String name) {
         return Optional.ofNullable(budgets.get(name)).orElseThrow(
                 () -> new MeterException(MeterException.Reason.NOT_FOUND, "there is no budget named '" + name + "'"));
     }

@@ -2,10 +2,13 @@ package io.lazuli.meter.budget;
 
 import io.lazuli.meter.bill.Bill;
 import io.lazuli.meter.bill.Charges;
+import io.lazuli.meter.bill.Grouping;
 import io.lazuli.meter.bill.Scope;
+import io.lazuli.meter.project.Payers;
 import io.lazuli.service.usage.Owner;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A budget in the open month. The names are the body of a webhook.
@@ -13,20 +16,22 @@ import java.util.List;
  * @param reachedPercent the highest of {@code warnAt} that is reached, or 0
  * @param stopping whether it keeps its deployments stopped now
  * @param text the warning for people; empty if there is none. It does not change with every cent
+ * @param project null for a budget of the cloud
  */
 public record BudgetStatus(
         String name, Scope scope, String month, BigDecimal amount, String currency, BigDecimal spent, BigDecimal forecast,
         List<Integer> warnAt, int reachedPercent, String webhookHost, boolean stop, boolean stopping, boolean resumed,
-        String text) {
+        String text, String project) {
 
-    static List<BudgetStatus> of(BudgetBook book, Charges charges) {
+    static List<BudgetStatus> of(BudgetBook book, Charges charges, Payers payers) {
         return book.budgets().entrySet().stream()
-                .map(named -> of(named.getKey(), named.getValue().in(charges.month()), charges)).toList();
+                .map(named -> of(named.getKey(), named.getValue().in(charges.month()), charges, payers)).toList();
     }
 
-    private static BudgetStatus of(String name, BudgetBook.Entry entry, Charges charges) {
+    private static BudgetStatus of(String name, BudgetBook.Entry entry, Charges charges, Payers payers) {
         Budget budget = entry.budget();
-        Bill bill = charges.bill(budget.scope(), "");
+        Bill bill = charges.bill(budget.audience(payers), budget.scope(), new Grouping("", false));
+        String project = budget.project() == null ? null : payers.nameOf(budget.project());
         int reached = budget.reachedBy(bill);
         boolean stopping = budget.stop() && reached >= Budget.FULL_PERCENT && !entry.resumed();
         String text = "";
@@ -35,15 +40,18 @@ public record BudgetStatus(
                     + "; set it again";
         } else if (reached > 0) {
             text = "budget '" + name + "' has reached " + reached + "% of " + budget.amount().toPlainString() + " "
-                    + budget.currency() + " in " + bill.month() + (stopping ? consequence(name, budget.scope()) : "");
+                    + budget.currency() + " in " + bill.month() + (stopping ? consequence(name, budget.scope(), project) : "");
         }
         return new BudgetStatus(name, budget.scope(), bill.month(), budget.amount(), budget.currency(), bill.total(),
-                bill.forecast(), budget.warnAt(), reached, budget.webhookHost(), budget.stop(), stopping, entry.resumed(), text);
+                bill.forecast(), budget.warnAt(), reached, budget.webhookHost(), budget.stop(), stopping, entry.resumed(), text,
+                project);
     }
 
-    private static String consequence(String name, Scope scope) {
+    private static String consequence(String name, Scope scope, String project) {
+        String ofProject = scope.project().or(() -> Optional.ofNullable(project)).map(" of project "::concat).orElse("");
+        boolean all = scope.equals(Scope.ALL) || scope.project().isPresent();
         String whom = scope.owner().map(Owner::toString)
-                .orElse(scope.equals(Scope.ALL) ? "all deployments" : "the deployments with " + scope.text());
+                .orElse((all ? "all deployments" : "the deployments with " + scope.text()) + ofProject);
         return " and keeps " + whom + " stopped; raise it, or run 'lazuli budget resume " + name + "'";
     }
 }

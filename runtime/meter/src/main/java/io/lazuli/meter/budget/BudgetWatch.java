@@ -3,7 +3,7 @@ package io.lazuli.meter.budget;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.meter.bill.Charges;
-import io.lazuli.meter.bill.Scope;
+import io.lazuli.meter.project.Payers;
 import io.lazuli.service.usage.Owner;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,9 +44,11 @@ public final class BudgetWatch {
             show(List.of());
             return;
         }
+        Payers payers;
         Charges charges;
         try {
-            charges = budgets.charges();
+            payers = budgets.payers();
+            charges = budgets.charges(payers);
         } catch (RuntimeException e) {
             // Usage needs every group of the store. Starting what a person has released does not.
             List<String> problems = new ArrayList<>(List.of("budgets cannot read the usage now"));
@@ -55,12 +57,13 @@ public final class BudgetWatch {
             show(problems);
             throw e;
         }
-        List<BudgetStatus> statuses = BudgetStatus.of(book, charges);
+        List<BudgetStatus> statuses = BudgetStatus.of(book, charges, payers);
         List<String> texts = new ArrayList<>(statuses.stream().map(BudgetStatus::text).filter(text -> !text.isEmpty()).toList());
-        List<Scope> exhausted = statuses.stream().filter(BudgetStatus::stopping).map(BudgetStatus::scope).toList();
+        List<Budget> exhausted =
+                statuses.stream().filter(BudgetStatus::stopping).map(status -> book.require(status.name()).budget()).toList();
         if (!exhausted.isEmpty() || !book.stopped().isEmpty()) {
-            Predicate<String> mustStop =
-                    name -> exhausted.stream().anyMatch(scope -> charges.covers(scope, Owner.deployment(name).toString()));
+            Predicate<String> mustStop = name -> exhausted.stream().anyMatch(budget ->
+                    charges.covers(budget.audience(payers), budget.scope(), payers.holdingOf(Owner.deployment(name).toString())));
             attempt("the deployments", texts, () -> reconcile(book, mustStop, texts));
         }
         attempt("their webhooks", texts, () -> texts.addAll(webhooks.deliver(book, statuses)));

@@ -1,13 +1,18 @@
 package io.lazuli.meter.budget;
 
+import io.lazuli.api.Resource;
 import io.lazuli.meter.JsonDocument;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.bill.Charges;
+import io.lazuli.meter.bill.Scope;
+import io.lazuli.meter.project.Payers;
 import io.lazuli.service.documents.Documents;
 import io.lazuli.service.usage.Owner;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Shows and changes budgets; {@link BudgetWatch} acts on them. Any thread that may block. */
@@ -21,7 +26,8 @@ public final class Budgets {
     }
 
     public List<BudgetStatus> list() {
-        return BudgetStatus.of(book.read(), charges());
+        Payers payers = payers();
+        return BudgetStatus.of(book.read(), charges(payers), payers);
     }
 
     /** Of the open month. */
@@ -35,18 +41,53 @@ public final class Budgets {
                 change.apply(Optional.ofNullable(all.budgets().get(name)).map(BudgetBook.Entry::budget))));
     }
 
+    public Optional<Budget> find(String name) {
+        return Optional.ofNullable(book.read().budgets().get(name)).map(BudgetBook.Entry::budget);
+    }
+
     public boolean hasWebhook(String name, String webhook) {
         BudgetBook.Entry entry = book.read().budgets().get(name);
         return entry != null && entry.budget().webhook().equals(webhook);
     }
 
+    /** Whether other tags would take a holding into or out of a budget of the cloud. */
+    public BiPredicate<Map<String, String>, Map<String, String>> crossesBudgetOfCloud() {
+        List<Scope> scopes = book.read().budgets().values().stream().map(BudgetBook.Entry::budget)
+                .filter(budget -> budget.project() == null).map(Budget::scope).toList();
+        return (before, after) -> scopes.stream().anyMatch(scope -> scope.covers("", "", before) != scope.covers("", "", after));
+    }
+
     public void remove(String name) {
-        book.update(all -> all.without(name));
+        remove(name, budget -> { });
+    }
+
+    /** @param check may refuse by an exception */
+    public void remove(String name, Consumer<Budget> check) {
+        book.update(all -> {
+            check.accept(all.require(name).budget());
+            return all.without(name);
+        });
+    }
+
+    /** Removes the budgets that go with a project, or with what leaves its project. It writes nothing if there are none. */
+    public void forget(Resource resource) {
+        BudgetBook present = book.read();
+        if (!present.forgetting(resource).equals(present)) {
+            book.update(all -> all.forgetting(resource));
+        }
     }
 
     /** The budget stops nothing until the next month, or until it is changed. */
     public void resume(String name) {
-        book.update(all -> all.resumed(name, billing.openMonth().toString()));
+        resume(name, budget -> { });
+    }
+
+    /** @param check may refuse by an exception */
+    public void resume(String name, Consumer<Budget> check) {
+        book.update(all -> {
+            check.accept(all.require(name).budget());
+            return all.resumed(name, billing.openMonth().toString());
+        });
     }
 
     JsonDocument<BudgetBook> book() {
@@ -57,14 +98,20 @@ public final class Budgets {
     List<String> released(BudgetBook all) {
         String month = billing.openMonth().toString();
         Map<String, Map<String, String>> tags = billing.tags();
+        Payers payers = billing.payers().noted();
         return all.stopped().keySet().stream().filter(name -> {
-            String owner = Owner.deployment(name).toString();
+            String holding = payers.holdingOf(Owner.deployment(name).toString());
             return all.budgets().values().stream().noneMatch(entry -> entry.budget().stop() && !entry.in(month).resumed()
-                    && entry.budget().scope().covers(owner, tags.getOrDefault(owner, Map.of())));
+                    && entry.budget().audience(payers)
+                            .covers(entry.budget().scope(), holding, tags.getOrDefault(holding, Map.of())));
         }).toList();
     }
 
-    Charges charges() {
-        return billing.charges(billing.openMonth());
+    Payers payers() {
+        return billing.payers().current();
+    }
+
+    Charges charges(Payers payers) {
+        return billing.charges(billing.openMonth(), payers);
     }
 }

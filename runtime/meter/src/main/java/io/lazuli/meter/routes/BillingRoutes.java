@@ -1,28 +1,34 @@
 package io.lazuli.meter.routes;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Call;
+import io.lazuli.api.Permission;
 import io.lazuli.api.Routes;
 import io.lazuli.api.meter.BillingApi;
 import io.lazuli.meter.Inputs;
 import io.lazuli.meter.MeterException;
 import io.lazuli.meter.bill.Bill;
 import io.lazuli.meter.bill.Billing;
+import io.lazuli.meter.bill.Grouping;
 import io.lazuli.meter.bill.Scope;
 import io.lazuli.meter.bill.UsageQuery;
 import io.lazuli.meter.bill.UsageReport;
 import io.lazuli.meter.price.PriceSheet;
 import io.lazuli.meter.price.PriceVersions;
+import io.lazuli.meter.project.Payer;
+import io.lazuli.meter.project.Payers;
 import io.lazuli.service.usage.Owner;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -40,11 +46,13 @@ public record BillingRoutes(BillingOperations operations, KnownOwners owners, Bo
         routes.serve(BillingApi.SET_PRICES,
                 request -> pricesAfter(day(request.from()), day -> setPrices(day, request.sheet().sheet())));
         routes.serve(BillingApi.REMOVE_PRICES, request -> pricesAfter(day(request.from()), billing()::removePrices));
-        routes.serve(BillingApi.TAGS, request -> tagsAfter(request.owner(), List.of()));
-        routes.serve(BillingApi.SET_TAGS, request -> tagsAfter(request.owner(), request.changes().tags()));
+        routes.serve(BillingApi.TAGS, (request, call) -> tagsAfter(request.owner(), List.of(), BillingRights.of(call)));
+        routes.serve(BillingApi.SET_TAGS,
+                (request, call) -> tagsAfter(request.owner(), request.changes().tags(), BillingRights.of(call)));
     }
 
-    private CompletionStage<BillingApi.Usage> usage(BillingApi.ShowUsage request) {
+    private CompletionStage<BillingApi.Usage> usage(BillingApi.ShowUsage request, Call call) {
+        BillingRights rights = BillingRights.of(call);
         Optional<LocalDate> from = Optional.ofNullable(request.from()).map(Inputs::day);
         Optional<LocalDate> to = Optional.ofNullable(request.to()).map(Inputs::day);
         if (request.month() != null && (from.isPresent() || to.isPresent())) {
@@ -54,30 +62,36 @@ public record BillingRoutes(BillingOperations operations, KnownOwners owners, Bo
         UsageQuery.Interval interval = Stream.of(UsageQuery.Interval.values())
                 .filter(known -> known.name().equalsIgnoreCase(request.per())).findFirst().orElseThrow(
                         () -> ApiException.invalid("usage is shown per hour or per day, not per '" + request.per() + "'"));
-        UsageQuery query = new UsageQuery(
-                from.orElse(month.atDay(1)), to.orElse(month.atEndOfMonth()), interval, new Scope(request.scope()), request.by());
+        UsageQuery query = new UsageQuery(from.orElse(month.atDay(1)), to.orElse(month.atEndOfMonth()), interval,
+                new Scope(request.scope()), new Grouping(request.by(), request.byProject()));
         return operations.call(() -> {
-            UsageReport report = billing().usage(query);
+            UsageReport report = billing().usage(query, rights.audience(billing().payers().current()));
             return new BillingApi.Usage(report.from(), report.to(), report.scope().text(), report.by(),
                     report.lines().stream().map(line -> new BillingApi.UsageLine(line.start(), line.group(), line.meter(),
-                            line.resource(), line.variant(), line.quantity(), line.unit())).toList());
+                            line.resource(), line.variant(), line.quantity(), line.unit())).toList(),
+                    rights.project().orElse(null));
         });
     }
 
-    private CompletionStage<BillingApi.Bill> bill(BillingApi.ShowBill request) {
+    private CompletionStage<BillingApi.Bill> bill(BillingApi.ShowBill request, Call call) {
+        BillingRights rights = BillingRights.of(call);
         YearMonth month = month(request.month());
         Scope scope = new Scope(request.scope());
         return operations.call(() -> {
-            Bill bill = billing().charges(month).bill(scope, request.by());
+            Payers payers = billing().payers().current();
+            Bill bill = billing().charges(month, payers)
+                    .bill(rights.audience(payers), scope, new Grouping(request.by(), request.byProject()));
             return new BillingApi.Bill(bill.month(), bill.estimate(), bill.asOf(), bill.currency(), bill.scope().text(),
-                    bill.by(), bill.total(), bill.forecast(), bill.groups().stream().map(BillingRoutes::group).toList());
+                    bill.by(), bill.total(), bill.forecast(), bill.groups().stream().map(group -> group(group, payers)).toList(),
+                    rights.project().orElse(null));
         });
     }
 
-    private static BillingApi.BillGroup group(Bill.Group group) {
+    private static BillingApi.BillGroup group(Bill.Group group, Payers payers) {
         return new BillingApi.BillGroup(group.name(), group.total(), group.forecast(), group.lines().stream()
-                .map(line -> new BillingApi.BillLine(line.owner(), line.item(), line.from(), line.quantity(), line.unit(),
-                        line.price(), line.per(), line.amount())).toList());
+                .map(line -> new BillingApi.BillLine(Payer.ownerOf(line.owner()), line.item(), line.from(), line.quantity(),
+                        line.unit(), line.price(), line.per(), line.amount(),
+                        Payer.of(line.owner()).equals(Payer.DEFAULT) ? null : payers.projectOf(line.owner()))).toList());
     }
 
     private void setPrices(LocalDate from, String sheet) {
@@ -96,16 +110,39 @@ public record BillingRoutes(BillingOperations operations, KnownOwners owners, Bo
         });
     }
 
-    private CompletionStage<BillingApi.Tags> tagsAfter(String ownerOrNull, List<String> changes) {
+    private CompletionStage<BillingApi.Tags> tagsAfter(String ownerOrNull, List<String> changes, BillingRights rights) {
         Optional<Owner> owner = Optional.ofNullable(ownerOrNull).map(Inputs::owner);
         return operations.call(() -> {
-            owner.ifPresent(one -> owners.require(one, billing()));
+            Payers payers = billing().payers().current();
+            owner.ifPresent(one -> owners.require(one, billing(), payers));
+            Optional<String> named = owner.map(one -> payers.holdingOf(one.toString()));
             if (!changes.isEmpty()) {
-                billing().tag(owner.orElseThrow(() -> ApiException.invalid("the parameter 'owner' is missing")), changes);
+                tag(named.orElseThrow(() -> ApiException.invalid("the parameter 'owner' is missing")), changes, rights, payers);
             }
-            Map<String, Map<String, String>> tags = new TreeMap<>(billing().tags());
-            owner.ifPresent(one -> tags.keySet().retainAll(Set.of(one.toString())));
+            Predicate<String> shown = named.isEmpty() ? rights.audience(payers).includes().and(payers::isLatest)
+                    : holding -> holding.equals(named.get()) && rights.may(Permission.READ, holding, payers);
+            Map<String, Map<String, String>> tags = new TreeMap<>();
+            billing().tags().forEach((holding, own) -> {
+                if (shown.test(holding)) {
+                    tags.put(Payer.ownerOf(holding), own);
+                }
+            });
             return new BillingApi.Tags(tags);
+        });
+    }
+
+    /** With another team's tag, a project could use up a budget of the cloud that stops that team. */
+    private void tag(String holding, List<String> changes, BillingRights rights, Payers payers) {
+        if (!rights.may(Permission.OWN, holding, payers)) {
+            throw BillingRights.forbidden("only an owner of " + Payer.ownerOf(holding) + " changes its tags");
+        }
+        BiPredicate<Map<String, String>, Map<String, String>> isRefused =
+                rights.ownsCloud() ? (before, after) -> false : operations.budgets().crossesBudgetOfCloud();
+        billing().tag(holding, changes, (before, after) -> {
+            if (isRefused.test(before, after)) {
+                throw BillingRights.forbidden("these tags would take " + Payer.ownerOf(holding)
+                        + " into or out of a budget of the cloud; only an owner of the cloud may do that");
+            }
         });
     }
 

@@ -9,6 +9,8 @@ import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.budget.BudgetWatch;
 import io.lazuli.meter.budget.Budgets;
 import io.lazuli.meter.budget.WebhookClient;
+import io.lazuli.meter.project.StoredTenures;
+import io.lazuli.meter.project.TenureBook;
 import io.lazuli.meter.routes.BillingRoutes;
 import io.lazuli.meter.routes.BudgetRoutes;
 import io.lazuli.meter.routes.KnownOwners;
@@ -20,6 +22,9 @@ import io.lazuli.service.RowKind;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.projects.ProjectData;
+import io.lazuli.service.projects.Projects;
+import io.lazuli.storage.model.PartitionKind;
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -27,16 +32,23 @@ import java.util.stream.Stream;
 public final class NodeBilling implements Service {
 
     private static final Duration ARCHIVE_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration TENURE_INTERVAL = Duration.ofMinutes(1);
 
     @Override
     public Descriptor describe() {
-        return Descriptor.named("billing").backingUp(ItemKind.BILLING).storing(Stream.of("prices", "tags", "budgets", "charges/")
-                .map(name -> RowKind.documents(name, new RowKind.BackedUp(ItemKind.BILLING))).toArray(RowKind[]::new));
+        return Descriptor.named("billing").backingUp(ItemKind.BILLING).storing(Stream.concat(
+                Stream.of("prices", "tags", "budgets", "charges/")
+                        .map(name -> RowKind.documents(name, new RowKind.BackedUp(ItemKind.BILLING))),
+                Stream.of(RowKind.backedUp(PartitionKind.MAP, StoredTenures.PARTITION.name(), RowKind.Lifetime.CLOUD,
+                        ItemKind.BILLING))).toArray(RowKind[]::new));
     }
 
     @Override
     public void start(ServiceContext node) {
-        Billing billing = new Billing(new HourlyRows(node.rows()), node.documents(), node.clock());
+        HourlyRows usage = new HourlyRows(node.rows());
+        TenureBook tenures =
+                new TenureBook(new StoredTenures(node.rows()), () -> node.require(Projects.class), usage, node.clock());
+        Billing billing = new Billing(usage, node.documents(), tenures, node.clock());
         Budgets budgets = new Budgets(billing, node.documents());
         FabricService fabric = node.require(FabricService.class);
         OutsideHosts hosts = OutsideHosts.of(node.config(), WebhookClient.KEY);
@@ -47,12 +59,15 @@ public final class NodeBilling implements Service {
         long checkMillis = new SettingsReader(node.config()).millisIn("lazuli.billing.check-interval", 100, 3_600_000);
         node.repeat(new Periodic.OnEveryNode("budget-check", Duration.ofMillis(checkMillis), watch::check));
         node.repeat(new Periodic.OnLeader("bill-archive", ARCHIVE_INTERVAL, FormatLevel.ROLE_STATE, billing::archive));
+        node.repeat(new Periodic.OnLeader("tenure-check", TENURE_INTERVAL, FormatLevel.TEAMS, tenures::current));
+        node.provide(ProjectData.class, new BillingOfProjects(tenures, billing, budgets));
         node.backup(ItemKind.BILLING, new BillingTransfer(node.rows()));
         BillingCalls calls = new BillingCalls(billing, budgets);
         node.routes(routes -> {
             KnownOwners owners = node.require(KnownOwners.class);
             new BillingRoutes(calls, owners, () -> node.formatLevel().hasReached(FormatLevel.WORKFLOWS)).addTo(routes);
-            new BudgetRoutes(calls, owners, webhooks::requireAllowed).addTo(routes);
+            new BudgetRoutes(calls, owners, webhooks::requireAllowed, () -> node.formatLevel().hasReached(FormatLevel.TEAMS))
+                    .addTo(routes);
         });
     }
 }

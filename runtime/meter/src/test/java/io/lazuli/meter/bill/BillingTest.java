@@ -10,6 +10,7 @@ import io.lazuli.meter.MeterException;
 import io.lazuli.meter.MeterJson;
 import io.lazuli.meter.UsageRow;
 import io.lazuli.meter.Utc;
+import io.lazuli.meter.project.Payers;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;
 import io.lazuli.service.usage.UsageKey;
@@ -155,7 +156,8 @@ class BillingTest {
     void usageIsAddedUpByDayAndTag() {
         billing.tag(PHOTOS, List.of("team=media"));
         UsageReport report = billing.usage(
-                new UsageQuery(NOVEMBER.atDay(2), NOVEMBER.atDay(3), UsageQuery.Interval.DAY, new Scope("team=media"), "team"));
+                new UsageQuery(NOVEMBER.atDay(2), NOVEMBER.atDay(3), UsageQuery.Interval.DAY, new Scope("team=media"),
+                        new Grouping("team", false)), Audience.ofAll(Payers.NONE));
         assertEquals(6, report.lines().size());
         assertEquals("{\"start\":\"2026-11-03\",\"group\":\"media\",\"meter\":\"transactions\",\"resource\":\"blob\","
                 + "\"variant\":\"write\",\"quantity\":\"3000\",\"unit\":\"requests\"}",

@@ -1,0 +1,87 @@
+package io.lazuli.meter.project;
+
+import io.lazuli.kernel.Blocking;
+import io.lazuli.meter.MeterJson;
+import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.Claim;
+import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.ReadPoint;
+import io.lazuli.storage.store.RowBatch;
+import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.RowPage;
+import io.lazuli.storage.store.RowRange;
+import io.lazuli.storage.store.RowStore;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** One row for each owner that was ever in another project than the default one: its tenures as JSON. All methods block. */
+public record StoredTenures(RowStore store) {
+
+    public static final PartitionId PARTITION = new PartitionId(0, PartitionKind.MAP, "tenures");
+
+    private static final int PAGE_ROWS = 2_000;
+    /** Another change fences this one. */
+    private static final int MAX_TRIES = 10;
+
+    public NavigableMap<String, List<Tenure>> all() {
+        NavigableMap<String, List<Tenure>> all = new TreeMap<>();
+        for (byte[] from = new byte[0]; from != null; ) {
+            RowPage page = Blocking.await(store.scan(PARTITION, RowRange.ascending(from, null, PAGE_ROWS), ReadPoint.latest()));
+            page.rows().forEach(row -> all.put(new String(row.key(), StandardCharsets.UTF_8), decode(row.value())));
+            from = page.next();
+        }
+        return all;
+    }
+
+    /** Adds those of a backup. Of two tenures of one payer that follow each other, the earlier one stays. */
+    public void merge(String owner, List<Tenure> saved) {
+        update(owner, present -> {
+            List<Tenure> merged = new ArrayList<>();
+            Stream.concat(saved.stream(), present.stream()).sorted(Comparator.comparingLong(Tenure::fromMillis)).forEach(next -> {
+                if (merged.isEmpty() || !merged.getLast().payer().equals(next.payer())) {
+                    merged.add(next);
+                }
+            });
+            return merged;
+        });
+    }
+
+    List<Tenure> of(String owner) {
+        return of(owner, ReadPoint.latest());
+    }
+
+    /** @param change free of side effects */
+    void update(String owner, UnaryOperator<List<Tenure>> change) {
+        for (int tries = 1; ; tries++) {
+            Claim claim = Blocking.await(store.claim(PARTITION));
+            byte[] value = MeterJson.write(change.apply(of(owner, claim.at()))).getBytes(StandardCharsets.UTF_8);
+            try {
+                Blocking.await(store.commit(new RowBatch(PARTITION, claim.epoch(), List.of(new RowOp.Put(key(owner), value)))));
+                return;
+            } catch (FencedException e) {
+                if (tries == MAX_TRIES) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private List<Tenure> of(String owner, ReadPoint at) {
+        return Blocking.await(store.get(PARTITION, key(owner), at)).map(StoredTenures::decode).orElse(List.of());
+    }
+
+    private static List<Tenure> decode(byte[] value) {
+        return List.of(MeterJson.read(new String(value, StandardCharsets.UTF_8), Tenure[].class));
+    }
+
+    private static byte[] key(String owner) {
+        return owner.getBytes(StandardCharsets.UTF_8);
+    }
+}
