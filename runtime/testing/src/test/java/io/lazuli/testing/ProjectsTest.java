@@ -126,7 +126,7 @@ class ProjectsTest {
 
         String running = names.get(statuses.indexOf(200));
         cloud.command("stop", running);
-        cloud.command("project", "set", "small", "--max-instances", "0", "--max-memory", "200M");
+        cloud.command("project", "set", "small", "--max-instances", "none", "--max-memory", "200M");
         refused("may have 200 MiB", "start", running);
     }
 
