@@ -88,6 +88,15 @@ class AdmissionTest {
     }
 
     @Test
+    void aDeploymentWithAWorkflowRoleMovesOnlyWhileItIsStopped() {
+        RoleSpec flow = new RoleSpec("flow", RoleKind.WORKFLOW, "a.B", Isolation.SERVICE, 128, 1, Map.of(), 1);
+        DeploymentState running = after(FREE, deploy(flow), Requester.CLOUD);
+        assertRefused(FabricErrorCode.MOVE_REFUSED, running, moveTo(OPEN), Requester.CLOUD);
+        DeploymentState stopped = after(running, new DeploymentRequest.SetStopped(true), Requester.CLOUD);
+        assertEquals(OPEN.tenancy(), after(stopped, moveTo(OPEN), Requester.CLOUD).tenancy());
+    }
+
+    @Test
     void aChangeIsMadeOnlyToTheRevisionForWhichItWasAdmitted() {
         DeploymentState state = after(FREE, deploy(WEB), Requester.within("open"));
         DeploymentRequest scale = new DeploymentRequest.Scale(Map.of("web", 3));

@@ -6,6 +6,7 @@ import io.lazuli.fabric.deployment.DeploymentEvent.TenancyChanged;
 import io.lazuli.fabric.deployment.DeploymentReply.Refused;
 import io.lazuli.fabric.deployment.DeploymentState.Decision;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.host.RoleKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +105,11 @@ public final class Owning {
         if (state.update().isPresent()) {
             return Optional.of("an update of '" + name + "' has not ended; wait for it, or cancel it with 'lazuli rollback "
                     + name + "'");
+        }
+        // Such a role may make its hub in the old account at any moment.
+        if (state.desiredInstances().stream().anyMatch(instance -> instance.kind() == RoleKind.WORKFLOW)) {
+            return Optional.of("'" + name + "' runs workflows, whose hub cannot move with it; purge them, and run 'lazuli stop "
+                    + name + "' first");
         }
         return state.allVersions().anyMatch(version -> !version.overrides().secretRefs().isEmpty())
                 ? Optional.of("'" + name + "' uses secrets of its project; take those settings back with 'lazuli set " + name
