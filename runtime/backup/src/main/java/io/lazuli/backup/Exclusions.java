@@ -9,11 +9,16 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The items that a restore leaves out. An account goes with all that is in it, a deployment with its hub. One thread. */
+/**
+ * The items that a restore leaves out. A project goes with all that it owns, an account with all that is in it, and a deployment
+ * with its hub. One thread.
+ */
 final class Exclusions {
 
     private final Set<String> names = new TreeSet<>();
     private final Set<String> unmatched = new TreeSet<>();
+    /** Of the projects that are left out. An account is asked about before what is in it. */
+    private final Set<String> accountsOfProjects = new TreeSet<>();
 
     Exclusions(List<String> except) {
         except.forEach(name -> names.add(normalize(name)));
@@ -22,14 +27,24 @@ final class Exclusions {
 
     /** What leaves this item out, such as {@code table:shop/orders}. */
     static String nameOf(Item item) {
-        return item.kind().equals(ItemKind.BILLING) ? "billing" : StoredItem.describe(item).replaceFirst(" ", ":");
+        boolean isOnlyOne = List.of(ItemKind.BILLING, ItemKind.ACCESS, ItemKind.AUDIT).contains(item.kind());
+        return isOnlyOne ? item.kind().word() : StoredItem.describe(item).replaceFirst(" ", ":");
     }
 
     /** @param item as the backup has it */
     boolean leaveOut(Item item) {
         String name = normalize(nameOf(item));
         unmatched.remove(name);
-        return names.contains(name) || (item.kind().hasAccount() && names.contains("account:" + item.account()))
+        String project = "project:" + StoredItem.projectOf(item);
+        if (!StoredItem.projectOf(item).isEmpty() && names.contains(project)) {
+            unmatched.remove(project);
+            if (item.kind().equals(ItemKind.ACCOUNT)) {
+                accountsOfProjects.add(item.name());
+            }
+            return true;
+        }
+        return names.contains(name) || accountsOfProjects.contains(item.account())
+                || (item.kind().hasAccount() && names.contains("account:" + item.account()))
                 || names.contains("deployment:" + StoredItem.deploymentOf(item));
     }
 
@@ -38,7 +53,7 @@ final class Exclusions {
         if (!unmatched.isEmpty()) {
             throw new BackupException(Reason.FAILED, "there is no " + Examples.of(unmatched) + " to leave out; write "
                     + "account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, hub:ACCOUNT/NAME, "
-                    + "deployment:NAME or billing");
+                    + "deployment:NAME, project:NAME, secret:PROJECT/NAME, access, audit or billing");
         }
     }
 

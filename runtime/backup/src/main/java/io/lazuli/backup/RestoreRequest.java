@@ -23,7 +23,7 @@ public record RestoreRequest(Optional<String> generation, Optional<String> cloud
         Optional<String> as, List<ItemName> items, List<String> except, boolean replace, Optional<String> passphrase,
         boolean withoutSecrets, long rateBytesPerSecond) {
 
-    /** @param kind {@code QUEUE}, {@code TABLE}, {@code CONTAINER} or {@code DEPLOYMENT} */
+    /** @param kind {@code QUEUE}, {@code TABLE}, {@code CONTAINER}, {@code DEPLOYMENT}, or {@code PROJECT} with all it owns */
     public record ItemName(ItemKind kind, String name) {}
 
     public RestoreRequest {

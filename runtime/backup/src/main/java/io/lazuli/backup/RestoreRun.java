@@ -255,7 +255,7 @@ final class RestoreRun {
             }
         } else if (item.kind().equals(ItemKind.ACCOUNT)) {
             noteKept(item);
-        } else {
+        } else if (!item.kind().equals(ItemKind.PROJECT) && !selection.comesAlong(item)) {
             conflicts.add(StoredItem.describe(item));
         }
     }
@@ -313,10 +313,9 @@ final class RestoreRun {
         return retry.get(() -> target.state(item, optionsOf(item)));
     }
 
-    /** The account of a single item is never replaced. */
+    /** What only comes along with a single item, such as its account, is never replaced. */
     private RestoreOptions optionsOf(Item item) {
-        boolean isProtected = item.kind().equals(ItemKind.ACCOUNT) && selection.isOfSingleItems();
-        return new RestoreOptions(id, generation.manifest().end(), request.replace() && !isProtected);
+        return new RestoreOptions(id, generation.manifest().end(), request.replace() && !selection.comesAlong(item));
     }
 
     /** As the cloud gets it. */

@@ -1,12 +1,15 @@
 package io.lazuli.backup;
 
+import io.lazuli.api.Resource;
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.backup.RestoreRequest.ItemName;
 import io.lazuli.backup.pack.Catalog;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -26,42 +29,97 @@ final class Selection {
     /** The accounts in which each name was found. Empty unless single items are asked for. */
     private final Map<ItemName, Set<String>> named = new LinkedHashMap<>();
     private final Set<String> accountsOfNamed = new TreeSet<>();
+    private final Set<String> askedProjects = new TreeSet<>();
+    private final Set<String> accountsOfProjects = new TreeSet<>();
+    /** The projects, accounts and secrets without which those that are asked for would not work. */
+    private final Set<ItemName> needed = new HashSet<>();
 
     /** Fails if a single item is not there, or is in several accounts. */
     Selection(Catalog catalog, Manifests.Found generation, RestoreRequest request) {
         this.catalog = catalog;
         this.generation = generation;
         this.askedAccounts = new TreeSet<>(request.accounts());
-        request.items().forEach(name -> named.put(normalize(name.kind(), name.name()), new TreeSet<>()));
+        List<ItemName> singles = request.items().stream().filter(name -> !name.kind().equals(ItemKind.PROJECT)).toList();
+        request.items().stream().filter(name -> !singles.contains(name)).forEach(name -> askedProjects.add(name.name()));
+        singles.forEach(name -> named.put(normalize(name.kind(), name.name()), new TreeSet<>()));
         for (ItemKind kind : named.keySet().stream().map(ItemName::kind).collect(Collectors.toSet())) {
             forEach(kind, stored -> Optional.ofNullable(named.get(normalize(kind, stored.item().name())))
                     .ifPresent(accounts -> accounts.add(stored.item().account())));
         }
-        request.items().forEach(this::requireOne);
+        singles.forEach(this::requireOne);
+        if (!askedProjects.isEmpty()) {
+            findAccountsOfProjects();
+        } else if (!named.isEmpty() || !askedAccounts.isEmpty()) {
+            findNeeded();
+        }
     }
 
     /** Always in the same order. */
     void forEach(ItemKind kind, Consumer<StoredItem> consumer) {
-        if (!includes(kind)) {
-            return;
-        }
-        for (String list : generation.manifest().listsOf(kind)) {
-            Pieces.forEachLine(catalog, list, line -> {
-                StoredItem stored = StoredItem.of(line.json());
-                if (includes(stored.item())) {
+        if (includes(kind) || needed.stream().anyMatch(name -> name.kind().equals(kind))) {
+            forAll(kind, stored -> {
+                if ((includes(kind) && includes(stored.item())) || isNeeded(stored.item())) {
                     consumer.accept(stored);
                 }
             });
         }
     }
 
-    boolean isOfSingleItems() {
-        return !named.isEmpty();
+    /** Whether the item only comes along with others. Such a one is never replaced. */
+    boolean comesAlong(Item item) {
+        return isNeeded(item) || (item.kind().equals(ItemKind.ACCOUNT) && !named.isEmpty());
     }
 
     /** The same for requests that ask for the same. */
     String identity() {
-        return askedAccounts + " " + named.keySet().stream().map(name -> name.kind() + "/" + name.name()).sorted().toList();
+        return askedAccounts + " " + named.keySet().stream().map(name -> name.kind() + "/" + name.name()).sorted().toList()
+                + (askedProjects.isEmpty() ? "" : " " + askedProjects);
+    }
+
+    private void forAll(ItemKind kind, Consumer<StoredItem> consumer) {
+        for (String list : generation.manifest().listsOf(kind)) {
+            Pieces.forEachLine(catalog, list, line -> consumer.accept(StoredItem.of(line.json())));
+        }
+    }
+
+    private void findAccountsOfProjects() {
+        if (!named.isEmpty() || !askedAccounts.isEmpty()) {
+            throw new BackupException(Reason.FAILED, "name either a project or single accounts and items, not both");
+        }
+        forAll(ItemKind.ACCOUNT, stored -> {
+            if (askedProjects.contains(StoredItem.projectOf(stored.item()))) {
+                accountsOfProjects.add(stored.item().name());
+            }
+        });
+    }
+
+    private void findNeeded() {
+        Set<ItemName> found = new HashSet<>();
+        Set<String> projectsWithCode = new HashSet<>();
+        forEach(ItemKind.ACCOUNT, stored -> found.add(new ItemName(ItemKind.PROJECT, StoredItem.projectOf(stored.item()))));
+        forEach(ItemKind.DEPLOYMENT, stored -> {
+            String project = StoredItem.projectOf(stored.item());
+            projectsWithCode.add(project);
+            found.add(new ItemName(ItemKind.PROJECT, project));
+            stored.item().properties().path(Item.SECRETS)
+                    .forEach(secret -> found.add(new ItemName(ItemKind.SECRET, project + "/" + secret.asText())));
+        });
+        // Every cloud has the default project.
+        found.remove(new ItemName(ItemKind.PROJECT, Resource.DEFAULT_PROJECT));
+        forAll(ItemKind.PROJECT, stored -> {
+            if (projectsWithCode.contains(stored.item().name())) {
+                found.add(new ItemName(ItemKind.ACCOUNT, stored.item().properties().path(Item.ACCOUNT).asText()));
+            }
+        });
+        if (!askedAccounts.isEmpty()) {
+            // With a new name for the one account, a second account would get that name too.
+            found.removeIf(name -> name.kind().equals(ItemKind.ACCOUNT));
+        }
+        needed.addAll(found);
+    }
+
+    private boolean isNeeded(Item item) {
+        return needed.contains(new ItemName(item.kind(), item.name()));
     }
 
     private boolean includes(ItemKind kind) {
@@ -73,6 +131,9 @@ final class Selection {
     }
 
     private boolean includes(Item item) {
+        if (named.isEmpty() && askedAccounts.isEmpty() && !askedProjects.isEmpty()) {
+            return askedProjects.contains(StoredItem.projectOf(item)) || accountsOfProjects.contains(item.account());
+        }
         if (named.containsKey(new ItemName(ItemKind.DEPLOYMENT, StoredItem.deploymentOf(item)))) {
             return true;
         }

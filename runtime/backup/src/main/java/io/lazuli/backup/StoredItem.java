@@ -2,6 +2,7 @@ package io.lazuli.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.Resource;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.TransferJson;
@@ -42,6 +43,15 @@ record StoredItem(Item item, boolean hasSecrets, String encryptedSecrets, List<S
     /** The deployment whose state this item of an account is; empty if there is none. */
     static String deploymentOf(Item item) {
         return item.kind().equals(ItemKind.HUB) ? item.properties().path(Item.DEPLOYMENT).asText() : "";
+    }
+
+    /** The project of a project, an account, a secret or a deployment; empty for other items. */
+    static String projectOf(Item item) {
+        if (item.kind().equals(ItemKind.PROJECT)) {
+            return item.name();
+        }
+        return List.of(ItemKind.ACCOUNT, ItemKind.SECRET, ItemKind.DEPLOYMENT).contains(item.kind())
+                ? item.properties().path(Item.PROJECT).asText(Resource.DEFAULT_PROJECT) : "";
     }
 
     /** For a person, such as {@code table shop/orders}. */

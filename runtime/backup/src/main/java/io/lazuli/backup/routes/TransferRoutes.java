@@ -39,6 +39,13 @@ public final class TransferRoutes implements AutoCloseable {
     private CompletionStage<byte[]> serve(TransferApi.Transfer request, Call call) {
         Operation operation = Operation.ofPathName(request.operation())
                 .orElseThrow(() -> ApiException.nothingAt(TransferApi.CALL.uri(request)));
+        // The audit log only counts the other calls, of which one run makes thousands.
+        if (operation == Operation.CHECKPOINT) {
+            call.note("a backup begins");
+            call.disclose();
+        } else if (operation == Operation.FINISH || operation == Operation.END) {
+            call.note(operation == Operation.END ? "a restore ends" : "an item is restored");
+        }
         InputStream body = call.stream();
         try {
             return CompletableFuture.supplyAsync(() -> call(operation, body), threads);

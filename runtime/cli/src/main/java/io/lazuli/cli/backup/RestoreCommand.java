@@ -58,7 +58,8 @@ public final class RestoreCommand extends RepositoryCommand {
 
     @Option(names = "--except", paramLabel = "KIND:NAME", split = ",",
             description = "Leaves this out: account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, "
-                    + "hub:ACCOUNT/NAME, deployment:NAME or billing; may be repeated.")
+                    + "hub:ACCOUNT/NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, access, audit or billing; "
+                    + "may be repeated.")
     private List<String> except = List.of();
 
     @Option(names = "--replace", description = "Replaces what exists under the same names. Its present data are lost.")
@@ -82,11 +83,12 @@ public final class RestoreCommand extends RepositoryCommand {
         containers.forEach(name -> items.add(new ItemName(ItemKind.CONTAINER, name)));
         hubs.forEach(name -> items.add(new ItemName(ItemKind.HUB, name)));
         deployments.forEach(name -> items.add(new ItemName(ItemKind.DEPLOYMENT, name)));
+        options().givenProject().ifPresent(name -> items.add(new ItemName(ItemKind.PROJECT, name)));
         RestoreRequest request = new RestoreRequest(Optional.ofNullable(generation), Optional.ofNullable(cloud),
                 Optional.ofNullable(at).map(text -> TimeText.latestOf("--at", text, ZoneId.systemDefault())), accounts,
                 Optional.ofNullable(as), items, except, replace, passphrase.read(options().environment()), withoutSecrets,
                 rate.bytesPerSecond());
-        RestoreResult result = inRepository(place, repository -> repository.restore(admin().transfers(), request, this::show));
+        RestoreResult result = inRepository(place, repository -> repository.restore(adminOfCloud().transfers(), request, this::show));
         print(result, Console.plain(text(result)));
         return 0;
     }

@@ -3,6 +3,7 @@ package io.lazuli.meter.routes;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
 import io.lazuli.api.RequestReader;
+import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.meter.BudgetApi;
 import io.lazuli.meter.Inputs;
@@ -42,13 +43,14 @@ public record BudgetRoutes(
             BillingRights rights = BillingRights.of(call);
             return operations.call(() -> list(rights));
         });
-        routes.serve(BudgetApi.SET, (request, call) -> set(request.name(), request.change(), BillingRights.of(call)));
+        routes.serve(BudgetApi.SET, (request, call) -> set(request.name(), request.change(), call));
         routes.serve(BudgetApi.REMOVE, (request, call) -> confirm(request.name(), call, operations.budgets()::remove));
         routes.serve(BudgetApi.RESUME, (request, call) -> confirm(request.name(), call, operations.budgets()::resume));
     }
 
     /** What the body leaves out stays as it is. */
-    private CompletionStage<BudgetApi.Budgets> set(String name, BudgetApi.BudgetChange change, BillingRights rights) {
+    private CompletionStage<BudgetApi.Budgets> set(String name, BudgetApi.BudgetChange change, Call call) {
+        BillingRights rights = BillingRights.of(call);
         Optional<Scope> scope = Optional.ofNullable(change.scope()).map(Scope::new);
         BigDecimal amount = Inputs.decimal(change.amount());
         Optional<List<Integer>> warnAt =
@@ -58,6 +60,7 @@ public record BudgetRoutes(
             String currency = operations.budgets().currency();
             Budget fresh = new Budget(Scope.ALL, amount, currency, DEFAULT_WARN_AT, "", false, false, payerOf(rights, payers));
             Budget seen = operations.budgets().find(name).orElse(fresh);
+            tellAudit(call, seen, payers);
             requireChangeable(name, seen, rights, payers);
             scope.ifPresent(wanted -> requireWithin(wanted, seen.project(), payers));
             if (change.webhook() != null && !operations.budgets().hasWebhook(name, change.webhook())) {
@@ -76,6 +79,11 @@ public record BudgetRoutes(
             });
             return list(rights);
         });
+    }
+
+    private static void tellAudit(Call call, Budget budget, Payers payers) {
+        String project = budget.project() == null ? "" : payers.nameOf(budget.project());
+        call.actsOn(project.isEmpty() ? Resource.CLOUD : Resource.project(project), project);
     }
 
     /** That of a new budget; null for the cloud. */
@@ -132,7 +140,10 @@ public record BudgetRoutes(
         BillingRights rights = BillingRights.of(call);
         return operations.call(() -> {
             Payers payers = operations.billing().payers().noted();
-            change.accept(name, budget -> rights.requireOwnerOf(name, budget, payers));
+            change.accept(name, budget -> {
+                tellAudit(call, budget, payers);
+                rights.requireOwnerOf(name, budget, payers);
+            });
             return new BudgetApi.BudgetName(name);
         });
     }

@@ -1,9 +1,12 @@
 /** The bill of a month. It computes no amounts: lines, subtotals and the total are the API's decimals. */
+import { DEFAULT_PROJECT } from '../../access.js';
 import { api } from '../../api.js';
 import { href } from '../../links.js';
 import { button, card, emptyState, h, progress, stat, stats, userText } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
-import { decimal, groupLink, groupName, money, monthName, reportQuery, reportToolbar, share, tagKeys } from './report.js';
+import {
+  decimal, groupKind, groupLink, groupName, money, monthName, reportQuery, reportToolbar, share, tagKeys,
+} from './report.js';
 
 export async function billTab(view) {
   const { signal } = view;
@@ -29,11 +32,12 @@ const totals = ({ estimate, total, forecast, currency, asOf }) => stats(
     label: 'Forecast', value: money(forecast, currency), hint: 'For the month, if usage goes on as in the last 24 hours',
   }));
 
-const groupsCard = (view, { by, total, forecast, currency }, rows) => card({ title: by ? 'By tag' : 'By owner', flush: true },
+const groupsCard = (view, { by, total, forecast, currency }, rows) => card(
+  { title: `By ${groupKind(view, by).toLowerCase()}`, flush: true },
   pagedTable(view, {
     label: 'Subtotals', rows,
     columns: [
-      { title: by ? 'Tag' : 'Owner', cell: ({ name }) => groupLink(name, by) },
+      { title: groupKind(view, by), cell: ({ name }) => groupLink(name, by) },
       {
         title: 'Share', class: 'share', hideOnPhone: true,
         cell: group => progress({ label: `Share of ${groupName(group.name, by)}`, value: share(group.total, total) }),
@@ -47,6 +51,7 @@ const linesCard = (view, { currency }, rows) => card({ title: 'Lines', flush: tr
   label: 'Lines of the bill', rows, param: 'lines',
   columns: [
     { title: 'Owner', cell: ({ owner }) => userText(owner) },
+    ...rows.some(line => line.project) ? [{ title: 'Project', cell: ({ project }) => project ?? DEFAULT_PROJECT }] : [],
     { title: 'Item', class: 'wide', cell: ({ item, from }) => from.endsWith('-01') ? item : `${item}, from ${from}` },
     { title: 'Quantity', align: 'right', cell: ({ quantity }) => decimal(quantity) },
     {

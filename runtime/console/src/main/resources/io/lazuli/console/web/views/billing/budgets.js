@@ -1,3 +1,4 @@
+import { chosenProject, may, mayInCloud, projectsWith } from '../../access.js';
 import { api, path } from '../../api.js';
 import { href } from '../../links.js';
 import {
@@ -8,13 +9,18 @@ import { decimal, money, share } from './report.js';
 
 const FULL_PERCENT = 100;
 
+/** The projects in which the user may create a budget; '' stands for the cloud. */
+const homes = () => [...mayInCloud('owner') ? [''] : [], ...projectsWith('owner')];
+
+const whom = ({ scope, project }) => project ? `${scope || 'All'} in project ${project}` : scope || 'The whole cloud';
+
 export async function budgetsTab(view) {
   const { budgets } = await api.get('/budgets', { signal: view.signal });
   const action = (label, budget, onclick) =>
     button(label, { small: true, kind: 'quiet', 'aria-label': `${label} ${budget.name}`, onclick: () => onclick(view, budget) });
   return card({
     title: 'Budgets', subtitle: 'An amount for each month. A budget warns, and can stop deployments.', flush: true,
-    actions: button('New budget', { icon: 'plus', kind: 'primary', onclick: () => edit(view, {}, budgets) }),
+    actions: homes().length > 0 && button('New budget', { icon: 'plus', kind: 'primary', onclick: () => edit(view, {}, budgets) }),
   }, pagedTable(view, {
     label: 'Budgets', rows: budgets,
     empty: emptyState({
@@ -23,16 +29,17 @@ export async function budgetsTab(view) {
     columns: [
       {
         title: 'Budget', class: 'budget-name',
-        cell: ({ name, scope }) => [userText(name),
-          h('div', { class: 'small' }, h('a', { href: href(['bills'], { for: scope }) }, userText(scope || 'The whole cloud')))],
+        cell: budget => [userText(budget.name), h('div', { class: 'small' }, h('a', {
+          href: href(['bills'], { for: budget.scope || (budget.project && `project/${budget.project}`) }),
+        }, userText(whom(budget))))],
       },
       { title: 'Spent', class: 'share', cell: spent },
       { title: 'Forecast', align: 'right', cell: ({ forecast }) => decimal(forecast) },
       { title: 'State', cell: budget => h('div', state(budget), h('div', { class: 'muted small wrap' }, rules(budget))) },
       {
         actions: true,
-        cell: budget => [budget.stopping && action('Resume', budget, resume), action('Edit', budget, edit),
-          action('Remove', budget, remove)],
+        cell: budget => may('owner', budget.project ? `project/${budget.project}` : 'cloud') && [
+          budget.stopping && action('Resume', budget, resume), action('Edit', budget, edit), action('Remove', budget, remove)],
       },
     ],
   }));
@@ -62,10 +69,15 @@ async function edit(view, budget, others = []) {
     title: budget.name ? `Edit ${budget.name}` : 'New budget',
     fields: [
       !budget.name && field({ label: 'Name', name: 'name', required: true, hint: 'Lower-case letters, digits and hyphens.' }),
+      !budget.name && field({
+        label: 'Belongs to', name: 'project', value: homes().includes(chosenProject()) ? chosenProject() : homes()[0],
+        options: homes().map(value => ({ value, label: value ? `Project ${value}` : 'The cloud' })),
+        hint: 'The budget of a project counts and stops only what that project owns.',
+      }),
       field({ label: 'Amount for each month', name: 'amount', value: budget.amount, required: true, inputmode: 'decimal',
         hint: 'In the currency of the prices, such as 200 or 49.50.' }),
-      field({ label: 'For', name: 'scope', value: budget.scope, placeholder: 'The whole cloud',
-        hint: 'deployment/NAME, account/NAME, or a tag such as team=shop.' }),
+      field({ label: 'For', name: 'scope', value: budget.scope, placeholder: 'Everything',
+        hint: 'deployment/NAME, account/NAME, project/NAME, or a tag such as team=shop.' }),
       field({ label: 'Warn at these percentages', name: 'warnAt', value: budget.warnAt?.join(', ') ?? '80, 100' }),
       field({ label: 'Webhook (optional)', name: 'webhook', inputmode: 'url',
         hint: budget.webhookHost ? `Leave it empty to keep the one at ${budget.webhookHost}.`
@@ -82,7 +94,7 @@ async function edit(view, budget, others = []) {
       await api.post(path`/budgets/${name}`, {
         amount: values.amount.trim(), scope: scope === (budget.scope ?? '') ? undefined : scope, stop: values.stop,
         warnAt: values.warnAt.split(/[\s,%]+/).filter(Boolean), webhook: values.unhook ? '' : values.webhook.trim() || undefined,
-      });
+      }, { query: { project: (budget.name ? budget.project : values.project) || null } });
     },
   });
   if (saved) done(view, 'The budget is saved.');

@@ -1,3 +1,4 @@
+import { mayInCloud } from '../../access.js';
 import { api, path } from '../../api.js';
 import { button, card, confirmDestroy, field, formDialog, h, table, toast, userText } from '../../ui/index.js';
 
@@ -22,8 +23,9 @@ export async function pricesTab(view) {
         Object.keys(sheets).reverse().map(value =>
           h('option', { value }, sheetName(value), value === current && ' (applies today)'))),
       h('span', { class: 'spacer' }),
-      from.slice(0, 7) >= today.slice(0, 7) && button('Remove sheet', { icon: 'trash', onclick: () => remove(view, from) }),
-      button('Change prices', {
+      mayInCloud('owner') && from.slice(0, 7) >= today.slice(0, 7)
+        && button('Remove sheet', { icon: 'trash', onclick: () => remove(view, from) }),
+      mayInCloud('owner') && button('Change prices', {
         icon: 'edit', kind: 'primary', onclick: () => edit(view, sheets[from], from > today ? from : today),
       })),
     card({

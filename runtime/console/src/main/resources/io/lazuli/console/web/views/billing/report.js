@@ -1,4 +1,5 @@
-/** What usage and bills share: the choice of month, scope and grouping, which are `month`, `for` and `by` in the query. */
+/** What usage and bills share: the choice of month, scope and grouping, which are in the query as the API names them. */
+import { showsSeveralProjects } from '../../access.js';
 import { api } from '../../api.js';
 import { hrefWith } from '../../links.js';
 import { button, h, userText } from '../../ui/index.js';
@@ -6,6 +7,8 @@ import { button, h, userText } from '../../ui/index.js';
 /** As long as the cloud keeps usage. Older bills are reached month by month. */
 const OFFERED_MONTHS = 14;
 const FIRST_PAGES = { page: null, lines: null };
+/** No key of a tag has an equals sign. */
+const BY_PROJECT = '=project';
 const monthFormat = new Intl.DateTimeFormat('en', { month: 'long', year: 'numeric', timeZone: 'UTC' });
 
 export const monthName = month => monthFormat.format(new Date(`${month}-01`));
@@ -16,7 +19,9 @@ function monthsAfter(month, count) {
   return date.toISOString().slice(0, 7);
 }
 
-export const reportQuery = ({ query }) => ({ month: query.month, for: query.for, by: query.by });
+export const reportQuery = ({ query }) => ({ month: query.month, for: query.for, by: query.by, byProject: query.byProject });
+
+export const groupKind = (view, by) => by ? 'Tag' : view.query.byProject ? 'Project' : 'Owner';
 
 /** The digits of a decimal as the API gave them, with commas between thousands. */
 export const decimal = text => text.replace(/^\d+/, whole => whole.replace(/\B(?=(\d{3})+$)/g, ','));
@@ -30,7 +35,8 @@ export const share = (part, whole) => Number(whole) > 0 ? Number(part) / Number(
 export const groupName = (name, by) => !by ? name : name ? `${by}=${name}` : `Without ${by}`;
 
 export const groupLink = (name, by) =>
-  h('a', { href: hrefWith({ for: by ? `${by}=${name}` : name, by: null, ...FIRST_PAGES }) }, userText(groupName(name, by)));
+  h('a', { href: hrefWith({ for: by ? `${by}=${name}` : name, by: null, byProject: null, ...FIRST_PAGES }) },
+    userText(groupName(name, by)));
 
 export async function tagKeys(signal) {
   const { tags } = await api.get('/tags', { signal });
@@ -39,8 +45,9 @@ export async function tagKeys(signal) {
 
 /** @param month the one that is shown; @param more further controls */
 export function reportToolbar(view, { month, keys }, ...more) {
-  const { by = '', for: scope } = view.query;
+  const { by = '', byProject, for: scope } = view.query;
   const go = changes => view.setQuery({ ...changes, ...FIRST_PAGES });
+  const split = value => go(value === BY_PROJECT ? { by: null, byProject: 'true' } : { by: value, byProject: null });
   // Without a month in the query the cloud has chosen the open one, whatever this machine's clock says.
   const newest = view.query.month ? new Date().toISOString().slice(0, 7) : month;
   const months = new Set([...Array.from({ length: OFFERED_MONTHS }, (_, i) => monthsAfter(newest, -i)), month]);
@@ -51,8 +58,9 @@ export function reportToolbar(view, { month, keys }, ...more) {
       h('select', { 'aria-label': 'Month', value: month, onchange: event => go({ month: event.target.value }) },
         [...months].sort().reverse().map(value => h('option', { value }, monthName(value)))),
       step('Next month', 'right', 1, month >= newest)),
-    h('select', { 'aria-label': 'Split', value: by, onchange: event => go({ by: event.target.value }) },
-      [...new Set(['', ...keys, by])].map(value => h('option', { value }, value ? `By tag: ${value}` : 'By owner'))),
+    h('select', { 'aria-label': 'Split', value: byProject ? BY_PROJECT : by, onchange: event => split(event.target.value) },
+      [...new Set(['', ...keys, by])].map(value => h('option', { value }, value ? `By tag: ${value}` : 'By owner')),
+      (byProject || showsSeveralProjects()) && h('option', { value: BY_PROJECT }, 'By project')),
     scope && button(['Only ', userText(scope)], {
       icon: 'close', class: 'scope-choice', title: 'Show all owners', href: hrefWith({ for: null, ...FIRST_PAGES }),
     }),

@@ -1,3 +1,4 @@
+import { may, mayAnywhere } from '../../access.js';
 import { api } from '../../api.js';
 import { href } from '../../links.js';
 import { button, card, emptyState, field, formDialog, h, toast, userText } from '../../ui/index.js';
@@ -9,7 +10,7 @@ export async function tagsTab(view) {
   const { tags } = await api.get('/tags', { signal: view.signal });
   return card({
     title: 'Tags', subtitle: 'Bills and usage can be split by a tag. A change applies to the whole open month.', flush: true,
-    actions: button('Tag an owner', { icon: 'plus', kind: 'primary', onclick: () => edit(view) }),
+    actions: mayAnywhere('owner') && button('Tag an owner', { icon: 'plus', kind: 'primary', onclick: () => edit(view) }),
   }, pagedTable(view, {
     label: 'Tags', rows: Object.entries(tags).map(([owner, own]) => ({ owner, own })).filter(({ own }) => lines(own).length > 0),
     empty: emptyState({ icon: 'filter', title: 'No tags', text: 'Give deployments and accounts a tag such as team=shop.' }),
@@ -22,7 +23,7 @@ export async function tagsTab(view) {
       },
       {
         actions: true,
-        cell: ({ owner, own }) => button('Edit', {
+        cell: ({ owner, own }) => may('owner', owner) && button('Edit', {
           small: true, 'aria-label': `Edit the tags of ${owner}`, onclick: () => edit(view, owner, own),
         }),
       },

@@ -2,7 +2,7 @@ import { api } from '../../api.js';
 import { href } from '../../links.js';
 import { button, card, chart, emptyState, formatBytes, formatNumber, h, notice, pageHeader, userText } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
-import { groupLink, groupName, monthName, reportQuery, reportToolbar, tagKeys } from './report.js';
+import { groupKind, groupLink, groupName, monthName, reportQuery, reportToolbar, tagKeys } from './report.js';
 
 const DAY_MILLIS = 86_400_000;
 const HOUR_SECONDS = 3600;
@@ -81,10 +81,12 @@ function charts(usage, groups, signal) {
   }));
 }
 
-const groupsCard = (view, { by }, rows) => card({ title: by ? 'By tag' : 'By owner', flush: true }, pagedTable(view, {
+const groupsCard = (view, { by }, rows) => card({
+  title: `By ${groupKind(view, by).toLowerCase()}`, flush: true,
+}, pagedTable(view, {
   label: 'Usage', rows,
   columns: [
-    { title: by ? 'Tag' : 'Owner', cell: ({ name }) => groupLink(name, by) },
+    { title: groupKind(view, by), cell: ({ name }) => groupLink(name, by) },
     ...Object.entries(METERS).map(([meter, { title }]) =>
       ({ title, align: 'right', class: 'nowrap', cell: ({ lines }) => quantityText(meter, ofMeter(meter, lines)) })),
   ],
