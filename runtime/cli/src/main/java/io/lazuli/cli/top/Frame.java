@@ -62,7 +62,8 @@ record Frame(
     }
 
     private static Node node(String id, String state, Scrape before, Scrape now) {
-        if (now == null) {
+        // The metrics of a project have no figures of the node.
+        if (now == null || (now.identity("node").isEmpty() && now.samples(STORAGE + "_count").isEmpty())) {
             return new Node(id, state, null, null, null, null, null);
         }
         List<Sample> heap =

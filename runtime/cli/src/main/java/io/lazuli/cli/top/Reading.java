@@ -47,9 +47,21 @@ record Reading(StatusApi.Status status, List<Deployment> deployments, Map<String
         List<CompletableFuture<Optional<Scrape>>> asked = endpoints.stream()
                 .map(endpoint -> admin.metrics(endpoint).thenApply(text -> text.map(all -> Scrape.parse(all, System.nanoTime()))))
                 .toList();
-        asked.stream().flatMap(answer -> answer.join().stream())
-                .filter(scrape -> scrape.identity("cloud").equals(Optional.of(status.cloud())))
-                .forEach(scrape -> scrapes.putIfAbsent(scrape.identity("node").orElseThrow(), scrape));
+        for (int i = 0; i < asked.size(); i++) {
+            String endpoint = endpoints.get(i);
+            asked.get(i).join().ifPresent(scrape ->
+                    nodeOf(scrape, endpoint, status).ifPresent(node -> scrapes.putIfAbsent(node, scrape)));
+        }
+    }
+
+    /** The metrics of a project do not name their node, so the status must tell who is at the endpoint. */
+    private static Optional<String> nodeOf(Scrape scrape, String endpoint, StatusApi.Status status) {
+        if (scrape.identity("node").isPresent()) {
+            return scrape.identity("node").filter(node -> scrape.identity("cloud").equals(Optional.of(status.cloud())));
+        }
+        return status.nodes().stream()
+                .filter(node -> status.nodes().size() == 1 || endpoint.equals(node.endpoints().get("admin")))
+                .map(StatusApi.Node::id).findFirst();
     }
 
     private static List<Deployment> deployments(AdminClient admin) {
