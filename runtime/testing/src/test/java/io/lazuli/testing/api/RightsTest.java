@@ -27,6 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -62,6 +65,9 @@ class RightsTest {
 
     @AutoClose
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    /** A node takes only 8 scrapes, or requests for bills, at once. */
+    @AutoClose
+    private static final ExecutorService SENDERS = Executors.newFixedThreadPool(3);
     @AutoClose
     private static TestCloud cloud;
     private static String address;
@@ -144,13 +150,14 @@ class RightsTest {
         List<String> faults = new ArrayList<>();
         for (Right row : Right.table()) {
             makeFresh(row);
+            // A stream waits for its events, which all get at the same time.
+            Executor senders = row.uri().endsWith("/live") ? Thread::startVirtualThread : SENDERS;
             Map<Holder, CompletableFuture<Reply>> replies = new LinkedHashMap<>();
             for (Holder holder : HOLDERS) {
-                // A node admits few scrapes at once, and one change may stand in the way of another.
-                boolean alone = row.uri().equals("/metrics")
-                        || !row.method().equals("GET") && row.admits(holder.scope().column(), holder.role());
+                // One change may stand in the way of another.
+                boolean alone = !row.method().equals("GET") && row.admits(holder.scope().column(), holder.role());
                 replies.put(holder, !alone
-                        ? CompletableFuture.supplyAsync(() -> send(holder.token(), row), Thread::startVirtualThread)
+                        ? CompletableFuture.supplyAsync(() -> send(holder.token(), row), senders)
                         : CompletableFuture.completedFuture(sendAlone(holder, row)));
             }
             replies.forEach((holder, reply) -> faultOf(row, row.admits(holder.scope().column(), holder.role()),
@@ -218,7 +225,7 @@ class RightsTest {
         must("PUT", "/accounts/" + color + "/queues/" + color + "work", "");
         must("PUT", "/secrets/" + color + "word?project=" + project, "{\"value\": \"of " + color + "\"}");
         must("POST", "/tags?owner=deployment/" + color + "app", "{\"tags\": [\"team=" + color + "\"]}");
-        must("POST", "/budgets/" + color, "{\"scope\": \"project/" + project + "\", \"amount\": \"1000\"}");
+        must("POST", "/budgets/" + color + "?project=" + project, "{\"amount\": \"1000\"}");
     }
 
     private static Reply sendAlone(Holder holder, Right row) {
@@ -230,7 +237,7 @@ class RightsTest {
     /** What is called fresh is there for each holder who may delete it. */
     private static void makeFresh(Right row) {
         if (row.uri().endsWith("/fresh")) {
-            send(ADMIN, row.uri().contains("/tokens/") ? "PUT" : "POST", row.uri(),
+            send(ADMIN, row.uri().contains("/tokens/") ? "PUT" : "POST", row.uri() + "?project=crimson",
                     "{\"scope\": \"project/crimson\", \"amount\": \"1\"}");
         }
     }
