@@ -101,7 +101,8 @@ final class FabricActors {
     /** @param storePackage is called once the name is registered, which protects the package */
     CompletionStage<DeploymentState> create(
             String name, DeployablePackage checked, String requestId, Supplier<CompletionStage<?>> storePackage) {
-        DeploymentRequest deploy = new DeploymentRequest.Deploy(requestId, checked.digest(), checked.roles(), checked.overrides());
+        DeploymentRequest deploy =
+                new DeploymentRequest.Deploy(requestId, checked.digest(), checked.roles(), checked.overrides());
         return reached(checked.formatLevel(), checked.feature())
                 // A deploy that is refused here leaves no registration behind.
                 .thenCompose(level -> asking.again(deadlineNanos(), () -> admit(name, deploy, Optional.empty())))
@@ -164,7 +165,8 @@ final class FabricActors {
                         admitted = admitted.thenCompose(claimed -> refuseOlderState(state))
                                 .thenCompose(free -> projects.read()).thenApply(table -> table.getOpen(team.get()));
                     }
-                    if (claim.isPresent() && request instanceof DeploymentRequest.SetTenancy && admission.arrivesIn().isPresent()) {
+                    if (claim.isPresent() && request instanceof DeploymentRequest.SetTenancy
+                            && admission.arrivesIn().isPresent()) {
                         admitted = admitted.thenCompose(claimed -> registerIfAbsent(state));
                     }
                     return admitted.thenApply(done -> admission);

@@ -36,7 +36,7 @@ public record ProjectEntry(
         return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, other, byRemoval);
     }
 
-    ProjectEntry with(boolean otherSandbox, Quotas otherQuotas) {
+    public ProjectEntry with(boolean otherSandbox, Quotas otherQuotas) {
         return new ProjectEntry(name, account, otherSandbox, otherQuotas, createdAtMillis, phase, removal);
     }
 }

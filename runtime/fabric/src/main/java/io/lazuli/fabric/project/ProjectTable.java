@@ -52,13 +52,13 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
     }
 
     /** The fields that backups hold too. */
-    static ObjectNode json(ProjectEntry entry) {
+    public static ObjectNode json(ProjectEntry entry) {
         return JsonNodeFactory.instance.objectNode().put("account", entry.account()).put("sandbox", entry.sandbox())
                 .put("maxInstances", entry.quotas().maxInstances()).put("maxMemoryMib", entry.quotas().maxMemoryMib())
                 .put("createdAtMillis", entry.createdAtMillis());
     }
 
-    static ProjectEntry entry(String name, JsonNode json) {
+    public static ProjectEntry entry(String name, JsonNode json) {
         return ProjectEntry.open(name, json.required("account").asText(), json.required("sandbox").asBoolean(),
                 new Quotas(json.required("maxInstances").asInt(), json.required("maxMemoryMib").asLong()),
                 json.required("createdAtMillis").asLong());
@@ -87,7 +87,7 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
         return entry;
     }
 
-    ProjectTable added(ProjectEntry entry) {
+    public ProjectTable added(ProjectEntry entry) {
         String name = entry.name();
         if (entries.containsKey(name)) {
             throw new FabricException(FabricErrorCode.PROJECT_ALREADY_EXISTS, find(name).isPresent()
@@ -105,12 +105,12 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
         return with(entry);
     }
 
-    ProjectTable changed(String name, UnaryOperator<ProjectEntry> change) {
+    public ProjectTable changed(String name, UnaryOperator<ProjectEntry> change) {
         return with(change.apply(get(name)));
     }
 
     /** From now on the project gets nothing new, so that the removal can see what it owns. */
-    ProjectTable closing(String name, String removal) {
+    public ProjectTable closing(String name, String removal) {
         if (name.equals(Resource.DEFAULT_PROJECT)) {
             throw new FabricException(FabricErrorCode.INVALID_NAME, "the project '" + name + "' cannot be removed");
         }
@@ -118,12 +118,12 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
     }
 
     /** Ends the closing, unless it has been ended or taken over since. */
-    ProjectTable closed(String name, String removal, Phase next) {
+    public ProjectTable closed(String name, String removal, Phase next) {
         return find(name).filter(entry -> entry.removal().equals(removal)).map(entry -> with(entry.in(next, ""))).orElse(this);
     }
 
     /** Frees the name of a removed project. */
-    ProjectTable without(ProjectEntry removed) {
+    public ProjectTable without(ProjectEntry removed) {
         SortedMap<String, ProjectEntry> changed = new TreeMap<>(entries);
         changed.remove(removed.name(), removed);
         return new ProjectTable(changed);

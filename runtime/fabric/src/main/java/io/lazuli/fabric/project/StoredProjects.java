@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public record StoredProjects(Documents documents, FormatLevel level, Clock clock, Supplier<List<ProjectData>> services)
         implements ProjectBook {
 
+    /** The name of the document that notes who has sent which package. */
+    public static final String UPLOADS = "package-uploads";
+
     private static final Logger LOG = LoggerFactory.getLogger(StoredProjects.class);
 
     @Override
@@ -35,13 +38,13 @@ public record StoredProjects(Documents documents, FormatLevel level, Clock clock
     }
 
     /** @param change free of side effects */
-    CompletionStage<ProjectTable> change(UnaryOperator<ProjectTable> change) {
+    public CompletionStage<ProjectTable> change(UnaryOperator<ProjectTable> change) {
         return update(ProjectTable.DOCUMENT, text -> change.apply(ProjectTable.of(text)).text())
                 .thenApply(text -> ProjectTable.of(Optional.of(text)));
     }
 
     /** @throws FabricException while not all nodes know projects */
-    void requireLevel() {
+    public void requireLevel() {
         if (!level.hasReached(FormatLevel.TEAMS)) {
             throw new FabricException(FabricErrorCode.UNAVAILABLE,
                     "not every node of the cloud is known to support projects; upgrade and start all nodes first");
@@ -64,12 +67,12 @@ public record StoredProjects(Documents documents, FormatLevel level, Clock clock
     @Override
     public CompletionStage<?> noteUpload(String principal, String digest) {
         Uploads.Note note = new Uploads.Note(principal, digest, clock.epochMillis());
-        return update(Uploads.DOCUMENT, text -> Uploads.of(text).with(note).text());
+        return update(UPLOADS, text -> Uploads.of(text).with(note).text());
     }
 
     @Override
     public CompletionStage<Boolean> hasUploaded(String principal, String digest) {
-        return explained(documents.read(Uploads.DOCUMENT)
+        return explained(documents.read(UPLOADS)
                 .thenApply(text -> Uploads.of(text).has(principal, digest, clock.epochMillis())));
     }
 

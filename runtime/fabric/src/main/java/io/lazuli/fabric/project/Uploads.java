@@ -16,8 +16,6 @@ import java.util.Optional;
  */
 record Uploads(List<Note> notes) {
 
-    /** The name of the document. */
-    static final String DOCUMENT = "package-uploads";
     static final int MAX_NOTES = 1_000;
     /** So that one principal cannot push the others out. */
     static final int MAX_NOTES_PER_PRINCIPAL = 50;

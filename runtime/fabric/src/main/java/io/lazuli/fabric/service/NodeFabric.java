@@ -9,7 +9,6 @@ import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.backup.DeploymentTransfer;
 import io.lazuli.fabric.packages.StoredPackages;
-import io.lazuli.fabric.project.PurgingState;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.routes.DeploymentRoutes;
 import io.lazuli.fabric.routes.DrainRoutes;

@@ -1,4 +1,4 @@
-package io.lazuli.fabric.project;
+package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.Name;
 import io.lazuli.api.Resource;
@@ -11,6 +11,8 @@ import io.lazuli.api.backup.Page;
 import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.fabric.backup.FabricCalls;
+import io.lazuli.fabric.project.ProjectEntry;
+import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.backup.FrozenRows;
@@ -19,7 +21,7 @@ import io.lazuli.service.documents.StoredDocuments;
 import java.util.List;
 import java.util.Optional;
 
-/** Projects, each an item without entries. The default project has one only if it was changed. Accounts are items of their own. */
+/** Projects, each an item without entries. The default project has one only if it was changed. */
 record ProjectTransfer(CloudProjects projects) implements ItemTransfer {
 
     private static final int PAGE_PROJECTS = 100;

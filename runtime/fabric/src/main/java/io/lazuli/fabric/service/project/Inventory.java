@@ -1,10 +1,12 @@
-package io.lazuli.fabric.project;
+package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.Resource;
 import io.lazuli.api.View;
 import io.lazuli.api.project.ProjectApi;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Holding.Standing;
+import io.lazuli.fabric.project.ProjectEntry;
+import io.lazuli.fabric.project.ProjectTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

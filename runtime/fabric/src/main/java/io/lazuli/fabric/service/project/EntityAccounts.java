@@ -1,4 +1,4 @@
-package io.lazuli.fabric.project;
+package io.lazuli.fabric.service.project;
 
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.backup.FabricRows;

@@ -1,4 +1,4 @@
-package io.lazuli.fabric.project;
+package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
@@ -9,6 +9,7 @@ import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Requester;
+import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.service.projects.Departure;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,8 +54,9 @@ record Moves(CloudProjects projects, Supplier<List<Departure>> departures) {
 
     CompletionStage<Moved> account(String name, String to, Caller caller) {
         projects.stored().requireLevel();
-        return origin(Resource.account(name), FabricErrorCode.ACCOUNT_NOT_FOUND, to, caller).thenCompose(from -> projects.accounts()
-                .move(name, to, Optional.of(from)).thenApply(moved -> new Moved(from, to, from.equals(to) ? List.of()
+        return origin(Resource.account(name), FabricErrorCode.ACCOUNT_NOT_FOUND, to, caller).thenCompose(from ->
+                projects.accounts().move(name, to, Optional.of(from)).thenApply(moved -> new Moved(from, to, from.equals(to)
+                        ? List.of()
                         : List.of("whoever knows a key of the account can still use it; roll both keys to end that"))));
     }
 

@@ -1,8 +1,9 @@
-package io.lazuli.fabric.project;
+package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;

@@ -1,9 +1,11 @@
-package io.lazuli.fabric.project;
+package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.Caller;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.routes.ProjectRoutes;
 import io.lazuli.fabric.service.ComputeNodes;
 import io.lazuli.kernel.FormatLevel;
@@ -29,7 +31,7 @@ public final class NodeProjects implements Service {
     public Descriptor describe() {
         return Descriptor.named("projects")
                 .storing(RowKind.documents(ProjectTable.DOCUMENT, new RowKind.BackedUp(ItemKind.PROJECT)),
-                        RowKind.documents(Uploads.DOCUMENT, new RowKind.Transient("a client sends its package again")))
+                        RowKind.documents(StoredProjects.UPLOADS, new RowKind.Transient("a client sends its package again")))
                 .backingUp(ItemKind.PROJECT);
     }
 

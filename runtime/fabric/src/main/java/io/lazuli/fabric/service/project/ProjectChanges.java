@@ -1,4 +1,4 @@
-package io.lazuli.fabric.project;
+package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.Name;
 import io.lazuli.api.Resource;
@@ -9,7 +9,9 @@ import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.api.Requester;
+import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectEntry.Phase;
+import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.service.ComputeNodes;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,9 @@
-package io.lazuli.fabric.project;
+package io.lazuli.fabric.service.project;
 
 import io.lazuli.fabric.api.Holding;
+import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectEntry.Phase;
+import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.service.Samples;
 import java.util.List;

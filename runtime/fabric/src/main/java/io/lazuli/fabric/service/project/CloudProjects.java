@@ -1,10 +1,13 @@
-package io.lazuli.fabric.project;
+package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.Resource;
 import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Tenure;
+import io.lazuli.fabric.project.ProjectEntry;
+import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.projects.Ownership;
 import io.lazuli.service.projects.Project;

@@ -1,12 +1,12 @@
-package io.lazuli.fabric.project;
+package io.lazuli.fabric.service;
 
 import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.StoredState;
-import io.lazuli.fabric.service.ComputeNodes;
+import io.lazuli.fabric.project.StoredProjects;
 import java.util.concurrent.CompletionStage;
 
 /** Adds to a purge what is not stored state: the logs on the nodes, and the grants and budgets that name the deployment. */
-public record PurgingState(StoredState state, StoredProjects projects, ComputeNodes nodes) implements StoredState {
+record PurgingState(StoredState state, StoredProjects projects, ComputeNodes nodes) implements StoredState {
 
     @Override
     public CompletionStage<Holdings> holdings(String deployment) {

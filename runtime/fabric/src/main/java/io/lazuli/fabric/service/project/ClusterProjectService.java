@@ -1,9 +1,11 @@
-package io.lazuli.fabric.project;
+package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.Call;
 import io.lazuli.api.Caller;
 import io.lazuli.api.View;
 import io.lazuli.api.project.ProjectApi;
+import io.lazuli.fabric.project.ProjectEntry;
+import io.lazuli.fabric.project.ProjectService;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
