@@ -92,7 +92,7 @@ class ContextTest {
                 "workflow start --replace", "workflow cancel", "workflow terminate", "workflow suspend", "workflow purge",
                 "workflow hub create --retention", "workflow hub delete",
                 "project set --sandbox", "project set --no-sandbox", "project move", "project rm", "token revoke", "grant rm",
-                "key change --lost",
+                "secret rm", "key change --lost",
                 "prices rm", "budget rm", "restore", "certs revoke", "node remove", "node replace"),
                 destroying(new Main(null, Map.of()).commandLine()).toList());
     }

@@ -132,7 +132,7 @@ abstract class ShellTests extends ConsoleTests {
         assertThat(page.locator(".prose h3:focus")).hasText("Fabric");
         Locator scale = page.locator(".api-operations details", new Page.LocatorOptions().setHasText("/{name}/scale"));
         scale.locator("summary").click();
-        assertThat(scale.locator(".badge")).hasText("needs operate");
+        assertThat(scale.locator(".badge")).hasText(new String[] {"needs operate", "on the deployment", "audited"});
         assertThat(scale.locator("pre").last()).containsText("urls?: [string]");
     }
 
