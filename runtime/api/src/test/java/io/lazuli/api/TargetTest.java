@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 /** The resource of a request is known before its body. */
 class TargetTest {
 
-    private static final Endpoint<Empty, Empty> LIST = Endpoint.get("/things", Permission.READ, Empty.class, Empty.class, "Lists");
+    private static final Endpoint<Empty, Empty> LIST =
+            Endpoint.get("/things", Permission.READ, Empty.class, Empty.class, "Lists");
     private static final Endpoint<Empty, Empty> ONE = LIST.at("/things/{name}");
 
     @Test

@@ -57,7 +57,8 @@ class ViewTest {
 
     @Test
     void aLiveEventWithoutAFilterReachesNoTeam() {
-        assertEquals(Optional.empty(), new RouteTable().visible(new Empty(), TEAM, Optional.empty()).toCompletableFuture().join());
+        assertEquals(Optional.empty(),
+                new RouteTable().visible(new Empty(), TEAM, Optional.empty()).toCompletableFuture().join());
     }
 
     @Test
