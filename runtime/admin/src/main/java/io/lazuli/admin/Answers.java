@@ -7,6 +7,7 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.RouteTable;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
@@ -30,9 +31,12 @@ record Answers(RouteTable routes, Recorder recorder) {
     /** Answers on the request's own event loop, whatever thread the result comes from. */
     <R> void send(RoutingContext context, CompletionStage<Answer<R>> result, long timeoutMillis) {
         Future<Answer<R>> outcome = Future.fromCompletionStage(result, context.vertx().getOrCreateContext());
+        Promise<Void> givenUp = Promise.promise();
+        Visit.of(context).worksUntil(Future.any(outcome.otherwiseEmpty(), givenUp.future()));
         if (timeoutMillis != NO_TIMEOUT && !outcome.isComplete()) {
             // The handler goes on after the time-out, so the log gets its outcome as a second entry.
             long timer = context.vertx().setTimer(timeoutMillis, late -> {
+                givenUp.complete();
                 fail(context, new TimeoutException());
                 Visit.of(context).note("it has ended after its answer");
             });

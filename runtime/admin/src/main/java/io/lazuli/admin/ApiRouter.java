@@ -136,8 +136,8 @@ final class ApiRouter implements Handler<HttpServerRequest> {
             }
             admit(context, demandOf(ServerApi.METRICS, context), admitted -> {
                 scrapes.hold(context);
-                metrics.scrape(context.request(), text ->
-                        services.view(visit.caller(), visit.project()).thenApply(view -> VisibleMetrics.visibleIn(view, text)));
+                visit.worksUntil(metrics.scrape(context.request(), text ->
+                        services.view(visit.caller(), visit.project()).thenApply(view -> VisibleMetrics.visibleIn(view, text))));
             });
         });
     }

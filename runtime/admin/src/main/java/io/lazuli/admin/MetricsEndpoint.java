@@ -95,20 +95,25 @@ public final class MetricsEndpoint implements Handler<HttpServerRequest> {
         return access.isNamed(request) && !security.refuses(request);
     }
 
-    /** @param visible cuts the text down to what the admitted caller may see */
-    void scrape(HttpServerRequest request, Function<String, CompletionStage<String>> visible) {
+    /**
+     * Completes when the answer is written.
+     *
+     * @param visible cuts the text down to what the admitted caller may see
+     */
+    Future<Void> scrape(HttpServerRequest request, Function<String, CompletionStage<String>> visible) {
         if (!List.of(HttpMethod.GET, HttpMethod.HEAD).contains(request.method())) {
             request.response().putHeader(HttpHeaders.ALLOW, "GET, HEAD");
             refuse(request, 405, "only GET and HEAD are possible at " + PATH);
         } else if (!scrapes.tryAcquire()) {
             refuse(request, 503, "this node is already answering " + MAX_SCRAPES + " scrapes");
         } else {
-            Future.succeededFuture().compose(begun -> OnLoop.of(scrape.get().thenCompose(visible)))
+            return Future.succeededFuture().compose(begun -> OnLoop.of(scrape.get().thenCompose(visible)))
                     .onFailure(failure -> refuse(request, 503, "the metrics cannot be read: " + Failures.cause(failure)))
                     .compose(text -> request.response()
                             .putHeader(HttpHeaders.CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8").end(text))
                     .onComplete(sent -> scrapes.release());
         }
+        return Future.succeededFuture();
     }
 
     private static void refuse(HttpServerRequest request, int status, String reason) {

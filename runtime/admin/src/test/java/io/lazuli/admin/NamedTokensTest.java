@@ -13,6 +13,7 @@ import io.lazuli.api.Endpoint;
 import io.lazuli.api.InBody;
 import io.lazuli.api.InPath;
 import io.lazuli.api.Permission;
+import io.lazuli.api.Resource;
 import io.lazuli.api.RouteTable;
 import io.lazuli.api.Target;
 import io.lazuli.api.access.AccessApi;
@@ -20,6 +21,7 @@ import io.lazuli.kernel.ManualClock;
 import io.lazuli.service.Samples;
 import io.lazuli.service.audit.AuditEntry;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -151,6 +153,9 @@ class NamedTokensTest extends AdminTest {
 
         String during = signIn(ADMIN);
         assertEquals(200, with(during, "GET", "/status").statusCode());
+        clock.advanceMillis(1);
+        String elsewhere = cookieOf(HTTP.send(toOther("POST", "/session", tokenBody(ADMIN)), BodyHandlers.ofString()));
+        assertError(401, "Unauthorized", with(elsewhere, "GET", "/status"));
         assertError(503, "SignOutNotStored", with(during, "DELETE", "/session"));
         assertEquals(401, with(during, "GET", "/status").statusCode());
         store.away = false;
@@ -166,7 +171,7 @@ class NamedTokensTest extends AdminTest {
         String first = signIn(ci);
         String second = signIn(ci);
         assertEquals(403, with(first, "GET", "/status").statusCode());
-        assertEquals(401, with(first.replaceFirst("\\.[0-9a-f]{16}\\.", "."), "GET", "/status").statusCode());
+        assertEquals(401, with(first.replace(".ci.", "."), "GET", "/status").statusCode());
         assertEquals(200, with(first, "DELETE", "/session").statusCode());
         restart(Optional.of(ADMIN));
         assertEquals(401, with(first, "GET", "/whoami").statusCode());
@@ -175,6 +180,26 @@ class NamedTokensTest extends AdminTest {
         create("ci", "reader", "project/shop");
         clock.advanceMillis(AccessStore.LEASE_MILLIS);
         assertEquals(401, with(second, "GET", "/whoami").statusCode());
+    }
+
+    @Test
+    void theCookieOfANamedTokenHelpsNobodyToGuessTheAdminToken() throws Exception {
+        String ci = create("ci", "reader", "project/shop");
+        String admin = signIn(ADMIN);
+        String named = signIn(ci);
+        String id = new JsonObject(store.document.orElseThrow()).getJsonArray("tokens").getJsonObject(0).getString("id");
+        assertFalse((named + onOther("GET", "/tokens", "") + as(ci, "GET", "/whoami", "").body()).contains(id));
+
+        String forged = named.substring(0, named.length() - 64) + "0".repeat(64);
+        assertEquals(401, with(forged, "GET", "/whoami").statusCode());
+        assertEquals(200, with(forged, "DELETE", "/session").statusCode());
+        assertEquals(200, with(forged + "; " + named, "GET", "/whoami").statusCode());
+
+        HttpRequest change = request("/session").header("Cookie", admin).POST(BodyPublishers.ofString(tokenBody(ci))).build();
+        assertEquals(nameOf(admin) + "=", cookieOf(HTTP.send(change, BodyHandlers.ofString())));
+        restart(Optional.of(ADMIN + "-2"));
+        assertEquals(401, with(named, "GET", "/whoami").statusCode());
+        assertEquals(nameOf(named), nameOf(signIn(ci)));
     }
 
     @Test
@@ -198,9 +223,7 @@ class NamedTokensTest extends AdminTest {
         CompletableFuture<HttpResponse<String>> waiting =
                 HTTP.sendAsync(bearer(owner, "GET", "/deployments/cart", ""), BodyHandlers.ofString());
         arrived.acquire();
-        try (Socket upload = new Socket("127.0.0.1", api.port())) {
-            upload.getOutputStream().write(("PUT /api/v1/deployments/cart HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer "
-                    + owner + "\r\nExpect: 100-continue\r\nContent-Length: 100\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+        try (Socket upload = open(owner, "PUT /deployments/cart", "Expect: 100-continue\r\nContent-Length: 100\r\n")) {
             assertEquals("HTTP/1.1 100", new String(upload.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
             onOther("DELETE", "/tokens/owner", "");
             clock.advanceMillis(AccessStore.LEASE_MILLIS);
@@ -211,19 +234,35 @@ class NamedTokensTest extends AdminTest {
     }
 
     @Test
-    void theTokensOfAProjectGetHalfOfTheRequestsAtMost() throws Exception {
+    void aBodyThatIsHeldBackDoesNotReachTheNextOwnerOfItsName() throws Exception {
+        String ci = create("ci", "operator", "project/shop");
+        try (Socket client = open(ci, "POST /deployments/cart/set", "Expect: 100-continue\r\nContent-Length: 2\r\n")) {
+            assertEquals("HTTP/1.1 100", new String(client.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
+            store.owners.put(Resource.deployment("cart"), "docs");
+            assertEquals("Continue", new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
+        }
+        assertEquals(0, arrived.availablePermits());
+    }
+
+    @Test
+    void theTokensOfAProjectGetHalfOfTheRequestsAtMostAlsoIfTheirClientsLeave() throws Exception {
         String first = create("first", "reader", "project/shop");
         String second = create("second", "reader", "project/shop");
         CompletableFuture<Void> release = new CompletableFuture<>();
         handled = release;
         List<CompletableFuture<HttpResponse<String>>> running = Stream.generate(() ->
                 HTTP.sendAsync(bearer(first, "GET", "/deployments/cart", ""), BodyHandlers.ofString()))
-                .limit(MAX_REQUESTS / 2).toList();
-        arrived.acquire(MAX_REQUESTS / 2);
+                .limit(MAX_REQUESTS / 2 - 1).toList();
+        try (Socket leaving = open(first, "GET /deployments/cart", "")) {
+            arrived.acquire(MAX_REQUESTS / 2);
+            leaving.shutdownOutput();
+            assertEquals(-1, leaving.getInputStream().read());
+        }
         assertError(503, "ServerBusy", as(second, "GET", "/whoami", ""));
         assertEquals(200, as(ADMIN, "GET", "/whoami", "").statusCode());
         release.complete(null);
         running.forEach(one -> assertEquals(200, one.join().statusCode()));
+        assertEquals(200, as(second, "GET", "/whoami", "").statusCode());
     }
 
     @Test
@@ -285,12 +324,23 @@ class NamedTokensTest extends AdminTest {
     }
 
     private JsonObject onOther(String method, String path, String body) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(bearer(ADMIN, method, path, body), (name, value) -> true)
-                .uri(URI.create("http://127.0.0.1:" + other.port() + Endpoint.BASE + path)).build();
-        HttpResponse<String> answer = HTTP.send(request, BodyHandlers.ofString());
+        HttpResponse<String> answer = HTTP.send(toOther(method, path, body), BodyHandlers.ofString());
         assertTrue(answer.statusCode() < 300, answer.body());
         clock.advanceMillis(AccessStore.NEWEST_MILLIS);
         return new JsonObject(answer.body());
+    }
+
+    private HttpRequest toOther(String method, String path, String body) {
+        return HttpRequest.newBuilder(bearer(ADMIN, method, path, body), (name, value) -> true)
+                .uri(URI.create("http://127.0.0.1:" + other.port() + Endpoint.BASE + path)).build();
+    }
+
+    private Socket open(String token, String line, String headers) throws IOException {
+        Socket client = new Socket("127.0.0.1", api.port());
+        client.setSoTimeout(30_000);
+        client.getOutputStream().write((line.replace(" ", " " + Endpoint.BASE) + " HTTP/1.1\r\nHost: localhost\r\n"
+                + "Authorization: Bearer " + token + "\r\n" + headers + "\r\n").getBytes(StandardCharsets.UTF_8));
+        return client;
     }
 
     private HttpRequest bearer(String token, String method, String path, String body) {
@@ -302,8 +352,19 @@ class NamedTokensTest extends AdminTest {
     }
 
     private String signIn(String token) throws Exception {
-        return send("POST", "/session", BodyPublishers.ofString(JsonObject.of("token", token).encode()))
-                .headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
+        return cookieOf(send("POST", "/session", BodyPublishers.ofString(tokenBody(token))));
+    }
+
+    private static String tokenBody(String token) {
+        return JsonObject.of("token", token).encode();
+    }
+
+    private static String cookieOf(HttpResponse<String> answer) {
+        return answer.headers().firstValue("Set-Cookie").orElseThrow().split(";", 2)[0];
+    }
+
+    private static String nameOf(String cookie) {
+        return cookie.substring(0, cookie.indexOf('='));
     }
 
     private HttpResponse<String> with(String cookie, String method, String path) throws Exception {

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.admin.proxy.StorageProxy;
 import io.lazuli.admin.proxy.StorageTarget;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.admin.tokens.TokenRoutes;
+import io.lazuli.api.RouteTable;
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.PercentCoding;
@@ -16,12 +18,16 @@ import io.lazuli.security.SharedKeyVerifier;
 import io.lazuli.security.SignableRequest;
 import io.lazuli.security.SigningKey;
 import io.lazuli.security.StorageService;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -79,6 +85,13 @@ class StorageProxyTest extends AdminTest {
         int port = frontEnd.getLocalPort();
         return new ConsoleSetup("test", "node.example", Map.of(StorageService.BLOB, port, StorageService.QUEUE, port,
                 StorageService.TABLE, port), Map.of(), KEYS, Clock.system());
+    }
+
+    @Override
+    RouteTable routes() {
+        RouteTable routes = cloud.routes();
+        new TokenRoutes(authority.tokens(), store, Clock.system(), new SecureRandom(), true).addTo(routes);
+        return routes;
     }
 
     @AfterEach
@@ -204,6 +217,21 @@ class StorageProxyTest extends AdminTest {
         }
         client.close();
         assertTrue(get(writtenMib) < 128, "more than the sockets' buffers hold");
+    }
+
+    @Test
+    void aDownloadBreaksOffWhenItsTokenIsRevoked() throws Exception {
+        HttpResponse<String> created = send("PUT", "/tokens/ci",
+                BodyPublishers.ofString(JsonObject.of("role", "operator", "scope", "account/shop").encode()));
+        Socket client = ask("GET shop/blob/c/b", "Authorization: Bearer " + new JsonObject(created.body()).getString("secret"));
+        Socket served = accept();
+        head(served);
+        write(served, "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nhi\r\n");
+        head(client);
+        assertEquals("2\r\nhi\r\n", read(client, 7));
+        assertEquals(200, call("DELETE", "/tokens/ci").statusCode());
+        assertEquals(-1, client.getInputStream().read());
+        assertEquals(-1, served.getInputStream().read());
     }
 
     @Test

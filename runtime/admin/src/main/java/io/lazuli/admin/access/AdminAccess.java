@@ -84,7 +84,7 @@ public final class AdminAccess {
         if (named.isPresent()) {
             return named.get();
         }
-        Optional<Credential.Session> session = sessionOf(request);
+        Optional<Credential> session = sessionOf(request);
         if (tokens.exist() && session.isEmpty()) {
             throw unauthorized("the cloud needs the token that lazuli.admin.token of its nodes"
                     + " names: give it with --token, or as the header 'Authorization: Bearer TOKEN'");
@@ -128,11 +128,23 @@ public final class AdminAccess {
             case Credential.Owner owner -> Future.succeededFuture(Caller.ADMIN);
             case Credential.NamedToken(String hash) -> holder(copy -> copy.withHash(hash), visit);
             case Credential.Session session -> callerIn(session, visit);
+            case Credential.NamedCookies cookies -> verified(cookies).compose(
+                    session -> callerIn(session.orElseThrow(AdminAccess::ended), visit));
         };
         return caller.map(found -> {
             visit.identified(credential, found);
             return found;
         });
+    }
+
+    /** The session of what {@link #sessionOf} has found. It may have ended. Fails with 503 if this node cannot tell. */
+    Future<Optional<Credential.Session>> verified(Credential found) {
+        if (!(found instanceof Credential.NamedCookies cookies)) {
+            return Future.succeededFuture(Optional.of((Credential.Session) found));
+        }
+        return OnLoop.of(authority.tokens().leased(outageMillis -> true)).map(copy -> sessions.signed(cookies, copy))
+                .compose(session -> session.isPresent() ? Future.succeededFuture(session)
+                        : OnLoop.of(authority.tokens().newest()).map(copy -> sessions.signed(cookies, copy)));
     }
 
     private Future<Caller> holder(Function<AccessCopy, Optional<TokenCaller>> find, Visit visit) {
@@ -156,8 +168,8 @@ public final class AdminAccess {
             return holder(copy -> unended(session, copy, visit).withId(session.tokenId()), visit);
         }
         visit.isFrom(Caller.ADMIN.principal());
-        // Whoever signs in during an outage must get in. An older session may have been signed out, which this node cannot know.
-        long beganMillis = session.endMillis() - Sessions.LIFETIME_MILLIS;
+        // Whoever signs in here during an outage must get in. Of any other session this node may miss the sign-out.
+        long beganMillis = sessions.hasBegunHere(session) ? session.endMillis() - Sessions.LIFETIME_MILLIS : Long.MIN_VALUE;
         return OnLoop.of(authority.tokens().leased(outageMillis -> beganMillis > outageMillis - AccessStore.MAX_AGE_MILLIS))
                 .recover(failure -> Future.failedFuture(
                         unauthorized("this node cannot check your session while the cloud has no majority; sign in again")))
@@ -165,12 +177,16 @@ public final class AdminAccess {
     }
 
     private AccessCopy unended(Credential.Session session, AccessCopy copy, Visit visit) {
-        if (!sessions.isCurrent(session)
+        if (!sessions.isCurrent(session.endMillis())
                 || authority.signOuts().hasEnded(copy, session.tokenId(), session.endMillis(), sessions.latestEndMillis())) {
             copy.withId(session.tokenId()).ifPresent(holder -> visit.isFrom(holder.principal()));
-            throw unauthorized("this session has ended; sign in again");
+            throw ended();
         }
         return copy;
+    }
+
+    private static ApiException ended() {
+        return unauthorized("this session has ended; sign in again");
     }
 
     private static ApiException unauthorized(String message) {
@@ -199,7 +215,7 @@ public final class AdminAccess {
         return sessions;
     }
 
-    Optional<Credential.Session> sessionOf(HttpServerRequest request) {
+    Optional<Credential> sessionOf(HttpServerRequest request) {
         return sessions.find(request.headers().getAll(HttpHeaders.COOKIE));
     }
 

@@ -2,6 +2,7 @@ package io.lazuli.admin.access;
 
 import io.lazuli.admin.tokens.AccessTable;
 import io.lazuli.api.ApiJson;
+import java.util.List;
 
 /** What a request presents. It is checked as far as that needs no store. */
 public sealed interface Credential {
@@ -26,6 +27,15 @@ public sealed interface Credential {
         @Override
         public String word() {
             return "token";
+        }
+    }
+
+    /** Cookies that name tokens. Only the table tells whether one of them is a {@link Session}. */
+    record NamedCookies(List<Sessions.Cookie> cookies) implements Credential {
+
+        @Override
+        public String word() {
+            return "session";
         }
     }
 

@@ -129,7 +129,7 @@ public final class Gate {
             return require(caller, any -> needed == Permission.NONE || any.mayAnywhere(needed), needed, named);
         }
         Resource resource = named.get();
-        boolean owned = resource.kind() == Resource.Kind.DEPLOYMENT || resource.kind() == Resource.Kind.ACCOUNT;
+        boolean owned = isOwned(resource);
         visit.actsOn(resource, owned ? "" : resource.name());
         if (caller.mayInCloud(needed)) {
             if (owned && visit.endpoint().flatMap(Recorder::kindOf).equals(Optional.of(AuditEntry.Kind.CHANGE))) {
@@ -156,6 +156,10 @@ public final class Gate {
             visit.actsOn(resource, home);
             return admitIn(visit, needed, Resource.project(home), home);
         });
+    }
+
+    private static boolean isOwned(Resource resource) {
+        return resource.kind() == Resource.Kind.DEPLOYMENT || resource.kind() == Resource.Kind.ACCOUNT;
     }
 
     private static Future<Predicate<Caller>> admitIn(Visit visit, Permission needed, Resource resource, String project) {
@@ -204,13 +208,15 @@ public final class Gate {
         return names.stream().filter(name -> !name.isEmpty()).findFirst().map(Name.PROJECT::checked);
     }
 
-    /** Ends one request when its token or session ends, or when it loses its grant. */
+    /** Ends one request when its token or session ends, when it loses its grant, or when its resource leaves the project. */
     private final class Watch {
 
         private final RoutingContext context;
         private final Credential credential;
         private final Predicate<Caller> allowed;
         private final Handler<Throwable> cut;
+        /** The deployment or account, if a grant in its project has admitted the request. */
+        private final Optional<Visit.Subject> owned;
         private long timer;
         private boolean over;
 
@@ -219,6 +225,8 @@ public final class Gate {
             this.credential = credential;
             this.allowed = allowed;
             this.cut = cut;
+            Visit visit = Visit.of(context);
+            this.owned = visit.subject().filter(subject -> visit.admittedIn().isPresent() && isOwned(subject.resource()));
         }
 
         void begin() {
@@ -234,6 +242,7 @@ public final class Gate {
         }
 
         private void check() {
+            owned.ifPresent(this::checkOwner);
             access.callerOf(credential, Visit.of(context)).onComplete(now -> {
                 if (over || isPastStopping()) {
                     return;
@@ -248,6 +257,17 @@ public final class Gate {
             });
         }
 
+        /** Otherwise a body that is held back would act on whoever has the name next. */
+        private void checkOwner(Visit.Subject admitted) {
+            OnLoop.of(lookUp(admitted.resource())).onComplete(owner -> {
+                if (owner.failed()) {
+                    LOG.debug("the project of {} is not known", admitted.resource(), owner.cause());
+                } else if (!over && !isPastStopping() && !owner.result().orElse(admitted.project()).equals(admitted.project())) {
+                    end(new ApiException(403, "Forbidden", admitted.resource() + " has left the project of this request"));
+                }
+            });
+        }
+
         /** A change that has arrived whole goes on in any case, so its caller gets the true outcome. */
         private boolean isPastStopping() {
             HttpServerRequest request = context.request();
@@ -256,6 +276,7 @@ public final class Gate {
         }
 
         private void end(Throwable why) {
+            over = true;
             HttpServerResponse response = context.response();
             if (context.request().isEnded() && !response.headWritten()) {
                 cut.handle(why);

@@ -50,10 +50,11 @@ public final class Places {
         return () -> count(tenant, -1);
     }
 
-    /** Takes a place until the answer has ended. */
+    /** Takes a place until both the answer and the {@link Visit#work} have ended. */
     public void hold(RoutingContext context) {
-        Runnable release = take(Visit.of(context).tenant());
-        context.addEndHandler(end -> release.run());
+        Visit visit = Visit.of(context);
+        Runnable release = take(visit.tenant());
+        context.addEndHandler(end -> visit.work().onComplete(done -> release.run()));
     }
 
     private void count(Optional<String> tenant, int change) {

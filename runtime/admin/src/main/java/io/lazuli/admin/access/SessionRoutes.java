@@ -1,7 +1,7 @@
 package io.lazuli.admin.access;
 
-import io.lazuli.admin.tokens.AccessTable;
 import io.lazuli.admin.tokens.SignOuts;
+import io.lazuli.admin.tokens.StoredToken;
 import io.lazuli.admin.tokens.TokenCaller;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Caller;
@@ -14,6 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Signing in to the console and out of it. These routes are open to clients without a token. For one event loop. */
@@ -42,8 +43,8 @@ public final class SessionRoutes {
             if (!valid) {
                 access.refused(request);
             }
-            if (!valid && !access.hasAdminToken() && access.sessionOf(request).isPresent()) {
-                removeCookie(context);
+            if (!valid && !access.hasAdminToken() && access.sessionOf(request).orElse(null) instanceof Credential ended) {
+                removeCookie(context, ended);
                 return state(true);
             }
             return state(valid);
@@ -75,9 +76,11 @@ public final class SessionRoutes {
 
     private ServerApi.Session begin(RoutingContext context, Credential credential, Caller caller) {
         if (credential != Credential.Owner.LOOPBACK) {
-            String tokenId = caller instanceof TokenCaller named ? named.token().id() : AccessTable.ADMIN;
-            context.response().putHeader(HttpHeaders.SET_COOKIE,
-                    access.sessions().begin(tokenId, ConsoleOrigin.of(context.request()).https()));
+            Optional<StoredToken> named = caller instanceof TokenCaller holder ? Optional.of(holder.token()) : Optional.empty();
+            access.sessionOf(context.request()).filter(before -> (before instanceof Credential.NamedCookies) != named.isPresent())
+                    .ifPresent(otherKind -> removeCookie(context, otherKind));
+            context.response().headers().add(HttpHeaders.SET_COOKIE,
+                    access.sessions().begin(named, ConsoleOrigin.of(context.request()).https()));
             record(context);
         }
         return state(true);
@@ -86,18 +89,24 @@ public final class SessionRoutes {
     /** The cookie's name is derived from the token, so only who has a session is told it. */
     public Future<ServerApi.Session> signOut(RoutingContext context) {
         ServerApi.Session out = state(!access.hasAdminToken());
-        if (!(access.sessionOf(context.request()).orElse(null) instanceof Credential.Session session)) {
+        if (!(access.sessionOf(context.request()).orElse(null) instanceof Credential found)) {
             return Future.succeededFuture(out);
         }
         ConsoleOrigin.require(context.request());
-        signingOut.hold(context);
-        removeCookie(context);
+        Runnable release = signingOut.take(Optional.empty());
+        removeCookie(context, found);
+        return access.verified(found)
+                .compose(session -> session.isEmpty() ? Future.succeededFuture() : end(context, session.get()))
+                .andThen(done -> release.run()).map(out);
+    }
+
+    private Future<Void> end(RoutingContext context, Credential.Session session) {
         // Only the audit log needs this check. A session that fails it here may be valid on other nodes.
         return isValid(() -> session, context).otherwise(true).compose(valid -> {
             if (valid) {
                 record(context);
             }
-            return OnLoop.of(signOuts.end(session.tokenId(), session.endMillis())).map(out)
+            return OnLoop.of(signOuts.end(session.tokenId(), session.endMillis()))
                     .recover(failure -> Future.failedFuture(new ApiException(503, "SignOutNotStored",
                             "the session has ended on this node; the others learn it when the cloud has a majority again")));
         });
@@ -118,8 +127,9 @@ public final class SessionRoutes {
         visit.onlyProject().ifPresent(own -> visit.actsOn(Resource.project(own), own));
     }
 
-    private void removeCookie(RoutingContext context) {
-        context.response().putHeader(HttpHeaders.SET_COOKIE, access.sessions().end(ConsoleOrigin.of(context.request()).https()));
+    private void removeCookie(RoutingContext context, Credential found) {
+        context.response().putHeader(HttpHeaders.SET_COOKIE,
+                access.sessions().end(found, ConsoleOrigin.of(context.request()).https()));
     }
 
     private ServerApi.Session state(boolean signedIn) {

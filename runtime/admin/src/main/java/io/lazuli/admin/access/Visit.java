@@ -9,6 +9,7 @@ import io.lazuli.api.Endpoint;
 import io.lazuli.api.Resource;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.service.audit.AuditEntry;
+import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +38,7 @@ public final class Visit {
     private volatile Optional<Subject> subject = Optional.empty();
     private volatile Optional<AuditEntry.Kind> recordedAs = Optional.empty();
     private Optional<Runnable> orderlyEnd = Optional.empty();
+    private Future<?> work = Future.succeededFuture();
 
     private Visit() {}
 
@@ -101,6 +103,15 @@ public final class Visit {
     /** Says how the answer is ended if its caller loses the right to it. Without this, the connection is broken off. */
     public void endBy(Runnable end) {
         orderlyEnd = Optional.of(end);
+    }
+
+    /** Names what goes on although the client has left. It must complete on the request's event loop. */
+    public void worksUntil(Future<?> end) {
+        work = end;
+    }
+
+    Future<?> work() {
+        return work;
     }
 
     /** Also a token that has ended has a name. */

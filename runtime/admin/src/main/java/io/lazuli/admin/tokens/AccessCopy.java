@@ -15,6 +15,7 @@ public final class AccessCopy {
     private final AccessTable table;
     private final Map<String, TokenCaller> byHash = new HashMap<>();
     private final Map<String, TokenCaller> byId = new HashMap<>();
+    private final Map<String, TokenCaller> byName = new HashMap<>();
 
     AccessCopy(Optional<String> text) {
         this.text = text;
@@ -24,6 +25,7 @@ public final class AccessCopy {
             TokenCaller caller = new TokenCaller(token, List.copyOf(grants.getOrDefault(token.principal(), List.of())));
             byHash.put(token.hash(), caller);
             byId.put(token.id(), caller);
+            byName.put(token.name(), caller);
         }
     }
 
@@ -33,6 +35,10 @@ public final class AccessCopy {
 
     public Optional<TokenCaller> withId(String id) {
         return Optional.ofNullable(byId.get(id));
+    }
+
+    public Optional<TokenCaller> withName(String name) {
+        return Optional.ofNullable(byName.get(name));
     }
 
     AccessTable table() {

@@ -3,7 +3,7 @@ package io.lazuli.admin.tokens;
 /**
  * A named token as the cloud keeps it.
  *
- * @param id random; sessions name it, so a later token of this name has none of them
+ * @param id random, and never shown; sessions are signed with it, so a later token of this name has none of them
  * @param hash {@link TokenText#hash} of what its holder sends
  * @param home the scope in which it was made, whose owners manage it
  */
