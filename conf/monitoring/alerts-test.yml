@@ -356,3 +356,23 @@ tests:
         exp_alerts:
           - exp_labels: {job: lazuli, severity: warning, instance: "a"}
             exp_annotations: {summary: "a has repaired a replica. Look after its disk."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_audit_waiting{job="lazuli", instance="a"}'
+        values: 0+0x9 5+0x60
+      - series: 'lazuli_audit_dropped_total{job="lazuli", instance="a"}'
+        values: 0+0x29 7+0x40
+    alert_rule_test:
+      - {alertname: LazuliAuditLogStalled, eval_time: 15m, exp_alerts: []}
+      - alertname: LazuliAuditLogStalled
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, instance: "a"}
+            exp_annotations: {summary: "a cannot store its entries of the audit log. See 'lazuli status'."}
+      - {alertname: LazuliAuditLogDrops, eval_time: 25m, exp_alerts: []}
+      - alertname: LazuliAuditLogDrops
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, instance: "a"}
+            exp_annotations: {summary: "a has dropped entries of the audit log. See 'lazuli audit --kind gap'."}

@@ -191,6 +191,19 @@ groups:
         annotations:
           summary: "The hub {{ $labels.account }}/{{ $labels.hub }} is paused. See 'lazuli workflow hub resume'."
 
+      - alert: LazuliAuditLogStalled
+        expr: lazuli_audit_waiting > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot store its entries of the audit log. See 'lazuli status'."
+
+      - alert: LazuliAuditLogDrops
+        expr: increase(lazuli_audit_dropped_total[1h]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has dropped entries of the audit log. See 'lazuli audit --kind gap'."
+
       - alert: LazuliGarbageCollection
         expr: sum by (job, instance) (rate(jvm_gc_pause_seconds_sum{job=~"lazuli.*"}[5m])) > 0.2
         for: 5m

@@ -54,7 +54,7 @@ public final class NodeAudit implements Service {
         node.onStop(StopStage.FLUSH, writer::stop);
         node.backup(ItemKind.AUDIT, new AuditTransfer(node.rows(), node.clock()));
         node.metrics("audit", samples -> sample(backlog.counts(), samples));
-        node.routes(new AuditRoutes(node.rows(), writer, projects)::addTo);
+        node.routes(new AuditRoutes(new StoredAuditLog(node.rows(), writer, projects))::addTo);
     }
 
     private static void sample(Backlog.Counts counts, Samples samples) {

@@ -35,6 +35,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A cloud in memory that holds its callers to the rules of the interfaces. */
 final class MemoryCloud implements BackupSource, RestoreTarget {
@@ -101,7 +102,9 @@ final class MemoryCloud implements BackupSource, RestoreTarget {
                         .toList();
         ticker.sleep(Duration.ofSeconds(1));
         openCheckpoints.incrementAndGet();
-        return new Frozen(new Checkpoint.Info(name, ticker.now().minusSeconds(1), ticker.now(), accounts), frozen);
+        return new Frozen(new Checkpoint.Info(name, ticker.now().minusSeconds(1), ticker.now(), accounts,
+                Stream.concat(ItemKind.BUILT_IN.stream(), frozen.values().stream().map(held -> held.item().kind())).distinct()
+                        .sorted().toList()), frozen);
     }
 
     private final class Frozen implements Checkpoint {

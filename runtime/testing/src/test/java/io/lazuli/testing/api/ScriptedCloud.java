@@ -115,6 +115,7 @@ final class ScriptedCloud implements AutoCloseable {
         new BudgetRoutes(meter, owners, webhook -> { }).addTo(routes);
         new Revocations(meter, Optional.empty(), uploads).addTo(routes);
         transfers.addTo(routes);
+        ScriptedAudit.routes().addTo(routes);
         ScriptedWorkflows workflows = new ScriptedWorkflows(script);
         new WorkflowRoutes(workflows.hubs(), workflows.workflows()).addTo(routes);
         api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console, ScriptedAccess.authority(routes, clock))
