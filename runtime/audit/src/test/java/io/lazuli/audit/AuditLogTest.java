@@ -122,7 +122,7 @@ class AuditLogTest {
 
     @Test
     void nothingIsWrittenBeforeTheUpgradeIsFinished() {
-        FormatLevel earlier = new FormatLevel(FormatLevel.WORKFLOWS);
+        FormatLevel earlier = FormatLevel.at(FormatLevel.WORKFLOWS);
         MemoryRowStore mixed = new MemoryRowStore() {
             @Override
             public FormatLevel formatLevel() {

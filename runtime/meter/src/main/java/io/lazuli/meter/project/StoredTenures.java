@@ -1,6 +1,7 @@
 package io.lazuli.meter.project;
 
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.meter.MeterJson;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
@@ -13,16 +14,13 @@ import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.RowStore;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** One row for each owner that was ever in another project than the default one: its tenures as JSON. All methods block. */
-public record StoredTenures(RowStore store) {
+public record StoredTenures(RowStore store) implements TenureStore {
 
     public static final PartitionId PARTITION = new PartitionId(0, PartitionKind.MAP, "tenures");
 
@@ -30,6 +28,12 @@ public record StoredTenures(RowStore store) {
     /** Another change fences this one. */
     private static final int MAX_TRIES = 10;
 
+    @Override
+    public boolean isAvailable() {
+        return store.formatLevel().hasReached(FormatLevel.TEAMS);
+    }
+
+    @Override
     public NavigableMap<String, List<Tenure>> all() {
         NavigableMap<String, List<Tenure>> all = new TreeMap<>();
         for (byte[] from = new byte[0]; from != null; ) {
@@ -40,25 +44,13 @@ public record StoredTenures(RowStore store) {
         return all;
     }
 
-    /** Adds those of a backup. Of two tenures of one payer that follow each other, the earlier one stays. */
-    public void merge(String owner, List<Tenure> saved) {
-        update(owner, present -> {
-            List<Tenure> merged = new ArrayList<>();
-            Stream.concat(saved.stream(), present.stream()).sorted(Comparator.comparingLong(Tenure::fromMillis)).forEach(next -> {
-                if (merged.isEmpty() || !merged.getLast().payer().equals(next.payer())) {
-                    merged.add(next);
-                }
-            });
-            return merged;
-        });
-    }
-
-    List<Tenure> of(String owner) {
+    @Override
+    public List<Tenure> of(String owner) {
         return of(owner, ReadPoint.latest());
     }
 
-    /** @param change free of side effects */
-    void update(String owner, UnaryOperator<List<Tenure>> change) {
+    @Override
+    public void update(String owner, UnaryOperator<List<Tenure>> change) {
         for (int tries = 1; ; tries++) {
             Claim claim = Blocking.await(store.claim(PARTITION));
             byte[] value = MeterJson.write(change.apply(of(owner, claim.at()))).getBytes(StandardCharsets.UTF_8);

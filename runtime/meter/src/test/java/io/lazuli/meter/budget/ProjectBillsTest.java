@@ -13,15 +13,15 @@ import io.lazuli.meter.bill.Grouping;
 import io.lazuli.meter.bill.Scope;
 import io.lazuli.meter.project.Payer;
 import io.lazuli.meter.project.Payers;
-import io.lazuli.meter.project.StoredTenures;
+import io.lazuli.meter.project.Tenure;
 import io.lazuli.meter.project.TenureBook;
+import io.lazuli.meter.project.TenureStore;
 import io.lazuli.service.projects.Ownership;
 import io.lazuli.service.projects.Project;
 import io.lazuli.service.projects.Projects;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;
 import io.lazuli.service.usage.UsageKey;
-import io.lazuli.storage.store.MemoryRowStore;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -33,11 +33,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,10 +53,32 @@ class ProjectBillsTest implements Projects, Deployments {
     private final Map<String, Long> created = new HashMap<>(Map.of("default", 0L, "shop", 1L, "wiki", 2L));
     private final Map<Resource, String> owners = new HashMap<>();
     private final List<String> stopped = new ArrayList<>();
-    private final StoredTenures stored = new StoredTenures(new MemoryRowStore());
+    private final TenureStore stored = new MemoryTenures();
     private final TenureBook tenures = new TenureBook(stored, () -> this, cloud, cloud.clock);
     private final Billing billing = new Billing(cloud, cloud, tenures, cloud.clock);
     private final Budgets budgets = new Budgets(billing, cloud);
+
+    private record MemoryTenures(NavigableMap<String, List<Tenure>> all) implements TenureStore {
+
+        MemoryTenures() {
+            this(new TreeMap<>());
+        }
+
+        @Override
+        public boolean isAvailable() {
+            return true;
+        }
+
+        @Override
+        public List<Tenure> of(String owner) {
+            return all.getOrDefault(owner, List.of());
+        }
+
+        @Override
+        public void update(String owner, UnaryOperator<List<Tenure>> change) {
+            all.put(owner, change.apply(of(owner)));
+        }
+    }
 
     @BeforeEach
     void setPrices() {
@@ -101,6 +125,15 @@ class ProjectBillsTest implements Projects, Deployments {
     }
 
     @Test
+    void whatArrivesWhileItsProjectIsBeingCreatedIsThatProjectsFromTheStart() {
+        give("cart", "fresh");
+        created.put("fresh", 7L);
+        use("cart", 3);
+
+        assertEquals(Map.of("project/fresh", 3), totals());
+    }
+
+    @Test
     void aMoveTakesTagsAlongAndEndsTheForecastOfTheFormerProject() {
         billing.tag(Owner.deployment("cart"), List.of("team=a"));
         use("cart", 5);
@@ -140,7 +173,7 @@ class ProjectBillsTest implements Projects, Deployments {
         use("cart", 5);
         var saved = stored.all().get("deployment/cart");
         cloud.clock.advanceMillis(86_400_000);
-        StoredTenures restored = new StoredTenures(new MemoryRowStore());
+        TenureStore restored = new MemoryTenures();
         new TenureBook(restored, () -> this, cloud, cloud.clock).current();
 
         restored.merge("deployment/cart", saved);
