@@ -29,7 +29,9 @@ class CutOffTokenTest {
 
     @Test
     void aRevokedTokenEndsOnAllNodesWithItsStreamsAndTheAdminTokenGoesOn() throws Exception {
-        try (TestCloud cloud = TestCloud.start(3, "lazuli.admin.token = " + ADMIN, "lazuli.admin.live-stream-lifetime = 1h")) {
+        // The node that is cut off must not give itself up and start again while it is asked.
+        try (TestCloud cloud = TestCloud.start(3, "lazuli.admin.token = " + ADMIN, "lazuli.admin.live-stream-lifetime = 1h",
+                "lazuli.cluster.stable-after = 60s", "lazuli.store.max-groups = 1")) {
             String leader = cloud.leaderOf(0);
             List<String> others = cloud.nodeIds().stream().filter(node -> !node.equals(leader)).toList();
             String connected = cloud.adminEndpoint(others.getFirst());
