@@ -100,7 +100,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
                 .handler(step(context -> access.pace(context.request(), context::next)));
         addMetrics(parts.metrics(), services);
         addStorage(parts.storage());
-        addConsole(new SessionRoutes(access, authority.signOuts(), console.clock()));
+        addConsole(new SessionRoutes(access, authority.signOuts(), recorder, console.clock()));
         endpoint(ServerApi.LIVE).handler(step(parts.live()::open));
         List<Feed<?>> feeds = services.sources().stream().<Feed<?>>map(RouteTable.Source::feed).toList();
         addService(new RouteTable.Route<>(ServerApi.OPENAPI, (request, call) -> describe(vertx, feeds)));

@@ -272,12 +272,15 @@ class NamedTokensTest extends AdminTest {
         as(ci, "POST", "/deployments/cart/set?set=password=hunter2", "");
         as(ci, "POST", "/deployments/wiki/set", "");
         as("wrong", "DELETE", "/tokens/" + ci, "");
+        as("guess", "GET", "/session", "");
+        call("GET", "/session");
         as(ADMIN, "DELETE", "/tokens/" + ADMIN, "");
         assertEquals(List.of(
                 "CHANGE admin /api/v1/tokens/ci project/shop shop token/ci, operator on project/shop 201",
                 "CHANGE token/ci /api/v1/deployments/cart/set deployment/cart shop a word 200",
                 "REFUSAL token/ci /api/v1/deployments/wiki/set deployment/wiki docs  403",
                 "REFUSAL  /api/v1/tokens/*** cloud   401",
+                "REFUSAL  /api/v1/session cloud   401",
                 "CHANGE admin /api/v1/tokens/*** cloud  token/*** 404"),
                 store.entries.stream().map(entry -> String.join(" ", entry.kind().name(), entry.principal(), entry.target(),
                         entry.resource(), entry.project(), entry.detail(), Integer.toString(entry.status()))).toList());
@@ -291,7 +294,7 @@ class NamedTokensTest extends AdminTest {
                 refusals.put(labels[1], total);
             }
         });
-        assertEquals(Map.of("unauthenticated", 1.0, "forbidden", 1.0, "throttled", 0.0), refusals);
+        assertEquals(Map.of("unauthenticated", 2.0, "forbidden", 1.0, "throttled", 0.0), refusals);
     }
 
     @Test

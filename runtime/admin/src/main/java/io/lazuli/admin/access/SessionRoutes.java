@@ -26,13 +26,15 @@ public final class SessionRoutes {
 
     private final AdminAccess access;
     private final SignOuts signOuts;
+    private final Recorder recorder;
     private final Clock clock;
     private final SignInAttempts attempts = new SignInAttempts();
     private final Places signingOut = new Places(MAX_SIGN_OUTS, count -> "this node is already ending " + count + " sessions");
 
-    public SessionRoutes(AdminAccess access, SignOuts signOuts, Clock clock) {
+    public SessionRoutes(AdminAccess access, SignOuts signOuts, Recorder recorder, Clock clock) {
         this.access = access;
         this.signOuts = signOuts;
+        this.recorder = recorder;
         this.clock = clock;
     }
 
@@ -40,8 +42,9 @@ public final class SessionRoutes {
     public Future<ServerApi.Session> show(RoutingContext context) {
         HttpServerRequest request = context.request();
         return isValid(() -> access.credentialOf(request), context).map(valid -> {
-            if (!valid) {
+            if (!valid && BearerTokens.presentedBy(request).isPresent()) {
                 access.refused(request);
+                recorder.record(context, 401, "Unauthorized");
             }
             if (!valid && !access.hasAdminToken() && access.sessionOf(request).orElse(null) instanceof Credential ended) {
                 removeCookie(context, ended);
