@@ -88,7 +88,8 @@ public final class RestoreCommand extends RepositoryCommand {
                 Optional.ofNullable(at).map(text -> TimeText.latestOf("--at", text, ZoneId.systemDefault())), accounts,
                 Optional.ofNullable(as), items, except, replace, passphrase.read(options().environment()), withoutSecrets,
                 rate.bytesPerSecond());
-        RestoreResult result = inRepository(place, repository -> repository.restore(adminOfCloud().transfers(), request, this::show));
+        RestoreResult result =
+                inRepository(place, repository -> repository.restore(adminOfCloud().transfers(), request, this::show));
         print(result, Console.plain(text(result)));
         return 0;
     }

@@ -1,7 +1,6 @@
 package io.lazuli.meter.budget;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.lazuli.api.Resource;
 import io.lazuli.meter.MeterException;
 import io.lazuli.meter.bill.Audience;
 import io.lazuli.meter.bill.Bill;
@@ -75,11 +74,9 @@ public record Budget(Scope scope, BigDecimal amount, String currency, List<Integ
     }
 
     /** Whether it loses its meaning when a project is removed, or when a deployment or an account leaves its project. */
-    boolean goesWith(Resource resource) {
-        boolean isScope = scope.text().equals(resource.toString());
-        return resource.kind() == Resource.Kind.PROJECT
-                ? isScope || (project != null && project.project().equals(resource.name()))
-                : isScope && project != null;
+    boolean goesWith(Scope gone) {
+        return gone.project().map(name -> scope.equals(gone) || (project != null && project.project().equals(name)))
+                .orElse(scope.equals(gone) && project != null);
     }
 
     /** The highest percentage that the bill has reached; 0 for none, and for a bill in another currency. */

@@ -1,7 +1,7 @@
 package io.lazuli.meter.budget;
 
-import io.lazuli.api.Resource;
 import io.lazuli.meter.MeterException;
+import io.lazuli.meter.bill.Scope;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -53,9 +53,9 @@ record BudgetBook(Map<String, Entry> budgets, Map<String, Deployments.Scale> sto
         return withEntry(name, null);
     }
 
-    BudgetBook forgetting(Resource resource) {
+    BudgetBook forgetting(Scope gone) {
         Map<String, Entry> rest = new TreeMap<>(budgets);
-        rest.values().removeIf(entry -> entry.budget().goesWith(resource));
+        rest.values().removeIf(entry -> entry.budget().goesWith(gone));
         return new BudgetBook(rest, stopped);
     }
 

@@ -1,6 +1,5 @@
 package io.lazuli.meter.budget;
 
-import io.lazuli.api.Resource;
 import io.lazuli.meter.JsonDocument;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.bill.Charges;
@@ -70,10 +69,10 @@ public final class Budgets {
     }
 
     /** Removes the budgets that go with a project, or with what leaves its project. It writes nothing if there are none. */
-    public void forget(Resource resource) {
+    public void forget(Scope gone) {
         BudgetBook present = book.read();
-        if (!present.forgetting(resource).equals(present)) {
-            book.update(all -> all.forgetting(resource));
+        if (!present.forgetting(gone).equals(present)) {
+            book.update(all -> all.forgetting(gone));
         }
     }
 

@@ -2,6 +2,7 @@ package io.lazuli.meter.service;
 
 import io.lazuli.api.Resource;
 import io.lazuli.meter.bill.Billing;
+import io.lazuli.meter.bill.Scope;
 import io.lazuli.meter.budget.Budgets;
 import io.lazuli.meter.project.TenureBook;
 import io.lazuli.service.projects.ProjectData;
@@ -14,7 +15,7 @@ record BillingOfProjects(TenureBook tenures, Billing billing, Budgets budgets) i
 
     @Override
     public CompletionStage<?> forget(Resource resource) {
-        return CompletableFuture.runAsync(() -> budgets.forget(resource), Thread::startVirtualThread);
+        return CompletableFuture.runAsync(() -> budgets.forget(new Scope(resource.toString())), Thread::startVirtualThread);
     }
 
     @Override

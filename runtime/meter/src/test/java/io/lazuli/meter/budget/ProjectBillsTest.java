@@ -161,9 +161,9 @@ class ProjectBillsTest implements Projects, Deployments {
         watch.check();
         assertEquals(List.of("shop"), stopped);
 
-        budgets.forget(Resource.project("wiki"));
+        budgets.forget(new Scope("project/wiki"));
         assertEquals(1, budgets.list().size());
-        budgets.forget(Resource.project("shop"));
+        budgets.forget(new Scope("project/shop"));
         assertEquals(List.of(), budgets.list());
     }
 

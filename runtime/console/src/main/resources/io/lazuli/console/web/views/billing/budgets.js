@@ -20,7 +20,8 @@ export async function budgetsTab(view) {
     button(label, { small: true, kind: 'quiet', 'aria-label': `${label} ${budget.name}`, onclick: () => onclick(view, budget) });
   return card({
     title: 'Budgets', subtitle: 'An amount for each month. A budget warns, and can stop deployments.', flush: true,
-    actions: homes().length > 0 && button('New budget', { icon: 'plus', kind: 'primary', onclick: () => edit(view, {}, budgets) }),
+    actions: homes().length > 0
+      && button('New budget', { icon: 'plus', kind: 'primary', onclick: () => edit(view, {}, budgets) }),
   }, pagedTable(view, {
     label: 'Budgets', rows: budgets,
     empty: emptyState({
