@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.ApiJson;
+import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -45,6 +46,14 @@ class AuditAndBillsTest {
         must("DELETE", "/projects/shop", "");
         assertEquals(2, entries(Map.of(), "--who", "shop").size());
         assertFalse(cloud.command("budget", "list").text().contains("monthly"));
+    }
+
+    @Test
+    void theMetricsThatTheAlertsNameAreServed() {
+        Await.until("the metrics of the audit log", () -> {
+            String metrics = cloud.http("node-1", "GET", "/metrics", "").body();
+            return metrics.contains("\nlazuli_audit_waiting ") && metrics.contains("\nlazuli_audit_dropped_total 0");
+        });
     }
 
     @Test
