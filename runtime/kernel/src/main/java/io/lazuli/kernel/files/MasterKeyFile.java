@@ -22,6 +22,8 @@ public final class MasterKeyFile {
 
     public static final String NAME = "master.key";
     public static final String SETTING = "lazuli.master-key.file";
+    /** Follows a node's id in its warning, if neither the node nor its cloud has a key. */
+    public static final String WARNING_OF_NONE = " has no master key, so secrets and keys are stored in clear";
     /** A file that is written loses the oldest beyond these. */
     public static final int MAX_KEYS = 100;
 

@@ -1,6 +1,7 @@
 package io.lazuli.vault.keys;
 
 import io.lazuli.kernel.files.MasterKey;
+import io.lazuli.kernel.files.MasterKeyFile;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -69,8 +70,8 @@ record KeyState(Ring ring, KeyState.OwnFile file, Map<Integer, byte[]> dataKeys)
             return Optional.of(node + " has no master key: " + file.lack() + "; copy the file from another node, or remove it");
         }
         if (file.isAbsent()) {
-            return Optional.of(node + " has no master key, so secrets and keys are stored in clear; "
-                    + "make one with 'lazuli key create', as the manual's page 'The master key' tells");
+            return Optional.of(node + MasterKeyFile.WARNING_OF_NONE
+                    + "; make one with 'lazuli key create', as the manual's page 'The master key' tells");
         }
         List<String> others = disagreeing(members);
         return others.isEmpty() ? Optional.empty() : Optional.of("the master key of " + node + " is not on "

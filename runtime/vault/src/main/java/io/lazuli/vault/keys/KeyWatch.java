@@ -47,7 +47,7 @@ final class KeyWatch implements Hooks.HealthCheck, MasterKeyRoutes.Operations {
 
     private KeyState show(KeyState state) {
         hasRead = true;
-        state.warning(node, members.get()).ifPresentOrElse(text -> warnings.raise(WARNING, text), () -> warnings.clear(WARNING));
+        keyring.warning(state).ifPresentOrElse(text -> warnings.raise(WARNING, text), () -> warnings.clear(WARNING));
         return state;
     }
 

@@ -7,14 +7,12 @@ import io.lazuli.service.Descriptor;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.storage.store.recovery.RecoveredStore;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -35,9 +33,7 @@ public final class NodeKeyring implements Service {
 
     /** The id of the master key that recovered rows need. It is empty if they are in clear, or if their ring is lost. */
     public static Optional<String> masterKeyId(RecoveredStore store) {
-        List<String> texts = new ArrayList<>();
-        store.scan(ROWS.partition(0, ""), new byte[0], null, row -> texts.add(new String(row.value(), StandardCharsets.UTF_8)));
-        return Ring.parse(texts.stream().findFirst()).masterId();
+        return Ring.parse(StoredDocuments.read(store, Ring.DOCUMENT)).masterId();
     }
 
     @Override
@@ -54,7 +50,7 @@ public final class NodeKeyring implements Service {
         node.repeat(new Periodic.OnEveryNode("master-key", KeyWatch.INTERVAL, watch::run));
         node.health(watch);
         node.routes(new MasterKeyRoutes(watch)::addTo);
-        node.metrics("master-key", samples -> samples.gauge("lazuli.master.key.missing",
-                "1 if the cloud has a master key that this node cannot use", keyring.state().isLocked() ? 1 : 0));
+        node.metrics("master-key", samples -> samples.flag("lazuli.master.key.missing",
+                "1 if the cloud has a master key that this node cannot use", keyring.state().isLocked()));
     }
 }

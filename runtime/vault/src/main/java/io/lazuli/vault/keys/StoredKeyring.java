@@ -14,9 +14,12 @@ import io.lazuli.vault.keys.KeyState.OwnFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,6 +40,8 @@ final class StoredKeyring implements Keyring {
     private static final long SEAL_PAUSE_MILLIS = 200;
     /** Their pauses last longer than a node takes to look at the ring again. */
     private static final int MAX_SEAL_ATTEMPTS = 50;
+    /** After a start the others may take so long to join the cluster, although they serve the store already. */
+    static final Duration JOINING = Duration.ofMinutes(1);
 
     /**
      * @param members the ids of the cluster's members, whatever their state
@@ -48,6 +53,7 @@ final class StoredKeyring implements Keyring {
 
     private final Needs needs;
     private final AtomicReference<KeyState> state;
+    private final AtomicReference<OptionalLong> joinedNanos = new AtomicReference<>(OptionalLong.empty());
 
     StoredKeyring(Needs needs) {
         this.needs = needs;
@@ -93,8 +99,30 @@ final class StoredKeyring implements Keyring {
         }
         Ring ring = stored.heldBy(needs.node(), seen.file().keys(), members);
         return seen.file().newest().filter(key -> ring.generation() == 0 && members.contains(needs.node()))
-                .filter(key -> ring.lacking(key.id(), members).isEmpty())
+                .filter(key -> ring.lacking(key.id(), deciding(ring)).isEmpty())
                 .map(key -> ring.under(key, Map.of(), needs.clock().epochMillis(), needs.random())).orElse(ring);
+    }
+
+    /**
+     * The nodes that must have a key for the cloud to take it. At first those that have ever told count too. Else the first node
+     * of a cloud that starts again would be alone, and would lock the others out with a key of its own.
+     */
+    Set<String> deciding(Ring ring) {
+        Set<String> nodes = new HashSet<>(needs.members().get());
+        long nowNanos = needs.clock().nanos();
+        if (nodes.contains(needs.node())) {
+            joinedNanos.updateAndGet(known -> OptionalLong.of(known.orElse(nowNanos)));
+        }
+        if (nowNanos - joinedNanos.get().orElse(nowNanos) < JOINING.toNanos()) {
+            nodes.addAll(ring.holders().keySet());
+        }
+        return nodes;
+    }
+
+    /** During an upgrade a cloud cannot take a key yet, so it lacks none. */
+    Optional<String> warning(KeyState known) {
+        return known.ring().generation() == 0 && known.file().isAbsent() && !needs.level().hasReached(FormatLevel.TEAMS)
+                ? Optional.empty() : known.warning(needs.node(), deciding(known.ring()));
     }
 
     private CompletionStage<KeyState> update(UnaryOperator<Ring> change, OwnFile file) {
@@ -138,7 +166,7 @@ final class StoredKeyring implements Keyring {
         }
         // A new cloud goes from the first level to the highest in one step. A level between them is that of an upgrade.
         boolean upgrading = needs.level().current() > FormatLevel.FIRST && !needs.level().hasReached(FormatLevel.TEAMS);
-        return known.file().isAbsent() || upgrading || !known.disagreeing(needs.members().get()).isEmpty();
+        return known.file().isAbsent() || upgrading || !known.disagreeing(deciding(known.ring())).isEmpty();
     }
 
     private String encrypt(KeyState known, String context, String value) {

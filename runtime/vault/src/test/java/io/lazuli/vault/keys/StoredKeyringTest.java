@@ -38,6 +38,7 @@ class StoredKeyringTest {
 
     private final OneDocument store = new OneDocument();
     private final Set<String> members = new ConcurrentSkipListSet<>();
+    private final ManualClock clock = new ManualClock(1);
     private FormatLevel level = FormatLevel.at(FormatLevel.TEAMS);
     @TempDir
     private Path directory;
@@ -67,7 +68,7 @@ class StoredKeyringTest {
             assertEquals(odd, await(one.open("a", stored)));
         }
         assertEquals(null, store.text);
-        assertTrue(warning("one", one).contains("stored in clear"));
+        assertTrue(warning(one).contains("stored in clear"));
     }
 
     @Test
@@ -76,11 +77,25 @@ class StoredKeyringTest {
         StoredKeyring two = node("two", NEW);
         refresh(one, two);
         assertEquals("value", await(one.seal("a", "value")));
-        assertTrue(warning("one", one).contains("is not on two"));
+        assertTrue(warning(one).contains("is not on two"));
         give("two", OLD);
         refresh(two);
         assertTrue(Keyring.isSealed(await(one.seal("a", "value"))));
-        assertEquals("", warning("one", one));
+        assertEquals("", warning(one));
+    }
+
+    @Test
+    void theFirstNodeOfARestartLocksNobodyOutWithAKeyOfItsOwn() throws IOException {
+        StoredKeyring old = node("old");
+        refresh(node("added", NEW), old);
+        members.clear();
+
+        StoredKeyring added = node("added");
+        assertEquals("value", await(added.seal("a", "value")));
+        assertTrue(warning(added).contains("is not on old"));
+
+        clock.advanceMillis(StoredKeyring.JOINING.toMillis());
+        assertTrue(Keyring.isSealed(await(added.seal("a", "value"))), "a node that stays away decides nothing");
     }
 
     @Test
@@ -103,6 +118,7 @@ class StoredKeyringTest {
         StoredKeyring one = node("one", OLD);
         assertEquals("value", await(one.seal("a", "value")));
         assertEquals("NodesTooOld", code(one.change("", false)));
+        assertEquals("", warning(node("two")));
         assertEquals(null, store.text);
     }
 
@@ -145,10 +161,10 @@ class StoredKeyringTest {
         await(one.change("", false));
         StoredKeyring late = node("late", OLD);
         assertEquals(Reason.MISSING, reason(late.seal("a", "other")));
-        assertTrue(warning("late", late).contains("lacks the cloud's master key " + NEW.id()));
+        assertTrue(warning(late).contains("lacks the cloud's master key " + NEW.id()));
         give("late", OLD, NEW);
         assertEquals("value", await(late.open("a", stored)));
-        assertEquals("", warning("late", late));
+        assertEquals("", warning(late));
     }
 
     @Test
@@ -159,7 +175,7 @@ class StoredKeyringTest {
         give("one", OLD);
         String stored = await(one.seal("a", "value"));
         Files.writeString(directory.resolve("one"), "");
-        assertTrue(warning("one", one).contains("is damaged"));
+        assertTrue(warning(one).contains("is damaged"));
         assertEquals("value", await(one.open("a", stored)));
     }
 
@@ -187,7 +203,7 @@ class StoredKeyringTest {
             give(id, keys);
         }
         return new StoredKeyring(new StoredKeyring.Needs(
-                id, directory.resolve(id), store, level, () -> members, Runnable::run, new ManualClock(1), new SecureRandom()));
+                id, directory.resolve(id), store, level, () -> members, Runnable::run, clock, new SecureRandom()));
     }
 
     private void give(String node, MasterKey... keys) throws IOException {
@@ -198,8 +214,8 @@ class StoredKeyringTest {
         List.of(keyrings).forEach(keyring -> await(keyring.refresh()));
     }
 
-    private String warning(String node, StoredKeyring keyring) {
-        return await(keyring.refresh()).warning(node, members).orElse("");
+    private static String warning(StoredKeyring keyring) {
+        return keyring.warning(await(keyring.refresh())).orElse("");
     }
 
     private static Reason reason(CompletionStage<?> call) {
