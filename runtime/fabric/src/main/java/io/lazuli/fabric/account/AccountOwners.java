@@ -59,6 +59,36 @@ public record AccountOwners(AccountService accounts, Set<String> configured, For
                         : accounts.in(project).create(account).thenCompose(made -> arrived(made, false)).thenAccept(made -> { }));
     }
 
+    /** Makes a further account of a project. */
+    public CompletionStage<Changed> add(String account, String project) {
+        AccountService own = accounts.in(project);
+        return requireOpen(project).thenCompose(open -> requireNotReserved(account, project))
+                .thenCompose(free -> own.create(account))
+                .thenCompose(made -> keptIfOpen(made, () -> own.delete(account))).thenCompose(made -> arrived(made, false));
+    }
+
+    /**
+     * A removal closes its project, and then looks at what that owns. This looks at the project after the change. So one of the
+     * two sees the other.
+     */
+    private CompletionStage<Changed> keptIfOpen(Changed change, Supplier<CompletionStage<?>> undo) {
+        return requireOpen(change.account().project()).thenApply(open -> change).exceptionallyCompose(failure ->
+                Failures.cause(failure) instanceof ApiException
+                        ? undo.get().thenCompose(undone -> CompletableFuture.failedStage(failure))
+                        : CompletableFuture.failedStage(failure));
+    }
+
+    /** After a restore of parts a project may lack its own account. */
+    private CompletionStage<Void> requireNotReserved(String account, String project) {
+        return projects.get().thenAccept(all -> {
+            if (all.stream().anyMatch(other -> other.account().equals(account)
+                    && !other.name().equals(project) && !other.name().equals(Resource.DEFAULT_PROJECT))) {
+                throw new FabricException(
+                        FabricErrorCode.ACCOUNT_ALREADY_EXISTS, "an account named '" + account + "' exists already");
+            }
+        });
+    }
+
     /** Deletes a project's own account, unless it is gone or another project's. */
     public CompletionStage<Void> deleteWithProject(String account, String project) {
         return unlessNotFound(accounts.in(project).delete(account)).thenAccept(deleted -> { });
@@ -70,16 +100,17 @@ public record AccountOwners(AccountService accounts, Set<String> configured, For
             return CompletableFuture.failedStage(new FabricException(FabricErrorCode.ACCOUNT_CONFIGURED,
                     "account '" + account + "' is in the nodes' configuration, so it stays in the project default"));
         }
-        return requireLevel().thenCompose(reached -> project(to))
+        return requireLevel().thenCompose(reached -> requireOpen(to))
                 .thenCompose(target -> admittedIn.map(accounts::in).orElse(accounts).get(account))
                 .thenCompose(found -> found.project().equals(to) ? CompletableFuture.completedStage(new Changed(found, Set.of()))
                         : requireNoOwnAccount(found, "moved").thenCompose(free -> forget(account))
                                 .thenCompose(forgotten -> accounts.in(found.project()).move(account, to))
+                                .thenCompose(moved -> keptIfOpen(moved, () -> accounts.in(to).move(account, found.project())))
                                 .thenCompose(moved -> arrived(moved, true)));
     }
 
     /** Tells the other services that an account has come to its project. It returns the change, and never fails. */
-    public CompletionStage<Changed> arrived(Changed change, boolean moved) {
+    private CompletionStage<Changed> arrived(Changed change, boolean moved) {
         String account = change.account().name();
         return tellAll(data -> data.arrived(Resource.account(account), moved)).handle((told, failure) -> {
             if (failure != null) {
@@ -94,10 +125,13 @@ public record AccountOwners(AccountService accounts, Set<String> configured, For
                 : projects.get().thenApply(all -> all.stream().anyMatch(project -> project.name().equals(name)));
     }
 
-    /** Fails unless there is such a project. */
-    public CompletionStage<Void> requireProject(String name) {
+    private CompletionStage<Void> requireOpen(String name) {
         return name.equals(Resource.DEFAULT_PROJECT) ? CompletableFuture.completedStage(null)
-                : requireLevel().thenCompose(reached -> project(name)).thenAccept(found -> { });
+                : requireLevel().thenCompose(reached -> project(name)).thenAccept(found -> {
+                    if (found.closing()) {
+                        throw new ApiException(409, "ProjectBeingRemoved", "somebody is removing project '" + name + "'");
+                    }
+                });
     }
 
     /** Fails if there is no such project. */

@@ -30,7 +30,8 @@ record CloudProjects(StoredProjects stored, FabricService fabric, AccountOwners 
     @Override
     public CompletionStage<List<Project>> list() {
         return table().thenApply(table -> table.listed().stream()
-                .map(entry -> new Project(entry.name(), accountOf(entry), entry.sandbox(), entry.createdAtMillis())).toList());
+                .map(entry -> new Project(entry.name(), accountOf(entry), entry.sandbox(), entry.createdAtMillis(),
+                        entry.phase() != ProjectEntry.Phase.OPEN)).toList());
     }
 
     CompletionStage<ProjectTable> table() {

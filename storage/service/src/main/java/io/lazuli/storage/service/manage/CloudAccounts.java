@@ -99,8 +99,7 @@ public final class CloudAccounts implements AccountKeys, AccountOperations {
 
     @Override
     public CompletionStage<AccountChange> create(String account) {
-        return owners.requireProject(project.orElse(Resource.DEFAULT_PROJECT)).thenCompose(exists -> service.create(account))
-                .thenCompose(made -> owners.arrived(made, false)).thenApply(CloudAccounts::change);
+        return owners.add(account, project.orElse(Resource.DEFAULT_PROJECT)).thenApply(CloudAccounts::change);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.KeysUnknownException;
+import io.lazuli.service.projects.Project;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.service.manage.AccountOperations.AccountInfo;
 import io.lazuli.storage.service.manage.AccountOperations.AccountPage;
@@ -116,6 +117,19 @@ class CloudAccountsTest {
         assertEquals("deleting", get(accounts.delete("shop")).account().state());
     }
 
+    @Test
+    void anAccountThatIsCreatedWhileItsProjectIsRemovedIsDeletedAgain() {
+        AccountOwners owners = new AccountOwners(made, Set.of(), FormatLevel.at(FormatLevel.TEAMS), () -> CompletableFuture
+                .completedStage(List.of(new Project("team", "own", true, 1, made.accounts.containsKey("late")))), List::of);
+
+        assertThrows(ExecutionException.class, () -> get(owners.add("own", "default")));
+        assertEquals(Map.of(), made.accounts);
+
+        ExecutionException failure = assertThrows(ExecutionException.class, () -> get(owners.add("late", "team")));
+        assertEquals("ProjectBeingRemoved", assertInstanceOf(ApiException.class, failure.getCause()).code());
+        assertEquals(Account.Phase.DELETING, made.accounts.get("late").phase());
+    }
+
     private static <T> T get(CompletionStage<T> stage) throws Exception {
         return stage.toCompletableFuture().get(60, TimeUnit.SECONDS);
     }
@@ -123,10 +137,12 @@ class CloudAccountsTest {
     private static final class Made implements AccountService {
 
         private final TreeMap<String, Account> accounts = new TreeMap<>();
+        private String project = "default";
 
         void add(String name) {
             Random random = new Random(1);
-            accounts.put(name, new Account(name, 5, Account.Phase.ACTIVE, AccountKey.random(random), AccountKey.random(random), 1));
+            accounts.put(name, new Account(
+                    name, 5, Account.Phase.ACTIVE, AccountKey.random(random), AccountKey.random(random), 1, project));
         }
 
         @Override
@@ -147,12 +163,13 @@ class CloudAccountsTest {
         }
 
         @Override
-        public AccountService in(String project) {
-            throw new UnsupportedOperationException();
+        public AccountService in(String other) {
+            project = other;
+            return this;
         }
 
         @Override
-        public CompletionStage<Changed> move(String name, String project) {
+        public CompletionStage<Changed> move(String name, String to) {
             throw new UnsupportedOperationException();
         }
 
@@ -163,7 +180,8 @@ class CloudAccountsTest {
 
         @Override
         public CompletionStage<Changed> create(String name) {
-            throw new UnsupportedOperationException();
+            add(name);
+            return CompletableFuture.completedStage(new Changed(accounts.get(name), Set.of()));
         }
 
         @Override
