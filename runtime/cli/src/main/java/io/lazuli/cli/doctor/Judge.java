@@ -1,7 +1,9 @@
 package io.lazuli.cli.doctor;
 
+import static io.lazuli.cli.doctor.Finding.Severity.NOTE;
 import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
 
+import io.lazuli.kernel.files.MasterKeyFile;
 import java.util.Map;
 
 /** From facts to findings. It and all rules are pure: they read no clock, file or network. */
@@ -42,7 +44,8 @@ final class Judge {
                             .anyMatch(words -> words.getValue() == finding.check() && warning.contains(words.getKey())));
             if (!told && !WaitRules.tells(warning)) {
                 int advice = warning.indexOf("; ");
-                diagnosis.add(WARNING, Check.WARNINGS, node.id(),
+                // A cloud that never had a master key is as well as it was before its upgrade.
+                diagnosis.add(warning.contains(MasterKeyFile.WARNING_OF_NONE) ? NOTE : WARNING, Check.WARNINGS, node.id(),
                         node.id() + " warns: " + (advice < 0 ? warning : warning.substring(0, advice)),
                         "'lazuli status' shows this warning until its cause is gone",
                         advice < 0 ? "read the log of " + node.id() : warning.substring(advice + 2));

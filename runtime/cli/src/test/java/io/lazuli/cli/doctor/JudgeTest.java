@@ -8,6 +8,7 @@ import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.config.StoreWaits;
 import io.lazuli.kernel.files.DiskProbe.Disk;
+import io.lazuli.kernel.files.MasterKeyFile;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -277,6 +278,8 @@ class JudgeTest {
     void aNodesOwnWarningAndACloudThatDoesNotServeArePassedOn() {
         c.warnings = List.of("c is drained and gets no instances; 'lazuli node resume c' ends that");
         assertEquals("'lazuli node resume c' ends that", assertOnly("warning warnings c", "is drained").remedy());
+        c.warnings = List.of("c" + MasterKeyFile.WARNING_OF_NONE + "; make one");
+        assertOnly("note warnings c", "stored in clear");
         c.warnings = List.of();
         notServing = "queues cannot be served yet";
         assertOnly("failure nodes ", "queues cannot be served yet");
