@@ -36,7 +36,8 @@ final class SettingOptions {
             values.forEach((key, value) -> all.settings().add(role + "." + key + "=" + value));
             List<String> suspects = values.keySet().stream()
                     .filter(key -> !values.get(key).isEmpty() && Secrets.isSecret(key, values.get(key)))
-                    .filter(key -> secrets.stream().noneMatch(secret -> ("." + secret).contains("." + key + "="))).toList();
+                    .filter(key -> secrets.stream().map(OverrideOptions::withRole)
+                            .noneMatch(secret -> secret.startsWith(role + "." + key + "="))).toList();
             if (!suspects.isEmpty()) {
                 console.note("lazuli: warning: settings are stored in clear, also " + String.join(", ", suspects) + " of " + file
                         + "; keep secrets with 'lazuli secret set NAME' and --secret KEY=NAME");
