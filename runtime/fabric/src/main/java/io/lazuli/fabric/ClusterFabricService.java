@@ -67,7 +67,7 @@ final class ClusterFabricService implements FabricService {
     private final FabricAsking asking;
     private final FabricSettings settings;
     private final FabricActors actors;
-    private final UpdateService updates;
+    private final ClusterUpdateService updates;
     private final JobService jobs;
     private final PackageSource packages;
     private final StoredState storedState;
@@ -236,7 +236,8 @@ final class ClusterFabricService implements FabricService {
     @Override
     public CompletionStage<Void> setStopped(String name, boolean stopped) {
         return actors.reached(FormatLevel.BACKUPS, "stopped deployments")
-                .thenCompose(level -> change(name, new DeploymentRequest.SetStopped(stopped)));
+                .thenCompose(level -> stopped ? CompletableFuture.completedStage(null) : updates.requireSecrets(name))
+                .thenCompose(possible -> change(name, new DeploymentRequest.SetStopped(stopped)));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.lazuli.fabric;
 
 import static io.lazuli.fabric.FabricActors.answering;
 
+import io.lazuli.api.Permission;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
@@ -300,18 +301,37 @@ final class ClusterUpdateService implements UpdateService {
             DeployablePackage checked = DeployablePackage.of(state.name(), digest, manifest, next, settings);
             return next.secrets().isEmpty() ? CompletableFuture.completedStage(checked)
                     : actors.reached(checked.formatLevel(), checked.feature())
-                            .thenCompose(level -> pinned(actors.projectOf(state), cause, next, change))
+                            .thenCompose(level -> pinned(state, cause, next, change))
                             .thenApply(pinned -> DeployablePackage.of(state.name(), digest, manifest, pinned, settings));
         });
     }
 
-    private CompletionStage<Overrides> pinned(String project, Cause cause, Overrides next, Change change) {
+    private CompletionStage<Overrides> pinned(DeploymentState state, Cause cause, Overrides next, Change change) {
+        String project = actors.projectOf(state);
+        if (!actors.requester().caller().mayInProject(Permission.OPERATE, project)) {
+            SecretPins.requireInUse(state, next, project);
+        }
         Set<String> named = change.overrides().secretRefs().stream().map(SecretRef::name).collect(Collectors.toSet());
         List<SecretRef> mayStay = next.secretRefs().stream()
                 .filter(secret -> (cause == Cause.SET || cause == Cause.ROLLBACK) && !named.contains(secret.name())).toList();
-        return found(mayStay, secret -> secrets.value(project, secret.name(), secret.version())).thenCombine(
-                newest(project, next.secretRefs()),
-                (stored, newest) -> SecretPins.pinned(next, stored.keySet(), newest, project));
+        return stored(project, mayStay).thenCombine(
+                newest(project, next.secretRefs()), (stored, newest) -> SecretPins.pinned(next, stored, newest, project));
+    }
+
+    /** Fails if the instances of a stopped deployment could not start, as after a restore without secrets. */
+    CompletionStage<Void> requireSecrets(String name) {
+        return anyState(name).thenCompose(state -> {
+            Set<SecretRef> used = state.stopped() ? state.current().overrides().secretRefs() : Set.of();
+            String project = actors.projectOf(state);
+            return stored(project, List.copyOf(used)).thenAcceptBoth(
+                    newest(project, used), (stored, newest) -> SecretPins.requireValues(name, used, stored, newest));
+        });
+    }
+
+    /** Those that have their value. */
+    private CompletionStage<Set<SecretRef>> stored(String project, List<SecretRef> used) {
+        return found(used, secret -> secrets.has(project, secret.name(), secret.version())
+                .thenApply(has -> Optional.of(secret).filter(any -> has))).thenApply(Map::keySet);
     }
 
     private CompletionStage<Map<String, Integer>> newest(String project, Set<SecretRef> used) {

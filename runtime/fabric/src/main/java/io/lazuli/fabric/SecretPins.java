@@ -57,6 +57,35 @@ final class SecretPins {
     }
 
     /**
+     * For a caller who operates only the deployment. A rollback would otherwise bring back a secret that was taken from it, or
+     * give it one of the project to which it was moved.
+     */
+    static void requireInUse(DeploymentState state, Overrides next, String project) {
+        Set<String> inUse = use(state).running().stream().map(SecretRef::name).collect(Collectors.toSet());
+        next.secretRefs().stream().map(SecretRef::name).filter(name -> !inUse.contains(name)).sorted().findFirst()
+                .ifPresent(name -> {
+                    throw new FabricException(FabricErrorCode.FORBIDDEN, "'" + state.name() + "' does not use the secret '" + name
+                            + "' now; giving it that needs the role operator on project/" + project);
+                });
+    }
+
+    /** @param stored those of the used versions that have their value */
+    static void requireValues(String deployment, Set<SecretRef> used, Set<SecretRef> stored, Map<String, Integer> newest) {
+        List<String> lacking =
+                used.stream().filter(secret -> !stored.contains(secret)).map(SecretRef::name).distinct().sorted().toList();
+        List<String> unset = lacking.stream().filter(name -> !newest.containsKey(name)).toList();
+        if (!unset.isEmpty()) {
+            throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "'" + deployment + "' uses secrets that have no value: "
+                    + String.join(", ", unset) + "; give each with 'lazuli secret set NAME'");
+        }
+        if (!lacking.isEmpty()) {
+            throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "'" + deployment + "' has a version of the secret '"
+                    + lacking.getFirst() + "' that is gone; 'lazuli set " + deployment + " --secret KEY=" + lacking.getFirst()
+                    + "' takes the newest");
+        }
+    }
+
+    /**
      * Empty if an update is due. The history is the only memory: a version of a secret causes one update, however that ends. So
      * a failure makes no loop, and a rollback is not undone.
      */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry;
@@ -136,6 +137,24 @@ class SecretSettingsTest {
         begin("r", Cause.ROLLBACK, 1);
         finish();
         assertEquals(Optional.of(Roll.State.HELD), standing(2));
+    }
+
+    @Test
+    void whoOperatesOnlyTheDeploymentGetsNoSecretBackThatWasTakenFromIt() {
+        SecretPins.requireInUse(state, withDb(2).overrides(), "team");
+        ask(new DeploymentRequest.StartUpdate("taken", state.revision(), Cause.SET,
+                deployed(Map.of("web.settings.DB", "none")).spec(), state.versions().overrides(), UpdatePolicy.DEFAULT));
+        finish();
+        assertEquals(FabricErrorCode.FORBIDDEN,
+                assertThrows(FabricException.class, () -> SecretPins.requireInUse(state, withDb(1).overrides(), "team")).code());
+    }
+
+    @Test
+    void aStartNeedsTheVeryVersionsThatTheDeploymentHas() {
+        Set<SecretRef> used = Set.of(new SecretRef("db", 3));
+        SecretPins.requireValues("shop", used, used, Map.of());
+        assertTrue(assertThrows(FabricException.class, () -> SecretPins.requireValues("shop", used, Set.of(), Map.of("db", 1)))
+                .getMessage().contains("--secret KEY=db"));
     }
 
     @Test

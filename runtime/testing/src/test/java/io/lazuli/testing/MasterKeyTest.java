@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.ApiJson;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.kernel.Blocking;
@@ -40,16 +41,20 @@ class MasterKeyTest {
 
     @Test
     void aKeyIsAdoptedChangedLostAndReplaced() throws IOException {
-        try (TestCloud cloud = TestCloud.startWith(() -> List.of(peephole), 1, "lazuli.master-key.file = later.key")) {
+        try (TestCloud cloud = TestCloud.startWith(() -> List.of(peephole), 1,
+                "lazuli.master-key.file = later.key", "lazuli.store.max-groups = 1",
+                "lazuli.fabric.accounts.report-interval = 100 ms")) {
             Path file = cloud.data().resolve("node-1/later.key");
             cloud.awaitStatus("the node warns", status -> status.toString().contains("node-1 has no master key"));
             cloud.command("account", "create", "early");
             JsonNode early = keysOf(cloud, "early");
+            assertFalse(setSecret(cloud).path("encrypted").asBoolean());
 
             cloud.command("key", "create", file.toString());
             cloud.awaitStatus("the warning ends", status -> !status.toString().contains("master key"));
             cloud.command("account", "create", "late");
             Await.until("the early keys are sealed", () -> isSealed("early"));
+            Await.until("the early secret is sealed", () -> setSecret(cloud).path("encrypted").asBoolean());
             assertEquals(early, keysOf(cloud, "early"));
 
             String id = cloud.command("key", "add", file.toString(), "--json").json().path("id").asText();
@@ -68,6 +73,7 @@ class MasterKeyTest {
             cloud.launch("node-1");
             JsonNode locked = cloud.awaitStatus("the node lacks its key", status -> status.toString().contains("key " + id));
             assertFalse(locked.path("ready").asBoolean());
+            assertTrue(cloud.http("node-1", "GET", "/metrics", "").body().contains("lazuli_master_key_missing 1"));
             cloud.command("key", "create", file.toString());
             assertTrue(cloud.run("key", "change").error().contains("lacks the cloud's master key"));
             cloud.command("key", "change", "--lost");
@@ -76,7 +82,16 @@ class MasterKeyTest {
             cloud.command("account", "roll-key", "late", "1");
             cloud.command("account", "roll-key", "late", "2");
             assertEquals(200, list(cloud, "late"));
+            assertTrue(cloud.command("secret", "list").text().contains("no value"));
+            assertEquals(2, setSecret(cloud).path("version").asInt());
+            assertEquals("value", cloud.command("secret", "show", "db").text());
         }
+    }
+
+    /** It stores nothing while the secret has this value. */
+    private static JsonNode setSecret(TestCloud cloud) {
+        return ApiJson.read(cloud.http("node-1", "PUT", "/api/v1/secrets/db", "{\"value\": \"value\"}").body()
+                .getBytes(StandardCharsets.UTF_8), JsonNode.class);
     }
 
     private boolean isSealed(String name) {

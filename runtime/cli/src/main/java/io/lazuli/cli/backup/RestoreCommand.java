@@ -1,5 +1,6 @@
 package io.lazuli.cli.backup;
 
+import io.lazuli.api.Resource;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.workflow.HubApi;
 import io.lazuli.backup.RestoreRequest;
@@ -56,6 +57,9 @@ public final class RestoreCommand extends RepositoryCommand {
     @Option(names = "--deployment", paramLabel = "NAME", description = "Only this deployment; may be repeated.")
     private List<String> deployments = List.of();
 
+    @Option(names = "--secret", paramLabel = "[PROJECT/]NAME", description = "Only this secret; may be repeated.")
+    private List<String> secrets = List.of();
+
     @Option(names = "--except", paramLabel = "KIND:NAME", split = ",",
             description = "Leaves this out: account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, "
                     + "hub:ACCOUNT/NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, access, audit or billing; "
@@ -83,6 +87,8 @@ public final class RestoreCommand extends RepositoryCommand {
         containers.forEach(name -> items.add(new ItemName(ItemKind.CONTAINER, name)));
         hubs.forEach(name -> items.add(new ItemName(ItemKind.HUB, name)));
         deployments.forEach(name -> items.add(new ItemName(ItemKind.DEPLOYMENT, name)));
+        secrets.forEach(name ->
+                items.add(new ItemName(ItemKind.SECRET, name.contains("/") ? name : Resource.DEFAULT_PROJECT + "/" + name)));
         options().givenProject().ifPresent(name -> items.add(new ItemName(ItemKind.PROJECT, name)));
         RestoreRequest request = new RestoreRequest(Optional.ofNullable(generation), Optional.ofNullable(cloud),
                 Optional.ofNullable(at).map(text -> TimeText.latestOf("--at", text, ZoneId.systemDefault())), accounts,

@@ -1,12 +1,10 @@
 package io.lazuli.cli.deployment;
 
-import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
-import io.lazuli.cli.terminal.CliException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,7 +28,6 @@ public final class StartCommand extends CloudCommand {
     public Integer call() {
         AdminClient admin = admin();
         names.forEach(name -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
-        names.forEach(name -> requireSecrets(admin, name));
         for (String name : names) {
             admin.call(DeploymentApi.START, new OfDeployment(name));
             console().print("Started " + name + ".");
@@ -42,16 +39,6 @@ public final class StartCommand extends CloudCommand {
             UpdateWatch.printUrls(console(), admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
         }
         return 0;
-    }
-
-    /** After a restore without secrets its instances would only fail. */
-    private static void requireSecrets(AdminClient admin, String name) {
-        List<String> missing = ConfigCommand.secretsOf(admin, name).stream().filter(secret -> secret.newest() == 0)
-                .map(ConfigApi.SecretUse::name).toList();
-        if (!missing.isEmpty()) {
-            throw new CliException(name + " uses secrets that have no value: " + String.join(", ", missing)
-                    + "; give each with 'lazuli secret set NAME'");
-        }
     }
 
     /** What to tell of a stopped deployment, as the management API shows it. */

@@ -44,6 +44,5 @@ public enum FabricErrorCode {
     /** The caller lacks a grant that the router could not know to be needed. */
     FORBIDDEN,
     MOVE_REFUSED,
-    SECRET_NOT_FOUND,
-    SECRET_IN_USE
+    SECRET_NOT_FOUND
 }

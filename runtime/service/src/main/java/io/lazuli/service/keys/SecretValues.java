@@ -1,5 +1,6 @@
 package io.lazuli.service.keys;
 
+import io.lazuli.kernel.Failures;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,9 +21,17 @@ public interface SecretValues {
         }
     };
 
-    /** The number of a secret's newest version, from 1. It is empty if the project has no such secret. */
+    /** The number of a secret's newest version, from 1. It is empty if there is no such secret, or no value of that version. */
     CompletionStage<Optional<Integer>> newest(String project, String name);
 
     /** It is empty if there is no such secret or version. */
     CompletionStage<Optional<String>> value(String project, String name, int version);
+
+    /** Whether the version is stored, and was not lost with a master key. Also a node that lacks the key can tell. */
+    default CompletionStage<Boolean> has(String project, String name, int version) {
+        return value(project, name, version).thenApply(Optional::isPresent).exceptionallyCompose(failure ->
+                Failures.cause(failure) instanceof KeyringException refused
+                        ? CompletableFuture.completedStage(refused.reason() != KeyringException.Reason.LOST)
+                        : CompletableFuture.failedStage(failure));
+    }
 }

@@ -83,7 +83,7 @@ class SecretsTest {
         LOG.addAppender(listener);
         LOG.setAdditive(false);
         LOG.setLevel(Level.DEBUG);
-        cloud = TestCloud.start(1, "lazuli.store.max-groups = 1");
+        cloud = TestCloud.start(1, "lazuli.store.max-groups = 1", "lazuli.fabric.accounts.report-interval = 100 ms");
         jar = files.resolve("shop.jar");
         String report = Report.class.getName().replace('.', '/') + ".class";
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
@@ -211,7 +211,8 @@ class SecretsTest {
         run(0, "secret", "rm", "db");
         run(0, "restore", backup, "--replace", "--without-secrets");
         assertHas("no value: db", run(1, "start", "shop"));
-        run(0, "restore", backup, "--replace");
+        run(0, "restore", backup, "--deployment=shop", "--replace");
+        assertHas("the cloud has secret default/db", run(1, "restore", backup, "--secret=db", "--without-secrets"));
         assertEquals(KNOWN, cloud.command("secret", "show", "db", "--at=1").text());
         assertHas("[secret db, version 1; the newest is 3]", run(0, "config", "shop"));
     }

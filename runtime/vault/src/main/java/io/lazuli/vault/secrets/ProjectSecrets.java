@@ -23,11 +23,16 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
         requireProject(project);
         SecretIndex index = Blocking.await(writer.rows().index(project));
         List<SecretUse> uses = index.names().isEmpty() ? List.of() : users.uses(project);
-        return new SecretApi.Secrets(project, index.names().stream().map(name -> new SecretApi.Secret(
-                name,
-                index.entry(name).versions().stream().map(one -> new SecretApi.SecretVersion(one.number(), one.atMillis()))
-                        .toList(),
-                usesOf(name, uses))).toList());
+        return new SecretApi.Secrets(project, index.names().stream()
+                .map(name -> new SecretApi.Secret(name, versions(project, name, index.entry(name)), usesOf(name, uses)))
+                .toList());
+    }
+
+    /** None if the newest was lost with its master key. */
+    private List<SecretApi.SecretVersion> versions(String project, String name, SecretIndex.Entry entry) {
+        return entry.newest().filter(newest -> Blocking.await(writer.rows().has(project, name, newest.number()))).isEmpty()
+                ? List.of()
+                : entry.versions().stream().map(one -> new SecretApi.SecretVersion(one.number(), one.atMillis())).toList();
     }
 
     /** If the node dies between the write and the updates, {@link SecretUpkeep} begins them. */
@@ -70,7 +75,8 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
     @Override
     public SecretApi.Revealed reveal(String project, String name, int version) {
         requireProject(project);
-        int newest = Blocking.await(writer.rows().newest(project, name)).orElseThrow(() -> noSecret(project, name));
+        int newest = Blocking.await(writer.rows().index(project)).entry(name).newest()
+                .orElseThrow(() -> noSecret(project, name)).number();
         int number = version == 0 ? newest : version;
         return new SecretApi.Revealed(name, number, Blocking.await(writer.rows().value(project, name, number))
                 .orElseThrow(() -> new ApiException(

@@ -50,7 +50,9 @@ record SecretRows(RowStore store, Keyring keyring, Executor executor) implements
 
     @Override
     public CompletionStage<Optional<Integer>> newest(String project, String name) {
-        return index(project).thenApply(index -> index.entry(name).newest().map(SecretIndex.Version::number));
+        return index(project).thenCompose(index -> index.entry(name).newest().map(SecretIndex.Version::number)
+                .map(number -> has(project, name, number).thenApply(has -> Optional.of(number).filter(any -> has)))
+                .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
     }
 
     @Override

@@ -21,10 +21,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * One item for each secret, named {@code PROJECT/NAME}. The values are opened and go into the item's secrets, so a restore needs
@@ -91,7 +89,6 @@ record SecretTransfer(SecretWriter writer, Predicate<String> projectExists, Cloc
     @Override
     public void write(String handle, List<Entry> entries) {}
 
-    /** Versions that the cloud has made since the backup stay, because deployments may run them. The backup's value follows. */
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         String project = projectOf(item.name());
@@ -99,14 +96,8 @@ record SecretTransfer(SecretWriter writer, Predicate<String> projectExists, Cloc
             throw new BackupException(BackupException.Reason.FAILED, "there is no project '" + project + "'; restore it first");
         }
         try {
-            String name = SecretApi.checkedName(nameOf(item.name()));
-            NavigableMap<Version, String> values = values(item);
-            writer.merge(project, name, item.properties().required("lastVersion").asInt(), values);
-            if (!values.isEmpty()) {
-                Set<Integer> all = Blocking.await(writer.rows().index(project)).entry(name).versions().stream()
-                        .map(Version::number).collect(Collectors.toSet());
-                writer.set(project, name, values.lastEntry().getValue(), all, clock.epochMillis());
-            }
+            writer.restore(project, SecretApi.checkedName(nameOf(item.name())), item.properties().required("lastVersion").asInt(),
+                    values(item), clock.epochMillis());
         } catch (ApiException e) {
             throw new BackupException(
                     e.status() == 503 ? BackupException.Reason.BUSY : BackupException.Reason.FAILED, e.getMessage(), e);

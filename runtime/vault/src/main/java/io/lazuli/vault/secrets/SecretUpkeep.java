@@ -2,10 +2,14 @@ package io.lazuli.vault.secrets;
 
 import io.lazuli.fabric.api.UpdateService.Roll;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.service.Samples;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,8 +27,9 @@ final class SecretUpkeep implements Runnable {
     private final Function<String, Map<String, Roll>> follow;
     /** By project: the secrets for which nothing was left to do. */
     private final Map<String, SecretIndex> settled = new HashMap<>();
-    /** By deployment, so that the log has each reason once. */
-    private Map<String, Roll> waiting = Map.of();
+    /** By project and deployment: those that wait or are held. The metrics read it on another thread. */
+    private final Map<String, Map<String, Roll>> outdated = new ConcurrentHashMap<>();
+    private volatile Map<String, SecretIndex> indexes = Map.of();
     private long rounds;
 
     /** @param follow begins the updates of a project's deployments */
@@ -38,32 +43,44 @@ final class SecretUpkeep implements Runnable {
         if (rounds++ % ROUNDS_PER_FULL_LOOK == 0) {
             settled.clear();
         }
-        Map<String, SecretIndex> changed = new HashMap<>();
-        for (String project : writer.rows().projects()) {
-            changed.put(project, Blocking.await(writer.rows().index(project)));
-        }
+        indexes = writer.rows().projects().stream()
+                .collect(Collectors.toMap(project -> project, project -> Blocking.await(writer.rows().index(project))));
+        outdated.keySet().retainAll(indexes.keySet());
+        Map<String, SecretIndex> changed = new HashMap<>(indexes);
         changed.entrySet().removeAll(settled.entrySet());
-        Map<String, Roll> nowWaiting = new HashMap<>();
-        changed.forEach((project, index) -> nowWaiting.putAll(roll(project, index)));
-        waiting = nowWaiting;
+        changed.forEach(this::roll);
         changed.forEach(this::seal);
     }
 
-    /** Returns the deployments that wait. */
-    private Map<String, Roll> roll(String project, SecretIndex index) {
+    /** Another node does the work now, and reports it. */
+    void resign() {
+        settled.clear();
+        outdated.clear();
+        indexes = Map.of();
+    }
+
+    void sample(Samples samples) {
+        indexes.forEach((project, index) ->
+                samples.gauge("lazuli.secrets", "Secrets of a project", index.names().size(), "project", project));
+        outdated.values().stream().flatMap(rolls -> rolls.keySet().stream()).distinct().forEach(deployment -> samples.flag(
+                "lazuli.secrets.outdated", "A deployment lacks the newest version of a secret, and no update brings it", true,
+                "deployment", deployment));
+    }
+
+    private void roll(String project, SecretIndex index) {
         // Nobody can be behind a first version.
         boolean renewed = index.names().stream().anyMatch(name -> index.entry(name).lastNumber() > 1);
         Map<String, Roll> rolls = new HashMap<>(renewed ? follow.apply(project) : Map.of());
-        rolls.values().removeIf(roll -> roll.state() != Roll.State.WAITING);
+        rolls.values().removeIf(roll -> roll.state() != Roll.State.WAITING && roll.state() != Roll.State.HELD);
+        Map<String, Roll> before = Objects.requireNonNullElse(outdated.put(project, rolls), Map.of());
         rolls.forEach((name, roll) -> {
-            if (!roll.equals(waiting.get(name))) {
-                LOG.info("deployment '{}' gets new versions of its secrets later: {}", name, roll.reason());
+            if (!roll.equals(before.get(name))) {
+                LOG.info("deployment '{}' lacks new versions of its secrets: {}", name, roll.reason());
             }
         });
-        if (rolls.isEmpty()) {
+        if (rolls.values().stream().noneMatch(roll -> roll.state() == Roll.State.WAITING)) {
             settled.put(project, index);
         }
-        return rolls;
     }
 
     private void seal(String project, SecretIndex index) {

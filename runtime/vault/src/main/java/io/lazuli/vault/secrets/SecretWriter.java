@@ -14,13 +14,14 @@ import io.lazuli.vault.secrets.SecretIndex.Version;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,14 +60,31 @@ record SecretWriter(SecretRows rows) {
         });
     }
 
-    /** Stores values under the numbers that they had. The secret's other versions stay. */
-    void merge(String project, String name, int lastNumber, Map<Version, String> values) {
+    /**
+     * Stores values under the numbers that they had, and makes the last of them the newest. The secret's other versions stay,
+     * because deployments may run them.
+     */
+    void restore(String project, String name, int lastNumber, NavigableMap<Version, String> values, long nowMillis) {
         change(project, (index, ops) -> {
             List<Version> versions = new ArrayList<>();
             values.forEach((old, value) -> versions.add(put(ops, project, name, old.number(), old.atMillis(), value)));
-            put(ops, name, index, index.merged(name, lastNumber, versions));
+            SecretIndex next = index.merged(name, lastNumber, versions);
+            SecretIndex.Entry entry = next.entry(name);
+            if (!values.isEmpty() && needsNewVersion(project, name, entry.newest().orElseThrow().number(), values)) {
+                Version newest = put(ops, project, name, entry.lastNumber() + 1, nowMillis, values.lastEntry().getValue());
+                next = next.added(name, newest, entry.versions().stream().map(Version::number).collect(Collectors.toSet()));
+            }
+            put(ops, name, index, next);
             return null;
         });
+    }
+
+    /** A backup of another cloud has other values under the same numbers. Only a new version rolls the roles that have those. */
+    private boolean needsNewVersion(String project, String name, int newest, NavigableMap<Version, String> values) {
+        return (newest != values.lastKey().number()
+                        && !readable(project, name, newest).equals(Optional.of(values.lastEntry().getValue())))
+                || values.entrySet().stream().anyMatch(restored -> readable(project, name, restored.getKey().number())
+                        .filter(present -> !present.equals(restored.getValue())).isPresent());
     }
 
     /** Seals the versions that were stored before the cloud had a master key. */

@@ -14,6 +14,7 @@ import io.lazuli.api.backup.TransferJson;
 import io.lazuli.fabric.api.UpdateService.Roll;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.Samples;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.keys.KeyringException;
@@ -171,6 +172,50 @@ class SecretStoreTest {
     }
 
     @Test
+    void theMetricsNameADeploymentWhileItIsHeld() {
+        set("db", "a");
+        set("db", "b");
+        List<Roll.State> answers = new ArrayList<>(List.of(Roll.State.HELD, Roll.State.UPDATING));
+        SecretUpkeep upkeep = new SecretUpkeep(writer, project -> Map.of("cart", new Roll(answers.removeFirst(), 0, "")));
+        upkeep.run();
+        upkeep.run();
+        assertEquals(List.of("lazuli.secrets shop 1.0", "lazuli.secrets.outdated cart 1.0"), sampled(upkeep));
+        set("db", "c");
+        upkeep.run();
+        assertEquals(List.of("lazuli.secrets shop 1.0"), sampled(upkeep));
+        upkeep.resign();
+        assertEquals(List.of(), sampled(upkeep));
+    }
+
+    private static List<String> sampled(SecretUpkeep upkeep) {
+        List<String> seen = new ArrayList<>();
+        upkeep.sample(new Samples() {
+            @Override
+            public void gauge(String name, String help, double value, String... labels) {
+                seen.add(name + " " + labels[1] + " " + value);
+            }
+
+            @Override
+            public void counter(String name, String help, double total, String... labels) {
+                gauge(name, help, total, labels);
+            }
+        });
+        return seen;
+    }
+
+    @Test
+    void aRestoreThatGivesANumberAnotherValueMakesAVersionToRollTo() {
+        set("db", "of the backup");
+        Item db = backUp().getFirst();
+        SecretWriter other = writerAt(FormatLevel.TEAMS);
+        other.set("shop", "db", "which roles run with", Set.of(), 0);
+        restore(other, db);
+        restore(other, db);
+        assertEquals(Optional.of(2), await(other.rows().newest("shop", "db")));
+        assertEquals(Optional.of("of the backup"), await(other.rows().value("shop", "db", 2)));
+    }
+
+    @Test
     void clearValuesAreSealedOnceThereIsAKeyAndLostOnesCanBeSetAnew() {
         set("db", "a");
         ring.generation = 1;
@@ -179,6 +224,7 @@ class SecretStoreTest {
         assertEquals(Optional.of("a"), value("db", 1));
         ring.generation = 2;
         assertTrue(backUp().getFirst().secrets().isEmpty());
+        assertEquals(Optional.empty(), await(writer.rows().newest("shop", "db")));
         assertEquals(2, set("db", "a"));
     }
 
