@@ -57,6 +57,26 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_master_key_missing{job="lazuli", instance="a"}'
+        values: 0+0x9 1+0x60
+      - series: 'lazuli_secrets_outdated{job="lazuli", instance="a", deployment="shop"}'
+        values: 1+0x70
+    alert_rule_test:
+      - {alertname: LazuliMasterKeyMissing, eval_time: 9m, exp_alerts: []}
+      - {alertname: LazuliSecretOutdated, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliMasterKeyMissing
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, instance: "a"}
+            exp_annotations: {summary: "a lacks the master key and is not ready. Copy the file from another node."}
+      - alertname: LazuliSecretOutdated
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop"}
+            exp_annotations: {summary: "shop lacks the newest version of a secret. See 'lazuli config'."}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_metrics_source_up{job="lazuli", instance="a", source="queues"}'
         values: 1+0x9 0+0x60
     alert_rule_test:

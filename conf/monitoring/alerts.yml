@@ -31,6 +31,20 @@ groups:
         annotations:
           summary: "A certificate of {{ $labels.instance }} ends soon or has ended: {{ $labels.source }}. Renew it."
 
+      - alert: LazuliMasterKeyMissing
+        expr: lazuli_master_key_missing == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} lacks the master key and is not ready. Copy the file from another node."
+
+      - alert: LazuliSecretOutdated
+        expr: max by (job, deployment) (lazuli_secrets_outdated) == 1
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.deployment }} lacks the newest version of a secret. See 'lazuli config'."
+
       - alert: LazuliMetricsIncomplete
         expr: lazuli_metrics_source_up == 0
         for: 5m
