@@ -143,8 +143,8 @@ class MonitoringTest {
                         "gateway_request_duration_seconds_count{deployment='shop',role='web',status='2xx'} 1",
                         "queue_messages{account='devstoreaccount1',queue='long'} 3.0",
                         "queue_messages{account='other',queue='other'} 1.0", "raft_leader{group='0'} 1.0");
-                // Certificates, keys, secrets and workflows are measured by services of their own, and tested there.
-                Pattern.compile("lazuli_(?!certificate_|master_key|secrets|workflow)\\w+").matcher(named).results()
+                // The other metrics come from services of their own, and are tested there.
+                Pattern.compile("lazuli_(?!admin_|audit_|certificate_|master_key|secrets|workflow)\\w+").matcher(named).results()
                         .forEach(metric -> assertTrue(
                                 Pattern.compile("(?m)^" + metric.group() + "[ {]").matcher(text).find(), metric::group));
                 return text;

@@ -11,6 +11,10 @@ package io.lazuli.service.projects;
 public record Project(String name, String account, boolean sandbox, long createdAtMillis, boolean closing) {
 
     public Project(String name, String account, boolean sandbox) {
-        this(name, account, sandbox, 0, false);
+        this(name, account, sandbox, 0);
+    }
+
+    public Project(String name, String account, boolean sandbox, long createdAtMillis) {
+        this(name, account, sandbox, createdAtMillis, false);
     }
 }
