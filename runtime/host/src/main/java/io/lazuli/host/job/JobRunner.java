@@ -64,7 +64,12 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
             NodeId id, RoleInstance.Surroundings shared, RunLogs logs, Path workDirectory, Executor blocking,
             Consumer<Set<String>> packagesUsed) {}
 
+    /** @param spec as it was first ordered. Later orders have the tenancy that the deployment has then */
     private record Held(long startId, InstanceSpec spec) {
+
+        boolean isOf(Order order) {
+            return startId == order.startId() && spec.copy().equals(order.spec().copy());
+        }
 
         String deployment() {
             return spec.key().deployment();
@@ -125,8 +130,8 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
         }
         remember(sync);
         for (Order order : sync.orders()) {
-            Held run = new Held(order.startId(), order.spec());
-            if (!results.containsKey(run)) {
+            if (results.keySet().stream().noneMatch(known -> known.isOf(order))) {
+                Held run = new Held(order.startId(), order.spec());
                 results.put(run, admit(run, order));
             }
         }
@@ -136,6 +141,8 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
                 running.get(run).tell(new RunSupervisor.Stop(RunResult.of(State.STOPPED, "")));
             } else if (order.isEmpty()) {
                 results.remove(run);
+            } else if (running.containsKey(run) && order.get().spec().tenancy().sandbox() && !run.spec().tenancy().sandbox()) {
+                running.get(run).tell(new RunSupervisor.Stop(lost("has stopped it, because it must run in a sandbox now")));
             }
         }
         report(sync);

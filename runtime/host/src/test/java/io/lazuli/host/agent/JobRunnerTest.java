@@ -17,6 +17,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.RunResult;
 import io.lazuli.host.RunResult.State;
+import io.lazuli.host.Tenancy;
 import io.lazuli.host.packages.RoleJarBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,6 +113,24 @@ class JobRunnerTest extends AgentFixture {
 
         restartWith("max-instances = 1");
         assertEquals(new RunStatus(1, RunResult.of(State.LOST, "node-1 was restarted"), LogTail.EMPTY), awaitEnd(order));
+    }
+
+    @Test
+    void aChangeOfItsSandboxStartsNoRunAgainAndLeavesNoneOutside() {
+        Tenancy sandboxed = new Tenancy("default", "", true);
+        Order ended = order(digest, shell("echo once"), 0);
+        RunStatus once = awaitEnd(ended);
+        assertEquals(List.of(once), sync(with(sandboxed, ended)).runs());
+
+        Order endless = order(digest, shell(SLEEPER), 0);
+        awaitRun(endless, run -> run.log().text().contains("begun"));
+        assertEquals(1, sync(with(sandboxed, endless)).runs().size());
+        assertEquals(RunResult.of(State.LOST, "node-1 has stopped it, because it must run in a sandbox now"),
+                awaitEnd(with(sandboxed, endless)).result());
+    }
+
+    private static Order with(Tenancy tenancy, Order order) {
+        return new Order(order.startId(), order.runnerId(), order.spec().withTenancy(tenancy), order.arguments(), false);
     }
 
     @Test
