@@ -1,7 +1,6 @@
 package io.lazuli.host;
 
 import com.typesafe.config.Config;
-import io.lazuli.host.sandbox.SandboxSettings;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.net.client.TrustFiles;
 import java.util.List;

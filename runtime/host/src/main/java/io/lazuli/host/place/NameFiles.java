@@ -1,6 +1,7 @@
 package io.lazuli.host.place;
 
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.WorkDirectories;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -93,6 +94,7 @@ public final class NameFiles {
             Path aside = waste.reserve(new InstanceKey("purged", name, 0));
             try {
                 Files.createDirectories(aside.getParent());
+                WorkDirectories.unlock(shared);
                 Files.move(shared, aside);
             } finally {
                 waste.release(aside);

@@ -4,6 +4,7 @@ import io.lazuli.host.HostSettings.PortSettings;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
+import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.link.LinkServer;
 import io.lazuli.kernel.FormatLevel;

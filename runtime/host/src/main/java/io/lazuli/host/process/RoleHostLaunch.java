@@ -17,8 +17,8 @@ import java.util.List;
  */
 record RoleHostLaunch(List<String> command, RoleEnvironment environment, Path directory, CodeSpec code) {
 
-    /** The empty line tells the node that the sandbox stands. */
-    private static final List<String> GREETING = List.of("/bin/sh", "-c", "echo; exec \"$@\"", "role-host");
+    /** The empty line tells the node that the sandbox stands. The answer tells that the node has found the process. */
+    private static final List<String> GREETING = List.of("/bin/sh", "-c", "echo; read -r found && exec \"$@\"", "role-host");
 
     /** Null for code that needs none. */
     Sandbox openSandbox() throws IOException {
@@ -32,7 +32,7 @@ record RoleHostLaunch(List<String> command, RoleEnvironment environment, Path di
         return builder;
     }
 
-    /** The process first prints an empty line. It ends with the thread that starts it. */
+    /** The process first prints an empty line, and waits for one. It ends with the thread that starts it. */
     ProcessBuilder in(Sandbox sandbox) throws IOException {
         sandbox.write(Files.createDirectories(directory));
         sandbox.hostRuns();

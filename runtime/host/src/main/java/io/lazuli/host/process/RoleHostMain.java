@@ -2,6 +2,7 @@ package io.lazuli.host.process;
 
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.code.CodeEvents;
 import io.lazuli.host.code.CodeRunner;
 import io.lazuli.host.code.CodeSpec;
@@ -10,7 +11,6 @@ import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.code.RoleOutput;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
-import io.lazuli.host.place.WorkDirectories;
 import io.lazuli.host.process.RoleHostMessage.CodeEnded;
 import io.lazuli.host.process.RoleHostMessage.CodeHung;
 import io.lazuli.host.process.RoleHostMessage.CodeReady;

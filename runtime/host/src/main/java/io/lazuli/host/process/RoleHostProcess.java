@@ -3,6 +3,7 @@ package io.lazuli.host.process;
 import io.lazuli.host.Exits;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.OomScore;
+import io.lazuli.host.code.Errors;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.sandbox.Sandbox;
 import java.io.IOException;
@@ -132,7 +133,10 @@ final class RoleHostProcess {
         if (started.getInputStream().read() != '\n') {
             throw new IOException(new LineReader(started.getErrorStream(), MAX_ERROR_LINE_BYTES).next());
         }
-        return sandbox.enter(started);
+        ProcessHandle jvm = sandbox.enter(started);
+        started.getOutputStream().write('\n');
+        started.getOutputStream().flush();
+        return jvm;
     }
 
     private void write(OutputStream toRoleHost) {
@@ -180,7 +184,7 @@ final class RoleHostProcess {
     private void keep(String level, String line) {
         int words = line.indexOf(Exits.OUT_OF_MEMORY_WORDS);
         if (words >= 0) {
-            lacking = line.substring(words + Exits.OUT_OF_MEMORY_WORDS.length());
+            lacking = Errors.cut(line.substring(words + Exits.OUT_OF_MEMORY_WORDS.length()));
         }
         output.write(level, line);
     }

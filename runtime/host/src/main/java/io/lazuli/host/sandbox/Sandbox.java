@@ -2,7 +2,7 @@ package io.lazuli.host.sandbox;
 
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleEnvironment;
-import io.lazuli.host.place.WorkDirectories;
+import io.lazuli.host.WorkDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

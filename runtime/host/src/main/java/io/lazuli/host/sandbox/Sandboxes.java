@@ -2,6 +2,7 @@ package io.lazuli.host.sandbox;
 
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleEnvironment;
+import io.lazuli.host.SandboxSettings;
 import io.lazuli.host.StartFailure;
 import java.io.File;
 import java.io.IOException;

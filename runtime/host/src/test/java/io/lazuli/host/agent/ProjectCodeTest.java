@@ -166,6 +166,13 @@ class ProjectCodeTest extends AgentFixture {
     }
 
     @Test
+    void aRoleHostThatEndsAtOnceHasItsOwnExitCode() throws IOException {
+        restartWith("role-host.jvm-options = [\"--no-such-option\"]");
+        assign(1, spec(RoleKind.WORKER, Isolation.SERVICE, List.of(), Map.of()));
+        assertEquals("the role host exited with code 1", await(KEY, status -> !status.lastError().isEmpty()).lastError());
+    }
+
+    @Test
     void withoutBubblewrapTheCodeWaitsUntilItIsInstalled(@TempDir Path programs) throws Exception {
         Path bwrap = programs.resolve("bwrap");
         restartWith("sandbox.program = \"" + bwrap + "\"");
@@ -212,6 +219,7 @@ class ProjectCodeTest extends AgentFixture {
             Files.createDirectories(file.getParent());
             Files.writeString(file, "of the former owner\n".repeat(9));
         }
+        assertTrue(directory.resolve("host/work/shop").toFile().setWritable(false));
         assertTrue(logOf(0).contains("former"));
         assertEquals("", logOf(5));
 

@@ -76,6 +76,21 @@ class PlacesTest {
     }
 
     @Test
+    void aTreeThatIsDeeperThanAnyPathIsRemoved() throws IOException {
+        Places places = startNode();
+        CompletionStage<CodePlace> ending = places.take(WORKER);
+        Path work = ending.toCompletableFuture().join().makeWorkDirectory();
+        Path tree = Files.createDirectory(work.resolve("tree"));
+        for (int depth = 0; depth < 40; depth++) {
+            Path above = Files.createDirectory(work.resolve("level-" + depth));
+            Files.move(tree, above.resolve("x".repeat(250)));
+            tree = above;
+        }
+        places.release(ending);
+        assertFalse(Files.exists(work));
+    }
+
+    @Test
     void aLateReleaseByAnEndedAgentSparesTheRunsOfItsSuccessor() throws IOException {
         Places ended = startNode();
         CompletionStage<CodePlace> old = ended.take(WORKER);

@@ -1,15 +1,18 @@
-package io.lazuli.host.place;
+package io.lazuli.host;
 
-import io.lazuli.host.InstanceKey;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
@@ -23,6 +26,8 @@ import org.slf4j.LoggerFactory;
 public final class WorkDirectories {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(WorkDirectories.class);
+    /** With one more name it is still within the longest path of Linux and macOS. */
+    private static final int MAX_PATH_CHARS = 512;
     /** In use, or being removed. Of the whole JVM: an agent that has ended may still sweep while its successor starts runs. */
     private static final Set<Path> TAKEN = ConcurrentHashMap.newKeySet();
 
@@ -52,7 +57,7 @@ public final class WorkDirectories {
         HELD.computeIfPresent(directory, (path, holders) -> holders == 1 ? null : holders - 1);
     }
 
-    static boolean isHeld(Path directory) {
+    public static boolean isHeld(Path directory) {
         return HELD.containsKey(directory);
     }
 
@@ -62,7 +67,7 @@ public final class WorkDirectories {
     }
 
     /** What cannot be removed, as when a dying process still writes there, is tried again with the next sweep. */
-    void sweep() {
+    public void sweep() {
         for (Path waste : takeWaste()) {
             try {
                 remove(waste);
@@ -92,18 +97,49 @@ public final class WorkDirectories {
         return taken;
     }
 
-    /** Follows no link. Tools such as Go's leave directories that are read-only. */
-    public static void remove(Path path) throws IOException {
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            File directory = path.toFile();
-            directory.setReadable(true);
-            directory.setWritable(true);
-            directory.setExecutable(true);
-            for (Path entry : entries(path)) {
-                remove(entry);
+    /** Follows no link. A tree may be deeper than the longest path, so its deep parts are first moved to its top. */
+    public static void remove(Path top) throws IOException {
+        if (unlock(top)) {
+            Deque<Path> toEmpty = new ArrayDeque<>(List.of(top));
+            while (!toEmpty.isEmpty()) {
+                Path directory = toEmpty.remove();
+                empty(directory, top, toEmpty);
+                if (!directory.equals(top)) {
+                    Files.deleteIfExists(directory);
+                }
             }
         }
-        Files.deleteIfExists(path);
+        Files.deleteIfExists(top);
+    }
+
+    private static void empty(Path directory, Path top, Deque<Path> moved) throws IOException {
+        for (Path entry : entries(directory)) {
+            if (!unlock(entry)) {
+                Files.deleteIfExists(entry);
+            } else if (entry.toString().length() > MAX_PATH_CHARS) {
+                moved.add(Files.move(entry, top.resolve(UUID.randomUUID().toString()), StandardCopyOption.ATOMIC_MOVE));
+            } else {
+                empty(entry, top, moved);
+                Files.deleteIfExists(entry);
+            }
+        }
+    }
+
+    /**
+     * Tools such as Go's leave directories that are read-only. Those can neither be emptied nor moved.
+     *
+     * @return whether it is a directory
+     */
+    public static boolean unlock(Path path) {
+        if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
+        try {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
+        } catch (IOException e) {
+            LOGGER.debug("{} keeps its mode", path, e);
+        }
+        return true;
     }
 
     private static List<Path> entries(Path directory) throws IOException {

@@ -1,4 +1,4 @@
-package io.lazuli.host.sandbox;
+package io.lazuli.host;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigList;
