@@ -396,3 +396,15 @@ tests:
         exp_alerts:
           - exp_labels: {job: lazuli, severity: critical, instance: "a"}
             exp_annotations: {summary: "a has dropped entries of the audit log. See 'lazuli audit --kind gap'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_admin_refusals_total{job="lazuli", instance="a", reason="unauthenticated"}'
+        values: 0+1x9 60+60x60
+    alert_rule_test:
+      - {alertname: LazuliManyRefusals, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliManyRefusals
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning}
+            exp_annotations: {summary: "The management API refuses over 30 requests a minute. See 'lazuli audit --kind refusal'."}

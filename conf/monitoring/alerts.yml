@@ -218,6 +218,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has dropped entries of the audit log. See 'lazuli audit --kind gap'."
 
+      - alert: LazuliManyRefusals
+        expr: sum by (job) (rate(lazuli_admin_refusals_total[5m])) > 0.5
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The management API refuses over 30 requests a minute. See 'lazuli audit --kind refusal'."
+
       - alert: LazuliGarbageCollection
         expr: sum by (job, instance) (rate(jvm_gc_pause_seconds_sum{job=~"lazuli.*"}[5m])) > 0.2
         for: 5m
