@@ -9,11 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The keys below {@code lazuli.gateway}, which {@code reference.conf} explains. */
+/**
+ * The keys below {@code lazuli.gateway}, which {@code reference.conf} explains.
+ *
+ * @param roleHost of {@code lazuli.node.role-gateway-endpoint}. No route may get the calls that roles send to it
+ */
 public record GatewaySettings(
         int eventLoops, List<AddressRange> trustedProxies, Limits limits, Times times, PortSecurity security,
-        Optional<Relays> relays) {
+        Optional<Relays> relays, Optional<String> roleHost) {
 
+    private static final String ROLE_ENDPOINT = "lazuli.node.role-gateway-endpoint";
     private static final int MAX_DEFAULT_EVENT_LOOPS = 8;
     private static final int MAX_COUNT = 1_000_000;
 
@@ -62,7 +67,12 @@ public record GatewaySettings(
                         nanos(keys, "stream-silence-timeout"),
                         nanos(keys, "stream-grace"),
                         nanos(keys, "upstream-idle-timeout")),
-                security, relays);
+                security, relays, roleHost(config));
+    }
+
+    private static Optional<String> roleHost(Config config) {
+        return Optional.of(ROLE_ENDPOINT).filter(config::hasPath).map(config::getString)
+                .map(endpoint -> endpoint.replaceFirst("\\.?:[0-9]+$", "")).filter(host -> !host.isEmpty());
     }
 
     private static long nanos(SettingsReader keys, String key) {

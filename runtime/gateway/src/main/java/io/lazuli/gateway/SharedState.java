@@ -6,6 +6,7 @@ import io.lazuli.kernel.Clock;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** What all event loops of a gateway have in common. Thread-safe. */
 final class SharedState {
@@ -28,6 +29,7 @@ final class SharedState {
         pages = new Pages(place, settings.security(), () -> !stopping && nodeReady.getAsBoolean());
         log = new RequestLog(settings.limits().logEntriesPerDeployment(), settings.limits().logEntries());
         waitingRequests = new Semaphore(settings.limits().waitingRequests());
-        table = new RouteTable(place.cloudDomain(), place.host());
+        table = new RouteTable(
+                place.cloudDomain(), Stream.concat(Stream.of(place.host()), settings.roleHost().stream()).toList());
     }
 }

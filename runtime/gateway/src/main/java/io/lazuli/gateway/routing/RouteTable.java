@@ -8,6 +8,7 @@ import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,7 +43,7 @@ public final class RouteTable {
     }
 
     private final String cloudDomain;
-    private final String nodeHost;
+    private final Set<String> ownHosts;
     private final Map<String, ServedRole> roles = new TreeMap<>();
     /** How staged instances name their deployment below {@link RoleNetwork#ROLES_PATH}. */
     private final Set<String> stagedCallers = new HashSet<>();
@@ -51,15 +52,19 @@ public final class RouteTable {
     /** Also those that are no longer listed, while they have requests. */
     private final Map<Upstream.Id, Upstream> upstreams = new HashMap<>();
 
-    /** An empty table. */
-    public RouteTable(String cloudDomain, String nodeHost) {
+    /**
+     * An empty table.
+     *
+     * @param ownHosts under which roles call this gateway
+     */
+    public RouteTable(String cloudDomain, Collection<String> ownHosts) {
         this.cloudDomain = cloudDomain.toLowerCase(Locale.ROOT);
-        this.nodeHost = nodeHost.toLowerCase(Locale.ROOT);
+        this.ownHosts = ownHosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
     }
 
     /** The next table. Instances that it withdraws get no more requests through this table either. */
     public RouteTable update(List<WebRoleInfo> infos, List<WebInstance> instances, long nowNanos) {
-        RouteTable next = new RouteTable(cloudDomain, nodeHost);
+        RouteTable next = new RouteTable(cloudDomain, ownHosts);
         handUpstreamsTo(next, instances, nowNanos);
         Map<String, List<WebInstance>> instancesByRole = instances.stream()
                 .collect(Collectors.groupingBy(instance -> name(instance.key().deployment(), instance.key().role())));
@@ -144,7 +149,7 @@ public final class RouteTable {
 
     /** Whether the gateway serves its own paths under this host. No route has an IPv6 address. */
     public boolean namesGateway(String host) {
-        return !entriesByHost.containsKey(host) || host.equals(nodeHost) || NetUtil.isValidIpV4Address(host);
+        return !entriesByHost.containsKey(host) || ownHosts.contains(host) || NetUtil.isValidIpV4Address(host);
     }
 
     /** The role of this name; without instances if the table does not have it. */

@@ -27,7 +27,7 @@ class RouteTableTest {
     private static final List<WebInstance> INSTANCES = IntStream.range(0, 3)
             .mapToObj(i -> new WebInstance(new InstanceKey("shop", "web", i), "node", 1 + i, InstanceState.READY, "")).toList();
 
-    private RouteTable table = new RouteTable("cloud.test", "Node.test").update(ROLES, INSTANCES, 0);
+    private RouteTable table = new RouteTable("cloud.test", List.of("Node.test", "edge.test")).update(ROLES, INSTANCES, 0);
 
     private static WebRoleInfo role(String name, String... routes) {
         return new WebRoleInfo("shop", name, Stream.of(routes).map(Route::parse).toList(), "");
@@ -92,8 +92,8 @@ class RouteTableTest {
 
     @Test
     void aRouteForTheNodesAddressLeavesTheGatewayItsPaths() {
-        table = table.update(List.of(role("web", "127.0.0.1", "node.test"), role("api")), List.of(), 0);
-        for (String host : List.of("127.0.0.1", "node.test")) {
+        table = table.update(List.of(role("web", "127.0.0.1", "node.test", "edge.test"), role("api")), List.of(), 0);
+        for (String host : List.of("127.0.0.1", "node.test", "edge.test")) {
             assertEquals("web", roleAt(host, "/"));
             assertEquals("api", roleAt(host, "/.lazuli/roles/shop/api/x"));
             assertNull(roleAt(host, RouteTable.IDENTITY_PATH));
