@@ -209,7 +209,9 @@ final class RestoreRun {
     private Answer ask(StoredItem stored) {
         Item item = open(stored);
         State state = stateOf(item);
-        return new Answer(stored, item, state, isToRestore(item, state) ? check.quick(item, optionsOf(item)) : Optional.empty());
+        // An account that is kept gets the data all the same. It may be another project's by now.
+        boolean checked = isToRestore(item, state) || (item.kind().equals(ItemKind.ACCOUNT) && request.as().isEmpty());
+        return new Answer(stored, item, state, checked ? check.quick(item, optionsOf(item)) : Optional.empty());
     }
 
     private boolean isToRestore(Item item, State state) {
@@ -248,7 +250,6 @@ final class RestoreRun {
             if (answer.state() == State.PRESENT && item.kind().equals(ItemKind.DEPLOYMENT)) {
                 replacedDeployments.add(item.name());
             }
-            answer.obstacle().ifPresent(obstacle -> noteObstacle(answer.stored(), item, obstacle));
             totalBytes += answer.stored().totals().bytes();
             if (!answer.stored().encryptedSecrets().isEmpty() && box.isEmpty() && !request.withoutSecrets() && !isRenamed(item)) {
                 needingPassphrase.add(StoredItem.describe(item));
@@ -258,6 +259,7 @@ final class RestoreRun {
         } else if (!item.kind().equals(ItemKind.PROJECT) && !selection.comesAlong(item)) {
             conflicts.add(StoredItem.describe(item));
         }
+        answer.obstacle().ifPresent(obstacle -> noteObstacle(answer.stored(), item, obstacle));
     }
 
     /** Damage to one item does not keep the others from being restored. */

@@ -170,6 +170,20 @@ class ProjectsTest {
         refused("no project named 'saved'", "deploy", worker, "--name", "kept", "--project", "saved");
     }
 
+    @Test
+    void aRestoreGivesNoDataToTheAccountOfAnotherProjectUnlessThatIsNamed() {
+        String backups = files.resolve("letters").toString();
+        cloud.command("account", "create", "letters", "--project", "blue-team");
+        cloud.command("queue", "create", "drafts", "--account", "letters");
+        cloud.command("backup", backups, "--account", "letters");
+        cloud.command("queue", "delete", "drafts", "--account", "letters");
+        cloud.command("project", "move", "account/letters", "default");
+
+        refused("belongs to project 'default' here", "restore", backups);
+        cloud.command("restore", backups, "--account", "letters", "--as", "letters");
+        assertTrue(cloud.command("queue", "list", "--account", "letters").text().contains("drafts"));
+    }
+
     private static Map<String, String> operatorOf(String project) {
         return Map.of("LAZULI_ADMIN_TOKEN",
                 cloud.command("token", "create", project + "-ci", "--role", "operator", "--project", project).text().strip());

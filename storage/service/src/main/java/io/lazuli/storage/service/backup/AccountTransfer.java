@@ -3,7 +3,6 @@ package io.lazuli.storage.service.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.api.ApiException;
 import io.lazuli.api.Resource;
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
@@ -163,10 +162,21 @@ public final class AccountTransfer implements ItemTransfer {
             throw new BackupException(Reason.FAILED,
                     "only a cloud in development mode has '" + name + "'; restore it with --account " + name + " --as NAME");
         }
+        Optional<String> owner = FabricCalls.await(owners.of(name));
+        if (owner.isPresent() && !owner.get().equals(projectHere(item))) {
+            throw new BackupException(Reason.FAILED, "it belongs to project '" + owner.get() + "' here, and to '"
+                    + projectOf(item) + "' in the backup; first move it, or name the account that gets the data with --account "
+                    + "and --as");
+        }
     }
 
     private static String projectOf(Item item) {
         return item.properties().path(PROJECT_FIELD).asText(Resource.DEFAULT_PROJECT);
+    }
+
+    /** A backup of one account may lack its project. A later project of that name must not inherit the account. */
+    private String projectHere(Item item) {
+        return FabricCalls.await(owners.hasProject(projectOf(item))) ? projectOf(item) : Resource.DEFAULT_PROJECT;
     }
 
     /** The handle is the name if nothing is set for it yet, and else empty. */
@@ -197,28 +207,17 @@ public final class AccountTransfer implements ItemTransfer {
         }
         Optional<Account> account = find(name);
         Map<Integer, AccountKey> keys = keysOf(item);
-        // A backup of one account may lack its project. A later project of that name must not inherit the account.
-        String project = FabricCalls.await(owners.hasProject(projectOf(item))) ? projectOf(item)
-                : account.map(Account::project).orElse(Resource.DEFAULT_PROJECT);
-        requireAllowed(account.map(found -> present.equals(wanted) && hasKeys(found, keys) && found.project().equals(project))
+        check(item, options);
+        requireAllowed(account.map(found -> present.equals(wanted) && hasKeys(found, keys))
                 .orElse(!present.conflictsWith(wanted)), name, options);
-        account.filter(found -> !found.project().equals(project)).ifPresent(found -> move(found, project));
         change(name, present, wanted);
         if (account.isEmpty()) {
-            FabricCalls.await(created.in(project).create(
+            FabricCalls.await(created.in(projectHere(item)).create(
                     name, keys.getOrDefault(1, AccountKey.random(random)), keys.getOrDefault(2, AccountKey.random(random))));
         } else {
             // Also a key that stays is set, because that waits until the edge nodes know the account.
             keys.putIfAbsent(1, account.get().key1().isSealed() ? AccountKey.random(random) : account.get().key1());
             keys.forEach((number, key) -> FabricCalls.await(created.setKey(name, number, key)));
-        }
-    }
-
-    private void move(Account account, String project) {
-        try {
-            FabricCalls.await(owners.move(account.name(), project, Optional.empty()));
-        } catch (ApiException e) {
-            throw new BackupException(Reason.FAILED, e.getMessage(), e);
         }
     }
 

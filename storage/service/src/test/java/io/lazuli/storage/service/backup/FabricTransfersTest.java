@@ -161,7 +161,7 @@ class FabricTransfersTest {
     }
 
     @Test
-    void anAccountMovesByTheRulesAndComesBackToItsProject() {
+    void anAccountMovesByTheRulesAndNoRestoreMovesIt() {
         await(owners.create("teamdata", "team"));
         await(owners.create("teamdata", "team"));
         await(cloud.accounts.create("notes"));
@@ -175,13 +175,12 @@ class FabricTransfersTest {
 
         Item item = cloud.item(accounts, "notes", "notes");
         await(owners.move("notes", "default", Optional.empty()));
-        assertEquals(Reason.EXISTS, refusal(() -> cloud.restore(accounts, item, List.of(), KEEP)));
-        cloud.restore(accounts, item, List.of(), REPLACE);
+        assertEquals(Reason.FAILED, refusal(() -> cloud.restore(accounts, item, List.of(), REPLACE)));
         cloud.restore(accounts, renamed(item, "twin"), List.of(), KEEP);
         item.properties().put("project", "gone");
         cloud.restore(accounts, renamed(item, "orphan"), List.of(), KEEP);
         List<String> made = List.of("teamdata", "notes", "twin", "orphan");
-        assertEquals(List.of("team", "team", "team", "default"), made.stream().map(await(owners.all())::get).toList());
+        assertEquals(List.of("team", "default", "team", "default"), made.stream().map(await(owners.all())::get).toList());
         made.forEach(name -> await(owners.deleteWithProject(name, await(owners.of(name)).orElseThrow())));
     }
 
