@@ -1,6 +1,8 @@
 package io.lazuli.fabric.service.project;
 
+import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.Page;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.project.ProjectEntry;
@@ -8,6 +10,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.backup.FrozenRows;
+import io.lazuli.service.backup.ItemTransfer;
 import io.lazuli.storage.partition.Partitions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +39,16 @@ record AccountContents(ServiceContext node) {
                 new FrozenRows(node.rows(), List.copyOf(node.stores().leaderBoard().groups()), node.clock().epochMillis());
         return node.all(Hooks.BackupItems.class).stream()
                 .filter(items -> items.kind().hasAccount() && !items.kind().equals(ItemKind.ACCOUNT))
-                .flatMap(items -> items.transfer().items(now, account, "").values().stream())
+                .flatMap(items -> firstItems(items.transfer(), now, account).stream())
                 .map(item -> item.kind().word() + " " + item.name()).toList();
+    }
+
+    /** A page may be empty though more follow. */
+    private static List<Item> firstItems(ItemTransfer transfer, FrozenRows rows, String account) {
+        Page<Item> page = transfer.items(rows, account, "");
+        while (page.values().isEmpty() && page.hasNext()) {
+            page = transfer.items(rows, account, page.next());
+        }
+        return page.values();
     }
 }
