@@ -18,17 +18,22 @@ import io.lazuli.fabric.deployment.Terms;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.Tenancy;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What the rules of projects say to one request for one revision of a deployment. Pure.
  *
+ * @param request as the entity gets it
  * @param terms under which the entity may carry the request out
  * @param growth what the controller has yet to admit; empty if the deployment needs nothing that it lacks
  * @param arrivesIn the project that gets a name or a deployment by the request
  */
-record Admission(Terms terms, Optional<Controller.Growth> growth, Optional<String> arrivesIn) {
+record Admission(DeploymentRequest request, Terms terms, Optional<Controller.Growth> growth, Optional<String> arrivesIn) {
+
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
 
     /** Whether the request can give a deployment code, instances, host names or a project that it does not have. */
     static boolean isNeeded(DeploymentRequest request) {
@@ -42,8 +47,9 @@ record Admission(Terms terms, Optional<Controller.Growth> growth, Optional<Strin
      * @param claim as in {@link Controller.Growth}
      * @throws FabricException if the request is refused
      */
-    static Admission of(DeploymentState state, DeploymentRequest request, Requester requester, ProjectTable projects,
+    static Admission of(DeploymentState state, DeploymentRequest asked, Requester requester, ProjectTable projects,
             FabricSettings settings, Optional<String> claim) {
+        DeploymentRequest request = upToDate(asked, projects);
         boolean creates = Owning.creates(state, request);
         checkProject(state, request, requester, creates);
         Terms terms = Terms.within(requester.admittedIn())
@@ -51,7 +57,7 @@ record Admission(Terms terms, Optional<Controller.Growth> growth, Optional<Strin
         Owning.Outcome outcome = Owning.decide(state, request, terms, settings.maxInstancesPerRole(), 0);
         if (outcome.events().isEmpty()) {
             // The entity gives the same answer, or finds that it has changed.
-            return new Admission(terms, Optional.empty(), Optional.empty());
+            return new Admission(request, terms, Optional.empty(), Optional.empty());
         }
         DeploymentState next = outcome.appliedTo(state);
         String name = next.tenancy().project();
@@ -59,18 +65,39 @@ record Admission(Terms terms, Optional<Controller.Growth> growth, Optional<Strin
         // After a recovery a deployment may have a project that is not stored. It stays manageable.
         Optional<ProjectEntry> project = arrives ? Optional.of(projects.getOpen(name)) : projects.find(name);
         boolean sandbox = project.map(ProjectEntry::sandbox).orElse(next.tenancy().sandbox());
-        checkIsolation(newCode(next, request, arrives), name, sandbox,
-                request instanceof DeploymentRequest.SetTenancy || requester.caller().mayInCloud(Permission.OPERATE));
+        boolean trusted = request instanceof DeploymentRequest.SetTenancy || requester.caller().mayInCloud(Permission.OPERATE);
+        checkIsolation(newCode(next, request, arrives), name, sandbox, trusted);
 
         Quotas quotas = project.map(ProjectEntry::quotas).orElse(Quotas.NONE);
-        Footprint before = Footprint.of(state, settings.cloudDomain());
+        // Another project may have taken the host names of what the default project has removed.
+        Footprint before = Footprint.of(creates ? DeploymentState.absent(state.name()) : state, settings.cloudDomain());
         Footprint after = Footprint.of(next, settings.cloudDomain());
+        if (!trusted) {
+            refuseNewAddresses(before, after);
+        }
         boolean grows = arrives || !before.hosts().containsAll(after.hosts())
                 || (!quotas.equals(Quotas.NONE) && after.isLargerThan(before));
-        return new Admission(terms,
+        return new Admission(request, terms,
                 Optional.of(new Controller.Growth(state.name(), claim, state.revision(), before, after, quotas))
                         .filter(growth -> grows),
                 Optional.of(name).filter(owner -> arrives));
+    }
+
+    /** The sender may have read the project before its last change. That must not take a deployment out of its sandbox. */
+    private static DeploymentRequest upToDate(DeploymentRequest request, ProjectTable projects) {
+        return request instanceof DeploymentRequest.SetTenancy(Tenancy sent, boolean takesFreeName)
+                ? new DeploymentRequest.SetTenancy(
+                        projects.find(sent.project()).map(ProjectEntry::tenancy).orElse(sent), takesFreeName)
+                : request;
+    }
+
+    /** A route on the address of a node would answer the load balancer that asks whether the node is ready. */
+    private static void refuseNewAddresses(Footprint before, Footprint after) {
+        after.hosts().stream().filter(IP_ADDRESS.asMatchPredicate()).filter(host -> !before.hosts().contains(host)).findAny()
+                .ifPresent(address -> {
+                    throw new FabricException(FabricErrorCode.FORBIDDEN,
+                            "a route on the IP address " + address + " needs the role operator in the cloud; use a host name");
+                });
     }
 
     /** A deploy that names a project must not update another project's deployment, nor create one where it has no grant. */
@@ -100,7 +127,7 @@ record Admission(Terms terms, Optional<Controller.Growth> growth, Optional<Strin
         return arrives ? next.allVersions().flatMap(version -> version.roles().stream()).toList() : List.of();
     }
 
-    private static void checkIsolation(List<RoleSpec> roles, String project, boolean sandbox, boolean trusted) {
+    static void checkIsolation(List<RoleSpec> roles, String project, boolean sandbox, boolean trusted) {
         roles.stream().filter(role -> role.isolation() == Isolation.NODE).findFirst().ifPresent(role -> {
             String cause = "role '" + role.name() + "' has isolation = node and would run inside the nodes";
             if (sandbox) {

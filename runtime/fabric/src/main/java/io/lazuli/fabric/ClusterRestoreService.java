@@ -30,7 +30,7 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
     @Override
     public CompletionStage<Void> check(String name, SavedDeployment saved) {
         return answering(name, () -> prepare(name, saved)
-                .thenCompose(checked -> actors.checkHosts(name, checked).thenApply(free -> checked))
+                .thenCompose(checked -> actors.checkFit(name, checked).thenApply(free -> checked))
                 .thenCompose(checked -> actors.askController(
                         actors.deadlineNanos(), ControllerReply.Acknowledged.class,
                         replyTo -> new Controller.ClaimRoutes(name, checked.webRoles(name), replyTo)))

@@ -72,9 +72,10 @@ final class FabricActors {
         return requester;
     }
 
-    /** The project of an existing deployment, or the one that a new deployment gets. */
+    /** The project of an existing deployment, or the one that a new deployment gets if it is admitted. */
     String projectOf(DeploymentState state) {
-        return state.phase() == DeploymentState.Phase.ABSENT ? requester.project() : state.tenancy().project();
+        return state.phase() == DeploymentState.Phase.ABSENT ? requester.admittedIn().orElse(requester.project())
+                : state.tenancy().project();
     }
 
     /** Does the work unless no deployment can have the name. */
@@ -116,13 +117,16 @@ final class FabricActors {
                 .thenCompose(stored -> change(name, deploy));
     }
 
-    /** Fails if another project has a host name that the package would get in the requester's project. */
-    CompletionStage<?> checkHosts(String name, DeployablePackage checked) {
+    /** Fails if the package cannot run in the sandbox of the requester's project, or has a host name of another project. */
+    CompletionStage<?> checkFit(String name, DeployablePackage checked) {
         DeploymentState free = DeploymentState.absent(name);
         DeploymentState wanted = free.apply(new DeploymentEvent.TenancyChanged(new Tenancy(requester.project(), "", false), 0))
                 .apply(new DeploymentEvent.Deployed("", checked.digest(), checked.roles(), 0));
-        return admit(Optional.of(new Controller.Growth(name, Optional.empty(), 0, Footprint.of(free, settings.cloudDomain()),
-                Footprint.of(wanted, settings.cloudDomain()), Quotas.NONE)));
+        Controller.Growth growth = new Controller.Growth(name, Optional.empty(), 0, Footprint.of(free, settings.cloudDomain()),
+                Footprint.of(wanted, settings.cloudDomain()), Quotas.NONE);
+        return projects.read().thenAccept(table -> table.find(requester.project())
+                        .ifPresent(own -> Admission.checkIsolation(checked.roles(), own.name(), own.sandbox(), true)))
+                .thenCompose(possible -> admit(Optional.of(growth)));
     }
 
     /** Has the request admitted, if it needs that, and carried out. */
@@ -132,8 +136,8 @@ final class FabricActors {
         }
         String claim = UUID.randomUUID().toString();
         return asking.again(deadlineNanos(), () -> admit(name, request, Optional.of(claim)).thenCompose(
-                        admission -> askOnce(name, request, admission.terms()).thenCompose(this::tellController).thenCompose(
-                                state -> admission.arrivesIn().isEmpty() ? CompletableFuture.completedStage(state)
+                        admission -> askOnce(name, admission.request(), admission.terms()).thenCompose(this::tellController)
+                                .thenCompose(state -> admission.arrivesIn().isEmpty() ? CompletableFuture.completedStage(state)
                                         : projects.arrived(name, isMove(request)).thenApply(told -> state))))
                 .whenComplete((state, failure) -> {
                     if (failure != null && !FabricAsking.isUnavailable(failure) && level.hasReached(FormatLevel.TEAMS)) {

@@ -32,10 +32,14 @@ import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.Route;
+import io.lazuli.host.Tenancy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +53,7 @@ class AdmissionTest {
     private static final DeploymentState FREE = DeploymentState.absent("shop");
     private static final RoleSpec WEB = Samples.webRole("web", 2);
     private static final RoleSpec IN_NODE = new RoleSpec("work", RoleKind.WORKER, "a.B", Isolation.NODE, 128, 1, Map.of(), 1);
+    private static final Requester TEAM = new Requester(new OperatorOf("open"), Optional.empty(), Optional.of("open"));
     private static final FabricDurableSerializer SERIALIZER = new FabricDurableSerializer();
 
     private record OperatorOf(String principal) implements Caller {
@@ -66,16 +71,15 @@ class AdmissionTest {
 
     @Test
     void codeInsideTheNodesNeedsTheCloudsScopeAndNoSandbox() {
-        Requester team = new Requester(new OperatorOf("open"), Optional.empty(), Optional.of("open"));
-        assertRefused(FabricErrorCode.FORBIDDEN, FREE, deploy(IN_NODE), team);
+        assertRefused(FabricErrorCode.FORBIDDEN, FREE, deploy(IN_NODE), TEAM);
         assertRefused(FabricErrorCode.SANDBOX_IMPOSSIBLE, FREE, deploy(IN_NODE), Requester.within("boxed"));
 
         DeploymentState trusted = after(FREE, deploy(IN_NODE), Requester.within("open"));
         for (Cause cause : List.of(Cause.DEPLOY, Cause.SET, Cause.ROLLBACK, Cause.STAGE)) {
-            assertRefused(FabricErrorCode.FORBIDDEN, trusted, update(trusted, cause, IN_NODE), team);
+            assertRefused(FabricErrorCode.FORBIDDEN, trusted, update(trusted, cause, IN_NODE), TEAM);
         }
         assertRefused(FabricErrorCode.SANDBOX_IMPOSSIBLE, trusted, moveTo(BOXED), Requester.CLOUD);
-        assertEquals(3, after(trusted, new DeploymentRequest.Scale(Map.of("work", 3)), team).desiredInstances().size());
+        assertEquals(3, after(trusted, new DeploymentRequest.Scale(Map.of("work", 3)), TEAM).desiredInstances().size());
     }
 
     @Test
@@ -113,11 +117,36 @@ class AdmissionTest {
         assertEquals(4, Footprint.instances(staging));
         assertRefused(FabricErrorCode.MOVE_REFUSED, staging, moveTo(OPEN), Requester.CLOUD);
 
-        DeploymentState boxed = after(staging, moveTo(ProjectEntry.open("default", "", true, Quotas.NONE, 0)), Requester.CLOUD);
+        DeploymentState boxed = staging.apply(new DeploymentEvent.TenancyChanged(new Tenancy("default", "", true), 0));
         List<InstanceSpec> copies = boxed.desiredCopies().stream().map(copy -> copy.spec()).toList();
         assertEquals(4, copies.stream().map(InstanceSpec::copy).distinct().count());
         assertTrue(copies.stream().allMatch(copy -> copy.tenancy().sandbox() && copy.generation() > staging.revision()
                 && copy.generation() <= boxed.revision()));
+    }
+
+    @Test
+    void aRequestFromBeforeTheSandboxDoesNotTurnItOff() {
+        DeploymentRequest stale = moveTo(ProjectEntry.open("boxed", "boxed", false, Quotas.NONE, 1));
+        for (String from : List.of("boxed", "open")) {
+            DeploymentState state = after(FREE, deploy(WEB), Requester.within(from));
+            assertEquals(BOXED.tenancy(), after(state, stale, Requester.CLOUD).tenancy());
+        }
+    }
+
+    @Test
+    void aRouteOnAnIpAddressNeedsTheCloudsScope() {
+        RoleSpec routed = new RoleSpec("web", RoleKind.WEB, "", Isolation.PROCESS, 128, 1, Map.of(), 1,
+                new RoleOptions(List.of("serve"), "", 60_000, 0, List.of(Route.parse("10.0.0.1")), true));
+        assertRefused(FabricErrorCode.FORBIDDEN, FREE, deploy(routed), TEAM);
+
+        DeploymentState allowed = after(FREE, deploy(routed), Requester.within("open"));
+        assertTrue(after(allowed, update(allowed, Cause.DEPLOY, routed), TEAM).update().isPresent());
+    }
+
+    @Test
+    void theHostNamesOfARemovedDeploymentAreCheckedAgain() {
+        DeploymentState removed = ended(after(FREE, deploy(WEB), Requester.CLOUD), Disposal.DELETE);
+        assertEquals(Set.of(), admission(removed, deploy(WEB), Requester.CLOUD).growth().orElseThrow().before().hosts());
     }
 
     @Test
@@ -163,7 +192,8 @@ class AdmissionTest {
 
     /** The state as a restarted entity reads it from its snapshot. */
     private static DeploymentState after(DeploymentState state, DeploymentRequest request, Requester requester) {
-        Owning.Outcome outcome = Owning.decide(state, request, admission(state, request, requester).terms(), 9, 0);
+        Admission admitted = admission(state, request, requester);
+        Owning.Outcome outcome = Owning.decide(state, admitted.request(), admitted.terms(), 9, 0);
         outcome.refusal().ifPresent(refused -> {
             throw new FabricException(refused.code(), refused.message());
         });

@@ -18,7 +18,7 @@ public interface RestoreService {
 
     CompletionStage<Status> status(String name);
 
-    /** Fails if the current version's package is not stored, does not fit, or has a route of another deployment. */
+    /** Fails if the current version's package is not stored, does not fit its project, or has a route of another deployment. */
     CompletionStage<Void> check(String name, SavedDeployment saved);
 
     /** Creates the deployment, stopped, under a name that is free. Drops earlier versions whose package is not stored. */

@@ -284,9 +284,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     }
 
     private void onDesiredChanged(DesiredChanged changed) {
-        if (stage != Stage.LOADING) {
-            takeNote(changed.state());
-        }
+        takeNote(changed.state());
         changed.replyTo().tell(new Acknowledged());
     }
 
