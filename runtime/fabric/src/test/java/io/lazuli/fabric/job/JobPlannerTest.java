@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.deployment.DeploymentEvent;
+import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.JobOptions;
@@ -15,6 +16,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.RunResult;
 import io.lazuli.host.RunResult.State;
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -156,6 +158,21 @@ class JobPlannerTest {
         decide(planner -> planner.hear(declined));
 
         assertStates(State.RUNNING);
+    }
+
+    @Test
+    void aSandboxedRunAvoidsANodeWithoutASandboxUnlessThereIsNoOther() {
+        deploy("", 0, false);
+        DeploymentState sandboxed = view.deployment().apply(new DeploymentEvent.TenancyChanged(new Tenancy("a", "a", true), 0));
+        List<NodeId> both = List.of(NODE, Samples.node(2));
+        view = new JobView(sandboxed, new JobBooks.Cloud(1, Set.copyOf(both), Map.of(), both, Set.of(NODE)));
+        start("job", "first");
+        after(0);
+        assertStates(State.PENDING);
+
+        view = new JobView(sandboxed, new JobBooks.Cloud(1, Set.copyOf(both), Map.of(), both, Set.copyOf(both)));
+        after(0);
+        assertTrue(state.runs().getFirst().order(view).spec().tenancy().sandbox());
     }
 
     @Test
