@@ -17,7 +17,7 @@ const narrowing = (name, value) => h('a', { href: hrefWith({ [name]: value, mark
 const below = text => text && h('div', { class: 'muted small' }, userText(text));
 
 const COLUMNS = [
-  { title: 'Request', class: 'wrap', cell: request },
+  { title: 'Request', class: 'wrap audit-what', cell: request },
   {
     title: 'Who',
     cell: ({ principal, address }) => h('div', principal ? narrowing('principal', principal) : '–', below(address)),
