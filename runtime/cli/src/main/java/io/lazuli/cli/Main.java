@@ -49,6 +49,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -100,6 +101,9 @@ public final class Main implements Runnable, GlobalOptions {
             List.of(DemoCommand.class),
             List.of(NodeCommand.class),
             DistributionCommands.ALL);
+    /** They act on all projects at once, so they refuse {@code --project}. */
+    private static final Set<String> OF_WHOLE_CLOUD =
+            Set.of("up", "down", "key", "prices", "backup", "recover", "certs", "support-bundle", "demo", "node");
     private static final int DEFAULT_COLUMNS = 80;
 
     private final Console console;
@@ -166,7 +170,18 @@ public final class Main implements Runnable, GlobalOptions {
                 .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME))
                 .setParameterExceptionHandler((e, args) -> failure.misunderstood(e))
                 .setExecutionExceptionHandler((e, command, result) -> failure.failed(e))
+                .setExecutionStrategy(Main::executeParsed)
                 .execute(arguments);
+    }
+
+    private static int executeParsed(ParseResult given) {
+        Main main = given.commandSpec().commandLine().getCommand();
+        if (main.projectName != null && given.hasSubcommand()
+                && OF_WHOLE_CLOUD.contains(given.subcommand().commandSpec().name())) {
+            throw new ParameterException(given.asCommandLineList().getLast(),
+                    "'" + given.subcommand().commandSpec().name() + "' acts on the whole cloud, and takes no --project");
+        }
+        return new CommandLine.RunLast().execute(given);
     }
 
     /** Has only the command that the first word names, if that is enough: to describe all takes longer than most of them run. */
@@ -303,7 +318,7 @@ public final class Main implements Runnable, GlobalOptions {
         endpoints.forEach(endpoint -> line.add("--endpoint=" + endpoint));
         givenCa().ifPresent(file -> line.add("--ca=" + file));
         givenToken().ifPresent(given -> line.add("--token=" + given));
-        givenProject().ifPresent(given -> line.add("--project=" + given));
+        givenProject().filter(given -> !OF_WHOLE_CLOUD.contains(command[0])).ifPresent(given -> line.add("--project=" + given));
         return run(console, environment, line.toArray(String[]::new));
     }
 

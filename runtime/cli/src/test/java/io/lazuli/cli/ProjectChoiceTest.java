@@ -45,8 +45,36 @@ class ProjectChoiceTest {
         terminal.run("token list --project shop --endpoint " + olderNode.url() + " --endpoint " + node.url());
 
         assertTrue(refused.err().contains("runs a version of Lazuli without projects"), refused.err());
-        assertEquals(List.of("GET /whoami", "GET /whoami"), olderNode.requests());
+        assertEquals(List.of("GET /projects", "GET /whoami", "GET /whoami"), olderNode.requests());
         assertEquals(List.of("GET /whoami", "GET /tokens?project=shop"), node.requests());
+    }
+
+    @Test
+    void theOptionKeepsACommandFromWhatAnotherProjectHas() {
+        node.answers("GET /projects", 200, """
+                {"projects": [{"name": "wiki", "deployments": ["cart"], "removedDeployments": ["old"], "accounts": ["pages"]}]}
+                """);
+
+        for (String command : List.of("rm cart", "rm old --purge", "scale cart web=0", "logs cart", "account roll-key pages 1",
+                "queue delete jobs --account pages", "tag account/pages a=b")) {
+            Output refused = terminal.run(command + " --context far --project shop");
+            assertTrue(refused.err().contains("belongs to project 'wiki', not to 'shop'"), command + ": " + refused.err());
+        }
+        assertEquals(List.of("GET /projects"), node.requests().stream().distinct().toList());
+
+        terminal.run("stop cart --context far --project wiki");
+        terminal.run("stop cart --context far");
+        assertEquals(List.of("GET /deployments/cart?project=wiki", "GET /deployments/cart?project=shop"),
+                node.requests().stream().filter(request -> request.contains("/cart")).toList());
+    }
+
+    @Test
+    void aCommandForTheWholeCloudRefusesTheOption() {
+        for (String command : List.of("--project shop prices", "node drain node-1 --project shop", "key status --project shop")) {
+            Output refused = terminal.run(command + " --context far");
+            assertTrue(refused.err().contains("acts on the whole cloud"), command + ": " + refused.err());
+        }
+        assertEquals(List.of(), node.requests());
     }
 
     @Test

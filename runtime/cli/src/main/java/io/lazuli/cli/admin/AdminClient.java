@@ -80,6 +80,7 @@ public final class AdminClient {
     private final String whoseCloud;
     private final Duration quickTimeout;
     private final Optional<String> project;
+    private final Optional<ProjectGuard> guard;
     /** The endpoints whose nodes have shown that they know projects. */
     private final Set<String> withProjects = ConcurrentHashMap.newKeySet();
 
@@ -94,7 +95,7 @@ public final class AdminClient {
 
     /** The same for a cloud that may have a CA of its own. */
     public AdminClient(List<String> endpoints, Optional<String> token, Trust trust, String whoseCloud) {
-        this(endpoints, token, trust, whoseCloud, QUICK_TIMEOUT, Optional.empty(),
+        this(endpoints, token, trust, whoseCloud, QUICK_TIMEOUT, Optional.empty(), Optional.empty(),
                 HttpClients.blocking(endpoints, trust).connectTimeout(
                         endpoints.stream().anyMatch(url -> url.startsWith("https:")) ? HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT).build());
         synchronized (OPEN) {
@@ -103,7 +104,8 @@ public final class AdminClient {
     }
 
     private AdminClient(List<String> endpoints, Optional<String> token, Trust trust, String whoseCloud, Duration quickTimeout,
-            Optional<String> project, HttpClient http) {
+            Optional<String> project, Optional<ProjectGuard> guard, HttpClient http) {
+        this.guard = guard;
         this.project = project;
         this.trust = trust;
         this.http = http;
@@ -115,17 +117,23 @@ public final class AdminClient {
 
     /** The same client, which waits only so long for each answer (uploads excepted). */
     public AdminClient impatient(Duration timeout) {
-        return new AdminClient(endpoints, token, trust, whoseCloud, timeout, project, http);
+        return new AdminClient(endpoints, token, trust, whoseCloud, timeout, project, guard, http);
     }
 
     /** The same client with another token. */
     public AdminClient withToken(String other) {
-        return new AdminClient(endpoints, Optional.of(other), trust, whoseCloud, quickTimeout, project, http);
+        return new AdminClient(endpoints, Optional.of(other), trust, whoseCloud, quickTimeout, project, guard, http);
     }
 
     /** The same client, whose requests name that project, or none. */
     public AdminClient inProject(Optional<String> other) {
-        return new AdminClient(endpoints, token, trust, whoseCloud, quickTimeout, other, http);
+        return new AdminClient(endpoints, token, trust, whoseCloud, quickTimeout, other, Optional.empty(), http);
+    }
+
+    /** As {@link #inProject}. It also refuses requests on a deployment or an account of another project. */
+    public AdminClient onlyInProject(String name) {
+        return new AdminClient(endpoints, token, trust, whoseCloud, quickTimeout, Optional.of(name),
+                Optional.of(new ProjectGuard(name, inProject(Optional.empty()))), http);
     }
 
     /** Before the process exits. The JVM would wait 300 ms for the threads that watch the connections. */
@@ -294,6 +302,7 @@ public final class AdminClient {
             throw new CliException("there is no cloud in " + whoseCloud + "; start one with 'lazuli up'");
         }
         List<String> failures = new ArrayList<>();
+        guard.ifPresent(present -> present.check(method, path));
         AdminException unavailable = null;
         for (String endpoint : endpoints) {
             HttpRequest.Builder request = request(endpoint, naming(path), timeout).method(method, body);

@@ -4,6 +4,7 @@ import io.lazuli.api.meter.BudgetApi;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.report.Report;
+import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
 import java.util.List;
 import java.util.StringJoiner;
@@ -86,6 +87,10 @@ public final class BudgetCommand extends CloudCommand {
 
         @Override
         public Integer call() {
+            if (ofCloud && options().givenProject().isPresent()) {
+                throw new CliException(
+                        "give either --cloud or --project; the cloud's budget for a project has --for project/NAME");
+            }
             BudgetApi.BudgetChange change = new BudgetApi.BudgetChange(scope, amount, warnAt, webhook, stop);
             console().print(table((ofCloud ? adminOfCloud() : admin())
                     .call(BudgetApi.SET, new BudgetApi.SetBudget(name, change))));

@@ -55,7 +55,8 @@ public abstract class CloudCommand implements Callable<Integer> {
      * the project of {@link GlobalOptions#project()}.
      */
     public final AdminClient admin() {
-        return adminOfCloud().inProject(options().project());
+        AdminClient ofCloud = adminOfCloud();
+        return options().givenProject().map(ofCloud::onlyInProject).orElseGet(() -> ofCloud.inProject(options().project()));
     }
 
     /** The same, whose requests name no project. */

@@ -142,7 +142,9 @@ public record BudgetRoutes(
             Payers payers = operations.billing().payers().noted();
             change.accept(name, budget -> {
                 tellAudit(call, budget, payers);
-                rights.requireOwnerOf(name, budget, payers);
+                // The list of a project shows budgets of the cloud too.
+                requireChangeable(name, budget,
+                        budget.project() == null ? new BillingRights(rights.caller(), Optional.empty()) : rights, payers);
             });
             return new BudgetApi.BudgetName(name);
         });

@@ -60,6 +60,7 @@ class AuditAndBillsTest {
     void pagesAndCsvHaveTheSameEntries() {
         Map<String, String> owner = ownerOfNew("pages");
         cloud.command(owner, "budget", "set", "pages", "5");
+        assertTrue(cloud.run(Map.of(), "budget", "rm", "pages", "--project", "default").error().contains("project 'pages'"));
         cloud.command(owner, "budget", "rm", "pages");
         List<JsonNode> all = entries(owner);
 

@@ -1,0 +1,60 @@
+package io.lazuli.cli.admin;
+
+import io.lazuli.api.project.ProjectApi;
+import io.lazuli.cli.terminal.CliException;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps a command with {@code --project} from what another project has. A node finds deployments and accounts by their names
+ * alone. This catches mistakes, and is no check of rights. Any thread.
+ */
+final class ProjectGuard {
+
+    private static final Pattern NAMED =
+            Pattern.compile("(?:^/api/v1/|[?&](?:owner=)?)(deployment|account)(?:s/|=|/|%2F)([a-z0-9-]+)");
+
+    private final String wanted;
+    private final AdminClient ofCloud;
+    /** Read once, for the first request that names something. */
+    private List<ProjectApi.Project> projects;
+
+    ProjectGuard(String wanted, AdminClient ofCloud) {
+        this.wanted = wanted;
+        this.ofCloud = ofCloud;
+    }
+
+    /** @param uri the path and the query of a request */
+    void check(String method, String uri) {
+        for (Matcher named = NAMED.matcher(uri); named.find(); ) {
+            String kind = named.group(1);
+            String name = named.group(2);
+            for (ProjectApi.Project project : projects()) {
+                // The node explains a name that is kept, unless it is asked to free it.
+                boolean has = kind.equals("account") ? project.accounts().contains(name) : project.deployments().contains(name)
+                        || (method.equals("DELETE") && project.removedDeployments().contains(name));
+                if (has && !project.name().equals(wanted)) {
+                    throw new CliException(
+                            kind + " '" + name + "' belongs to project '" + project.name() + "', not to '" + wanted + "'");
+                }
+            }
+        }
+    }
+
+    private synchronized List<ProjectApi.Project> projects() {
+        if (projects == null) {
+            try {
+                projects = ofCloud.call(ProjectApi.LIST).projects();
+            } catch (AdminException e) {
+                if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+                    throw e;
+                }
+                // The node is of an earlier release.
+                projects = List.of();
+            }
+        }
+        return projects;
+    }
+}
