@@ -41,6 +41,9 @@ public final class AccountApi {
     public static final Endpoint<OfAccount, Connection> CONNECTION_STRING = Endpoint.get(
             "/accounts/{account}/connection-string", Permission.OWN, OfAccount.class, Connection.class,
             "Shows the connection string with key 1").revealing(Reveals.SECRETS).on(Target.ACCOUNT);
+    public static final Endpoint<OfAccount, Endpoints> ENDPOINTS = Endpoint.get(
+            "/accounts/{account}/endpoints", Permission.READ, OfAccount.class, Endpoints.class,
+            "Shows the URLs of the storage services for this account").on(Target.ACCOUNT);
     public static final Endpoint<MakeLink, Link> LINK = Endpoint.post(
             "/accounts/{account}/links", Permission.OPERATE, MakeLink.class, Link.class,
             "Makes a link by which everybody reads one blob for a time").revealing(Reveals.SECRETS).on(Target.ACCOUNT);
@@ -97,6 +100,8 @@ public final class AccountApi {
     }
 
     public record RollKey(@InPath @Named(Name.ACCOUNT) String account, @InPath @Range(min = 1, max = 2) int key) {}
+
+    public record Endpoints(String blob, String queue, String table) {}
 
     public record Connection(String connectionString) {
 

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** What leads users to the storage services themselves: links to blobs that expire, and connection strings. Both use key 1. */
@@ -27,6 +28,7 @@ public record LinkRoutes(AccountOperations accounts, Clock clock) {
         routes.serve(AccountApi.LINK, (request, call) -> new LinkRoutes(AccountRoutes.admitted(accounts, call), clock).link(
                 request.account(), request.target(), call.storageEndpoint(StorageService.BLOB.label(), request.account())));
         routes.serve(AccountApi.CONNECTION_STRING, this::connectionString);
+        routes.serve(AccountApi.ENDPOINTS, this::endpoints);
     }
 
     /** A shared access signature that reads one blob. */
@@ -47,6 +49,13 @@ public record LinkRoutes(AccountOperations accounts, Clock clock) {
         Optional<URI> tables = Optional.of(call.storageEndpoint(StorageService.TABLE.label(), account));
         return AccountRoutes.admitted(accounts, call).keys(account).thenApply(
                 keys -> new AccountApi.Connection(new ConnectionString(account, keys.key1(), blobs, queues, tables).text()));
+    }
+
+    private CompletionStage<AccountApi.Endpoints> endpoints(OfAccount request, Call call) {
+        Function<StorageService, String> url = service -> call.storageEndpoint(service.label(), request.account()).toString();
+        AccountApi.Endpoints urls = new AccountApi.Endpoints(
+                url.apply(StorageService.BLOB), url.apply(StorageService.QUEUE), url.apply(StorageService.TABLE));
+        return AccountRoutes.admitted(accounts, call).keys(request.account()).thenApply(exists -> urls);
     }
 
     /** Slashes stay readable, unless a client would take a part of the name for {@code .} or {@code ..} and drop it. */

@@ -16,7 +16,7 @@ import { protectionOf } from './protection.js';
 
 const REFRESH_MILLIS = 10_000;
 const NEARLY_FULL = 0.9;
-const ENDPOINTS = { BlobEndpoint: 'Blob endpoint', TableEndpoint: 'Table endpoint', QueueEndpoint: 'Queue endpoint' };
+const ENDPOINTS = { blob: 'Blob endpoint', table: 'Table endpoint', queue: 'Queue endpoint' };
 
 export async function showAccount(view) {
   const { signal, params: { account } } = view;
@@ -62,11 +62,10 @@ async function figures(account, signal) {
 
 async function connection(account, signal) {
   const read = async () => (await api.get(path`/accounts/${account}/connection-string`, { signal })).connectionString;
-  const parts = new Map((await read()).split(';').map(part => part.split(/=(.*)/s, 2)));
+  const urls = await api.get(path`/accounts/${account}/endpoints`, { signal });
   return values([
     ['Connection string', hiddenValue('connection string', read)],
-    ...Object.entries(ENDPOINTS).filter(([key]) => parts.has(key))
-      .map(([key, label]) => [label, copyField(parts.get(key), label.toLowerCase())]),
+    ...Object.entries(ENDPOINTS).map(([service, label]) => [label, copyField(urls[service], label.toLowerCase())]),
   ]);
 }
 
