@@ -97,7 +97,8 @@ public final class AdminClient {
     public AdminClient(List<String> endpoints, Optional<String> token, Trust trust, String whoseCloud) {
         this(endpoints, token, trust, whoseCloud, QUICK_TIMEOUT, Optional.empty(), Optional.empty(),
                 HttpClients.blocking(endpoints, trust).connectTimeout(
-                        endpoints.stream().anyMatch(url -> url.startsWith("https:")) ? HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT).build());
+                        endpoints.stream().anyMatch(url -> url.startsWith("https:"))
+                                ? HANDSHAKE_TIMEOUT : CONNECT_TIMEOUT).build());
         synchronized (OPEN) {
             OPEN.add(http);
         }
@@ -311,7 +312,8 @@ public final class AdminClient {
             }
             try {
                 if (!understandsProject(endpoint)) {
-                    unavailable = Objects.requireNonNullElseGet(unavailable, () -> new AdminException(NOT_IMPLEMENTED, "NoProjects",
+                    unavailable = Objects.requireNonNullElseGet(unavailable,
+                            () -> new AdminException(NOT_IMPLEMENTED, "NoProjects",
                             "nothing was done: " + endpoint + " runs a version of Lazuli without projects; upgrade it first"));
                     continue;
                 }

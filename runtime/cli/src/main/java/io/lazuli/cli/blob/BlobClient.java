@@ -65,12 +65,14 @@ final class BlobClient {
 
     /** For a caller that may use the account's data, but not read its keys. The management API signs the requests. */
     static BlobClient byProxy(AdminClient admin, String account) {
-        return new BlobClient(admin.endpoints().stream().map(node -> node + Endpoint.BASE + "/storage/" + account + "/blob").toList(),
+        return new BlobClient(admin.endpoints().stream()
+                .map(node -> node + Endpoint.BASE + "/storage/" + account + "/blob").toList(),
                 Optional.empty(), "", admin.credential(), admin.trust());
     }
 
     private BlobClient(
-            List<String> endpoints, Optional<AccountSignature> signature, String queryOfSource, Credential credential, Trust trust) {
+            List<String> endpoints, Optional<AccountSignature> signature, String queryOfSource,
+                    Credential credential, Trust trust) {
         this.firstEndpoint = endpoints.getFirst();
         this.signature = signature;
         this.queryOfSource = queryOfSource;

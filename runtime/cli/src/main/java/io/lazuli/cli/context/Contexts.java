@@ -78,7 +78,8 @@ public record Contexts(String current, Map<String, Context> byName) {
     }
 
     public Contexts withProject(String name, String project) {
-        return with(name, find(name).orElseThrow(() -> new CliException("'" + LOCAL + "' stores no project; give --project to each "
+        return with(name, find(name).orElseThrow(() -> new CliException(
+                "'" + LOCAL + "' stores no project; give --project to each "
                 + "command, or name this cloud: lazuli context add NAME --endpoint 127.0.0.1 --project " + project))
                 .inProject(project));
     }

@@ -106,7 +106,8 @@ public final class PsCommand extends CloudCommand {
                     Objects.requireNonNullElse(instance.node(), "-"),
                     instance.pid() == null || instance.pid() == 0 ? "-" : instance.pid(), instance.restartCount(),
                     instance.sinceMillis() == 0 ? "-" : Age.of(nowMillis - instance.sinceMillis()),
-                    projects.isEmpty() ? lastError(instance) : projects.getOrDefault(instance.deployment(), Resource.DEFAULT_PROJECT),
+                    projects.isEmpty() ? lastError(instance)
+                            : projects.getOrDefault(instance.deployment(), Resource.DEFAULT_PROJECT),
                     projects.isEmpty() ? "" : lastError(instance));
         }
         return table.toString();

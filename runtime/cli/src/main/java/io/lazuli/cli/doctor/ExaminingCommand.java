@@ -41,7 +41,8 @@ abstract class ExaminingCommand extends CloudCommand {
         Optional<String> ofLocalNodes = options().givenToken().filter(token -> endpoints.isEmpty());
         // At the port of a node that does not run, another cloud may answer.
         sites.stream().filter(NodeSite::running).forEach(site -> site.adminEndpoint()
-                .ifPresent(endpoint -> tokens.putIfAbsent(endpoint, ofLocalNodes.or(site::adminToken).or(options()::givenToken))));
+                .ifPresent(endpoint -> tokens.putIfAbsent(endpoint,
+                        ofLocalNodes.or(site::adminToken).or(options()::givenToken))));
         Trust trust = options().trust();
         for (NodeSite site : sites) {
             trust = trust.and(site.ca());

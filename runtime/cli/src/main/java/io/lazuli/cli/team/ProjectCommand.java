@@ -23,7 +23,8 @@ import picocli.CommandLine.Spec;
 /** Its commands name their project as an argument, so that of the context does not narrow them. */
 @Command(name = "project", description = "Manages projects, which own the deployments, accounts and secrets of a team.",
         subcommands = {
-            ProjectCommand.Create.class, ProjectCommand.ListProjects.class, ProjectCommand.Show.class, ProjectCommand.Change.class,
+            ProjectCommand.Create.class, ProjectCommand.ListProjects.class, ProjectCommand.Show.class,
+            ProjectCommand.Change.class,
             ProjectCommand.Move.class, ProjectCommand.Remove.class})
 final class ProjectCommand extends CloudCommand {
 

@@ -43,7 +43,8 @@ final class ProjectText {
     }
 
     private static String use(ProjectApi.Quota quota, LongFunction<String> amount) {
-        return quota == null ? "-" : amount.apply(quota.used()) + (quota.limit() == 0 ? "" : " of " + amount.apply(quota.limit()));
+        return quota == null ? "-"
+                : amount.apply(quota.used()) + (quota.limit() == 0 ? "" : " of " + amount.apply(quota.limit()));
     }
 
     private static String names(List<String> names) {

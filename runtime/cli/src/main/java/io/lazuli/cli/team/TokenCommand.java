@@ -62,7 +62,8 @@ final class TokenCommand extends CloudCommand {
         @Override
         void run() {
             AccessApi.NewToken wanted = new AccessApi.NewToken(role == null ? null : role.name(), scope.text(), seconds());
-            Reply<AccessApi.Created> created = admin().ask(AccessApi.CREATE_TOKEN, new AccessApi.CreateToken(checked(name), wanted));
+            Reply<AccessApi.Created> created =
+                    admin().ask(AccessApi.CREATE_TOKEN, new AccessApi.CreateToken(checked(name), wanted));
             print(created, json, AccessApi.Created::secret);
             AccessApi.Token token = created.value().token();
             if (!json) {
@@ -71,7 +72,8 @@ final class TokenCommand extends CloudCommand {
                 console().note(token.grants().isEmpty()
                         ? "It may do nothing yet. Give it a role with 'lazuli grant " + token.name() + " ROLE --scope "
                                 + token.scope() + "'."
-                        : "It is " + roles(token) + ". Its user stores it with 'lazuli context add NAME --endpoint URL --token -'.");
+                        : "It is " + roles(token)
+                                + ". Its user stores it with 'lazuli context add NAME --endpoint URL --token -'.");
             }
             warn(created.value().warnings());
         }
@@ -92,7 +94,8 @@ final class TokenCommand extends CloudCommand {
         }
     }
 
-    @Command(name = "list", description = "Lists the tokens that were made in the scopes that you own, with their ends and roles.")
+    @Command(name = "list",
+            description = "Lists the tokens that were made in the scopes that you own, with their ends and roles.")
     static final class ListTokens extends TeamCall {
 
         @Override
@@ -101,7 +104,8 @@ final class TokenCommand extends CloudCommand {
                 Table table = new Table("TOKEN", "STATE", "ENDS", "MADE BY", "MADE IN", "ROLES");
                 answer.tokens().forEach(token -> table.row(token.name(), token.state(), time(token.expiresAtMillis()),
                         token.createdBy(), token.scope(), token.grants().isEmpty() ? "-" : roles(token)));
-                return answer.tokens().isEmpty() ? "No tokens. 'lazuli token create NAME --role ROLE' makes one." : table.toString();
+                return answer.tokens().isEmpty() ? "No tokens. 'lazuli token create NAME --role ROLE' makes one."
+                        : table.toString();
             });
         }
     }
