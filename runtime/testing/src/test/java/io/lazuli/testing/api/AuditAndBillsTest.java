@@ -8,11 +8,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.ApiJson;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -54,6 +59,27 @@ class AuditAndBillsTest {
             String metrics = cloud.http("node-1", "GET", "/metrics", "").body();
             return metrics.contains("\nlazuli_audit_waiting ") && metrics.contains("\nlazuli_audit_dropped_total 0");
         });
+    }
+
+    @Test
+    void aTeamDeploysRunsAndReadsLogsWithoutARefusalOrADisclosure(@TempDir Path files) throws IOException {
+        Path app = files.resolve("daily.zip");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(app))) {
+            zip.putNextEntry(new ZipEntry("META-INF/lazuli/service.conf"));
+            zip.write("""
+                    roles.work { kind = worker, command = [sh, -c, "echo at work; exec sleep 600"] }
+                    roles.report { kind = job, command = [sh, -c, "echo all done"] }
+                    """.getBytes(StandardCharsets.UTF_8));
+        }
+        Map<String, String> owner = ownerOfNew("daily");
+
+        cloud.command(owner, "deploy", app.toString(), "--name", "daily");
+        assertTrue(cloud.command(owner, "run", "daily/report").text().contains("all done"));
+        Await.until("the log", () -> cloud.command(owner, "logs", "daily/work/0").text().contains("at work"));
+        must("GET", "/accounts/daily/endpoints", "");
+        cloud.command(owner, "rm", "daily", "--purge", "--project", "daily");
+
+        assertEquals(List.of("change"), entries(owner).stream().map(entry -> entry.get("kind").asText()).distinct().toList());
     }
 
     @Test
