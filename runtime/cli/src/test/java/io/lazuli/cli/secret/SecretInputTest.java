@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.secret.SecretApi;
 import io.lazuli.cli.terminal.CliException;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class SecretInputTest {
@@ -25,6 +28,19 @@ class SecretInputTest {
         assertEquals("pü", SecretInput.valueOf((MARK + "pü\r\n").getBytes(UTF_16LE), false));
         assertEquals("pw\n", SecretInput.valueOf("pw\n".getBytes(UTF_8), true));
         assertEquals("-----BEGIN\nabc\n", SecretInput.valueOf("-----BEGIN\nabc\n".getBytes(UTF_8), false));
+    }
+
+    @Test
+    void aValueComesFromAPipe() {
+        InputStream before = System.in;
+        try {
+            System.setIn(new ByteArrayInputStream("pü\r\n".getBytes(UTF_8)));
+            assertEquals("pü", SecretInput.read(null, "db", false));
+            System.setIn(new ByteArrayInputStream("a\nb\n".getBytes(UTF_8)));
+            assertEquals("a\nb\n", SecretInput.read(Path.of("-"), "db", false));
+        } finally {
+            System.setIn(before);
+        }
     }
 
     @Test
