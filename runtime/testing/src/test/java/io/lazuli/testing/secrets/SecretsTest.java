@@ -53,6 +53,7 @@ class SecretsTest {
             }
             roles.report { kind = job, class = "%s" }
             """.formatted(Report.class.getName());
+    private static final String LOG_OF_MAIL = "/api/v1/deployments/shop/logs?instance=mail/0";
     private static final Queue<String> SAID = new ConcurrentLinkedQueue<>();
     private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.lazuli");
 
@@ -122,7 +123,11 @@ class SecretsTest {
     }
 
     private static void awaitUse(String value) {
-        Await.until("mail has the value", () -> run(0, "logs", "shop").contains("of length " + value.length()));
+        Await.until("mail has the value", () -> {
+            String log = cloud.http("node-1", "GET", LOG_OF_MAIL, "").body();
+            SAID.add(log);
+            return log.contains("of length " + value.length());
+        });
     }
 
     @Test
@@ -188,9 +193,8 @@ class SecretsTest {
         run(0, "start", "shop");
         run(0, "backup", backup.toString());
         run(0, "support-bundle", bundle.toString());
-        List.of("ps", "jobs").forEach(command -> run(0, command, "--json"));
-        List.of("/events", "/audit").forEach(path -> SAID.add(cloud.admin().get(path).toString()));
-        SAID.add(run(0, "history", "shop"));
+        List.of("/events", "/audit", "/instances", "/deployments", "/deployments/shop/jobs", "/deployments/shop/history")
+                .forEach(path -> SAID.add(cloud.admin().get(path).toString()));
         ProcessHandle.current().descendants().forEach(process -> SAID.add(process.info().commandLine().orElse("")));
 
         Traces secret = new Traces(KNOWN);
