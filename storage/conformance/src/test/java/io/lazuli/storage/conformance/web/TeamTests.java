@@ -17,7 +17,10 @@ abstract class TeamTests extends ConsoleTests {
     void anOwnerSetsUpAProjectWhoseReaderMeetsNoRefusal() {
         createAndChooseAProject();
         setAndRevealASecret();
-        lookAroundAsReader(createAReadersToken());
+        String token = createAReadersToken();
+        moveAndGrantAnAccount();
+        readTheAuditLog();
+        lookAroundAsReader(token);
         api("DELETE", "/projects/garden", null);
     }
 
@@ -62,6 +65,30 @@ abstract class TeamTests extends ConsoleTests {
         assertThat(row("token/gardener")).containsText("project garden");
         assertFalse(page.content().contains(token));
         return token;
+    }
+
+    private void moveAndGrantAnAccount() {
+        api("PUT", "/accounts/seeds?project=garden", null);
+        open("/projects/garden");
+        button("Move seeds").click();
+        dialogButton("Move").click();
+        assertThat(row("seeds")).hasCount(0);
+        link("Tokens").click();
+        button("Grant to gardener").click();
+        dialog().getByLabel("Scope").selectOption("account/seeds");
+        dialogButton("Grant").click();
+        button("Take away reader of account seeds from token/gardener").click();
+        dialogButton("Take away").click();
+        assertThat(row("account seeds")).hasCount(0);
+        api("DELETE", "/accounts/seeds", null);
+    }
+
+    private void readTheAuditLog() {
+        link("Audit log").click();
+        assertThat(row("POST /accounts/seeds/move").first()).containsText("Done");
+        page.getByLabel("Kind").selectOption("disclosure");
+        assertThat(row("/accounts/seeds/move")).hasCount(0);
+        assertThat(row("GET /secrets/gate/value")).hasCount(2);
     }
 
     private void lookAroundAsReader(String token) {
