@@ -171,6 +171,20 @@ class ProjectsTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void aRestoreNeverTakesASandboxAway() {
+        String backups = files.resolve("before-the-sandbox").toString();
+        cloud.command("project", "create", "fenced", "--no-sandbox", "--max-instances", "3");
+        cloud.command("backup", backups);
+        cloud.command("project", "set", "fenced", "--sandbox", "--max-instances", "4");
+
+        cloud.command("restore", backups, "--project", "fenced", "--replace");
+
+        assertEquals(3, project("fenced").instances().limit());
+        assertTrue(project("fenced").sandbox());
+    }
+
+    @Test
     void aRestoreGivesNoDataToTheAccountOfAnotherProjectUnlessThatIsNamed() {
         String backups = files.resolve("letters").toString();
         cloud.command("account", "create", "letters", "--project", "blue-team");

@@ -3,6 +3,8 @@ package io.lazuli.fabric.service.project;
 import io.lazuli.api.Resource;
 import io.lazuli.api.View;
 import io.lazuli.api.project.ProjectApi;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Holding.Standing;
 import io.lazuli.fabric.project.ProjectEntry;
@@ -60,7 +62,16 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
                 + "; move them to another project, or remove them with 'lazuli rm NAME --purge' and 'lazuli account delete'");
     }
 
-    static String some(List<String> things) {
+    /** @throws FabricException if the project has a role that cannot run in a sandbox */
+    void requireSandboxable(String project) {
+        List<String> inNode = holdingsOf(project).filter(Holding::runsInNode).map(Holding::name).toList();
+        if (!inNode.isEmpty()) {
+            throw new FabricException(FabricErrorCode.SANDBOX_IMPOSSIBLE, "roles with isolation = node cannot run in a "
+                    + "sandbox; first update, move or remove " + some(inNode));
+        }
+    }
+
+    private static String some(List<String> things) {
         return String.join(", ", things.stream().limit(MAX_NAMED).toList())
                 + (things.size() > MAX_NAMED ? " and " + (things.size() - MAX_NAMED) + " more" : "");
     }

@@ -101,10 +101,8 @@ record ProjectChanges(CloudProjects projects, ComputeNodes nodes, AccountContent
         String name = request.project();
         return projects.inventory().thenCompose(inventory -> {
             boolean turnsOn = !inventory.table().get(name).sandbox() && Boolean.TRUE.equals(request.sandbox());
-            List<String> inNode = inventory.holdingsOf(name).filter(Holding::runsInNode).map(Holding::name).toList();
-            if (turnsOn && !inNode.isEmpty()) {
-                throw new FabricException(FabricErrorCode.SANDBOX_IMPOSSIBLE, "roles with isolation = node cannot run in a "
-                        + "sandbox; first update, move or remove " + Inventory.some(inNode));
+            if (turnsOn) {
+                inventory.requireSandboxable(name);
             }
             return checkNodes(turnsOn, "");
         }).thenCompose(warnings -> projects.stored().change(table -> table.changed(name, entry -> changed(entry, request)))

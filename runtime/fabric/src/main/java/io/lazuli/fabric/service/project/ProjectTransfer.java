@@ -65,6 +65,9 @@ record ProjectTransfer(CloudProjects projects) implements ItemTransfer {
         }
         ProjectEntry saved = entry(item);
         ProjectTable table = FabricCalls.await(projects.table().thenApply(now -> restored(now, saved, options)));
+        if (table.get(saved.name()).sandbox()) {
+            FabricCalls.await(projects.inventory().thenAccept(inventory -> inventory.requireSandboxable(saved.name())));
+        }
         String account = table.get(saved.name()).account();
         Optional<String> owner = account.isEmpty() ? Optional.empty() : FabricCalls.await(projects.accounts().of(account));
         if (owner.isPresent() && !owner.get().equals(saved.name())) {
@@ -92,13 +95,16 @@ record ProjectTransfer(CloudProjects projects) implements ItemTransfer {
         FabricCalls.await(projects.stored().change(table -> restored(table, saved, options)));
     }
 
-    /** A project that exists keeps its account, and also its sandbox and quotas unless they are to be replaced. */
+    /**
+     * A project that exists keeps its account, and also its settings unless they are to be replaced. It never loses its sandbox,
+     * which also holds code that the backup does not know.
+     */
     private static ProjectTable restored(ProjectTable table, ProjectEntry saved, RestoreOptions options) {
         if (table.find(saved.name()).isEmpty()) {
             return table.added(saved);
         }
         return present(table, saved.name()).isPresent() && !options.replace() ? table
-                : table.changed(saved.name(), entry -> entry.with(saved.sandbox(), saved.quotas()));
+                : table.changed(saved.name(), entry -> entry.with(entry.sandbox() || saved.sandbox(), saved.quotas()));
     }
 
     @Override
