@@ -217,6 +217,7 @@ class SecretsTest {
         assertHas("no value: db", run(1, "start", "shop"));
         run(0, "restore", backup, "--deployment=shop", "--replace");
         assertHas("the cloud has secret default/db", run(1, "restore", backup, "--secret=db", "--without-secrets"));
+        assertHas("other/db", run(1, "restore", backup, "--secret=db", "--project=other", "--replace"));
         assertEquals(KNOWN, cloud.command("secret", "show", "db", "--at=1").text());
         assertHas("[secret db, version 1; the newest is 3]", run(0, "config", "shop"));
     }
