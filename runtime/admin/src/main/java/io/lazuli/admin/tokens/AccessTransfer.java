@@ -1,5 +1,6 @@
 package io.lazuli.admin.tokens;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
@@ -16,10 +17,12 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
 import io.lazuli.service.documents.StoredDocuments;
+import io.lazuli.service.projects.Project;
 import io.lazuli.service.projects.Projects;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +30,8 @@ import java.util.stream.Stream;
 final class AccessTransfer implements ItemTransfer {
 
     private static final String NAME = "tokens";
+    /** The property that tells when each project was created. */
+    private static final String PROJECTS = "projects";
 
     private final AccessStore store;
     private final Projects projects;
@@ -45,6 +50,8 @@ final class AccessTransfer implements ItemTransfer {
     public Page<Item> items(FrozenRows rows, String account, String cursor) {
         AccessTable table = tableIn(rows);
         ObjectNode properties = ApiJson.read(table.text(), ObjectNode.class).remove(List.of("revision", "origin"));
+        ObjectNode created = properties.putObject(PROJECTS);
+        Blocking.await(projects.list()).forEach(project -> created.put(project.name(), project.createdAtMillis()));
         return Page.last(table.seen().isEmpty() ? List.of()
                 : List.of(new Item(ItemKind.ACCESS, "", NAME, properties, TransferJson.object(), "")));
     }
@@ -81,7 +88,8 @@ final class AccessTransfer implements ItemTransfer {
 
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
-        AccessTable backup = withoutMissingScopes(ApiJson.read(item.properties(), AccessTable.class));
+        AccessTable backup = withoutMissingScopes(item.properties(), Blocking.await(projects.list()),
+                resource -> Blocking.await(projects.of(resource)));
         try {
             Blocking.await(store.give(table -> table.merge(backup)));
         } catch (ApiException e) {
@@ -93,10 +101,17 @@ final class AccessTransfer implements ItemTransfer {
     @Override
     public void abort(String handle) {}
 
-    /** A grant on what was not restored would hold for whoever takes that name next. */
-    private AccessTable withoutMissingScopes(AccessTable backup) {
-        Set<Scope> existing = Blocking.await(projects.list()).stream().map(project -> Scope.ofProject(project.name()))
-                .collect(Collectors.toSet());
+    /**
+     * A grant on what was not restored would hold for whoever has that name, or takes it next.
+     *
+     * @param present the cloud's projects; one of another date only shares its name with that of the backup
+     */
+    static AccessTable withoutMissingScopes(
+            JsonNode saved, List<Project> present, Function<Resource, Optional<String>> projectOf) {
+        AccessTable backup = ApiJson.read(saved, AccessTable.class);
+        Set<Scope> existing = present.stream()
+                .filter(project -> saved.path(PROJECTS).path(project.name()).asLong(-1) == project.createdAtMillis())
+                .map(project -> Scope.ofProject(project.name())).collect(Collectors.toSet());
         List<Scope> used = Stream
                 .concat(backup.grants().stream().map(Grant::scope), backup.tokens().stream().map(StoredToken::home))
                 .filter(scope -> !scope.equals(Scope.CLOUD) && !existing.contains(scope)).distinct().toList();
@@ -105,7 +120,7 @@ final class AccessTransfer implements ItemTransfer {
             Resource resource = Resource.parse(scope.resource());
             if (!existing.contains(Scope.ofProject(scope.project()))) {
                 left = left.forget(Resource.project(scope.project()));
-            } else if (!Blocking.await(projects.of(resource)).equals(Optional.of(scope.project()))) {
+            } else if (!projectOf.apply(resource).equals(Optional.of(scope.project()))) {
                 left = left.forget(resource);
             }
         }
