@@ -61,6 +61,7 @@ public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<
             case "purge" -> Disposal.PURGE;
             default -> throw ApiException.invalid("'state' must be keep, delete, delete-all or purge");
         };
+        call.note("state " + request.state());
         return fabric.on(call).remove(request.name(), disposal).thenApply(
                 fate -> new DeploymentApi.Removal(fate == StoredState.Fate.NONE ? null : ApiJson.word(fate).replace('_', '-')));
     }

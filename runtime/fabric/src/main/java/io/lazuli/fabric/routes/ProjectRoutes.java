@@ -26,8 +26,10 @@ public record ProjectRoutes(ProjectService projects) {
                     + (request.maxMemoryMib() == null ? "" : " MiB " + request.maxMemoryMib())).strip());
             return changed(request.project(), projects.change(request));
         });
-        routes.serve(ProjectApi.REMOVE,
-                request -> projects.remove(request.project(), request.deleteData()).thenApply(Empty::after));
+        routes.serve(ProjectApi.REMOVE, (request, call) -> {
+            call.note(request.deleteData() ? "with its data" : "");
+            return projects.remove(request.project(), request.deleteData()).thenApply(Empty::after);
+        });
         routes.serve(ProjectApi.MOVE_DEPLOYMENT,
                 (request, call) -> projects.on(call).moveDeployment(request.name(), target(request.to(), call)));
         routes.serve(ProjectApi.MOVE_ACCOUNT,

@@ -79,6 +79,7 @@ class AuditAndBillsTest {
         must("GET", "/accounts/daily/endpoints", "");
         cloud.command(owner, "rm", "daily", "--purge", "--project", "daily");
 
+        assertEquals("state purge", entries(owner).getFirst().get("detail").asText());
         assertEquals(List.of("change"), entries(owner).stream().map(entry -> entry.get("kind").asText()).distinct().toList());
     }
 

@@ -20,7 +20,10 @@ public record MasterKeyRoutes(MasterKeyRoutes.Operations keys) {
 
     public void addTo(Routes routes) {
         routes.serve(MasterKeyApi.STATE, request -> keys.state());
-        routes.serve(MasterKeyApi.CHANGE, request -> keys.change(request.to(), request.lost()));
+        routes.serve(MasterKeyApi.CHANGE, (request, call) -> {
+            call.note(request.lost() ? "gives up a lost key" : "");
+            return keys.change(request.to(), request.lost());
+        });
         routes.explain(KeyringException.class, refused -> switch (refused.reason()) {
             case NOT_YET -> new ApiException(503, "Unavailable", refused.getMessage());
             case MISSING -> new ApiException(409, "MasterKeyMissing", refused.getMessage());
