@@ -85,7 +85,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
             Vertx vertx, AdminSettings settings, ConsoleSetup console, RouteTable services, Parts parts, Authority authority) {
         this.settings = settings;
         this.access = new AdminAccess(settings.token(), settings.port(), console, authority);
-        this.recorder = new Recorder(authority, settings, console.clock());
+        this.recorder = new Recorder(authority, settings);
         this.gate = new Gate(access, authority, recorder);
         this.answers = new Answers(services, recorder);
         this.requests = new Places(settings.maxRequests(),

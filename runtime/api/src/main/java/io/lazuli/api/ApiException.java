@@ -27,6 +27,12 @@ public final class ApiException extends RuntimeException {
         return new ApiException(503, "ServerBusy", what + "; try again in a moment");
     }
 
+    /** @param what in the plural, such as {@code tokens} */
+    public static ApiException nodesTooOld(String what, int formatLevel) {
+        return new ApiException(409, "NodesTooOld",
+                what + " need format level " + formatLevel + "; finish the upgrade of all nodes first");
+    }
+
     public static ApiException nothingAt(String path) {
         return new ApiException(404, "NotFound", "there is nothing at " + path);
     }

@@ -47,7 +47,7 @@ public record Resource(Kind kind, String name) {
     public ApiException notFound() {
         return switch (kind) {
             case CLOUD -> throw new IllegalStateException("the cloud always exists");
-            case PROJECT -> new ApiException(404, "ProjectNotFound", "there is no project '" + name + "'");
+            case PROJECT -> new ApiException(404, "ProjectNotFound", "there is no project named '" + name + "'");
             case DEPLOYMENT -> new ApiException(404, "DeploymentNotFound", "there is no deployment named '" + name + "'");
             case ACCOUNT -> new ApiException(404, "AccountNotFound", "there is no account '" + name + "'");
         };

@@ -142,7 +142,7 @@ class AuditLogTest {
     @Test
     void aFloodOfRefusalsTakesFewRowsAndIsCountedWhole() {
         for (int number = 0; number < 20_000; number++) {
-            writer.record(new AuditEntry(0, Kind.REFUSAL, "", "address " + number / 100, "GET", "x".repeat(5_000), "", "", "",
+            writer.record(new AuditEntry(Kind.REFUSAL, "", "address " + number / 100, "GET", "x".repeat(5_000), "", "", "",
                     401, "Unauthorized"));
         }
         record(writer, Kind.CHANGE, "kept");
@@ -230,7 +230,7 @@ class AuditLogTest {
     }
 
     private static CompletableFuture<Void> record(AuditWriter to, Kind kind, String target) {
-        return to.record(new AuditEntry(0, kind, "admin", "127.0.0.1", "PUT /x", target, "cloud", "", "", 200, ""))
+        return to.record(new AuditEntry(kind, "admin", "127.0.0.1", "PUT /x", target, "cloud", "", "", 200, ""))
                 .toCompletableFuture();
     }
 

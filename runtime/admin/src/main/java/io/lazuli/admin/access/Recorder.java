@@ -9,7 +9,6 @@ import io.lazuli.api.backup.TransferApi;
 import io.lazuli.api.entity.EntityApi;
 import io.lazuli.api.storage.QueueApi;
 import io.lazuli.api.workflow.WorkflowApi;
-import io.lazuli.kernel.Clock;
 import io.lazuli.service.audit.AuditEntry;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
@@ -30,12 +29,10 @@ public final class Recorder {
 
     private final Authority authority;
     private final AdminSettings settings;
-    private final Clock clock;
 
-    public Recorder(Authority authority, AdminSettings settings, Clock clock) {
+    public Recorder(Authority authority, AdminSettings settings) {
         this.authority = authority;
         this.settings = settings;
-        this.clock = clock;
     }
 
     /** How an admitted request is recorded, unless its handler says otherwise. */
@@ -64,7 +61,7 @@ public final class Recorder {
         }
         HttpServerRequest request = context.request();
         String action = request.method().name() + " " + visit.endpoint().map(Endpoint::path).orElse("*");
-        return OnLoop.of(authority.audit().record(new AuditEntry(clock.epochMillis(),
+        return OnLoop.of(authority.audit().record(new AuditEntry(
                 refused ? AuditEntry.Kind.REFUSAL : visit.recordedAs().orElseThrow(), visit.principal(),
                 settings.port().clientOf(request), masked(action),
                 masked(ESCAPED_QUERY.matcher(Objects.requireNonNullElse(request.path(), "")).replaceFirst("")),

@@ -205,8 +205,7 @@ public final class AccessStore {
                 return CompletableFuture.completedStage(before);
             }
             if (!isWritable()) {
-                throw new ApiException(409, "NodesTooOld",
-                        "tokens need format level " + FormatLevel.TEAMS + "; finish the upgrade of all nodes first");
+                throw ApiException.nodesTooOld("tokens", FormatLevel.TEAMS);
             }
             long sentNanos = clock.nanos();
             return documents.update(DOCUMENT, text -> change.apply(AccessTable.read(text)).revised().text()).thenApply(text -> {

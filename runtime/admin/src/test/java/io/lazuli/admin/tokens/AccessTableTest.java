@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.ApiException;
+import io.lazuli.api.ApiJson;
 import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
 import io.lazuli.service.documents.Documents;
+import io.lazuli.service.projects.Project;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +114,20 @@ class AccessTableTest {
         create(Caller.ADMIN, "own", SHOP, Role.READER);
         assertEquals(List.of("demoted", "own", "later"),
                 table.merge(newer).merge(older).tokens().stream().map(StoredToken::name).toList());
+    }
+
+    @Test
+    void aRestoreGivesNoRightsInAnotherProjectOfTheSameName() {
+        create(Caller.ADMIN, "of-shop", SHOP, Role.OWNER);
+        create(Caller.ADMIN, "of-docs", DOCS, Role.OWNER);
+        ObjectNode saved = ApiJson.read(table.text(), ObjectNode.class);
+        saved.putObject("projects").put("shop", NOW).put("docs", NOW);
+
+        AccessTable restored = AccessTransfer.withoutMissingScopes(saved,
+                List.of(new Project("shop", "shop", true, NOW + 1), new Project("docs", "docs", true, NOW)),
+                resource -> Optional.empty());
+
+        assertEquals(List.of("token/of-docs"), restored.grants().stream().map(Grant::principal).toList());
     }
 
     @Test

@@ -76,7 +76,13 @@ public final class AccountApi {
 
         @Override
         public Accounts visibleIn(View view) {
-            return new Accounts(view.seen(accounts, each -> Resource.account(each.name())), nextMarker);
+            return new Accounts(accounts.stream().filter(each -> view.sees(Resource.account(each.name()), each.project()))
+                    .toList(), nextMarker);
+        }
+
+        @Override
+        public boolean needsOwners() {
+            return false;
         }
     }
 

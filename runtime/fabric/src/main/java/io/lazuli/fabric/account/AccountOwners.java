@@ -137,7 +137,7 @@ public record AccountOwners(AccountService accounts, Set<String> configured, For
     /** Fails if there is no such project. */
     public CompletionStage<Project> project(String name) {
         return projects.get().thenApply(all -> all.stream().filter(project -> project.name().equals(name)).findFirst()
-                .orElseThrow(() -> new ApiException(404, "ProjectNotFound", "there is no project named '" + name + "'")));
+                .orElseThrow(() -> Resource.project(name).notFound()));
     }
 
     /**
@@ -174,8 +174,7 @@ public record AccountOwners(AccountService accounts, Set<String> configured, For
 
     private CompletionStage<Void> requireLevel() {
         return level.hasReached(FormatLevel.TEAMS) ? CompletableFuture.completedStage(null)
-                : CompletableFuture.failedStage(new ApiException(409, "NodesTooOld",
-                        "projects need format level " + FormatLevel.TEAMS + "; finish the upgrade of all nodes first"));
+                : CompletableFuture.failedStage(ApiException.nodesTooOld("projects", FormatLevel.TEAMS));
     }
 
     private static <T> CompletionStage<Optional<T>> unlessNotFound(CompletionStage<T> call) {

@@ -2,7 +2,6 @@ package io.lazuli.fabric.routes;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
-import io.lazuli.api.Permission;
 import io.lazuli.api.Routes;
 import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.fabric.api.FabricAsking;
@@ -36,22 +35,22 @@ public record PackageRoutes(PackageSource packages, FabricService fabric) {
         FabricErrors.addTo(routes);
         routes.serve(PackageApi.STORE, (request, call) -> store(digest(request.digest()), call));
         routes.serve(PackageApi.FIND, (request, call) -> find(digest(request.digest()), call));
-        routes.serve(PackageApi.NAME, (request, call) ->
-                usable(request, call).thenCompose(fabric.updates()::nameOf).thenApply(PackageApi.PackageName::new));
-        routes.serve(PackageApi.SETTINGS, (request, call) -> usable(request, call)
+        routes.serve(PackageApi.NAME, (request, call) -> usable(request.digest(), fabric.on(call))
+                .thenCompose(fabric.updates()::nameOf).thenApply(PackageApi.PackageName::new));
+        routes.serve(PackageApi.SETTINGS, (request, call) -> usable(request.digest(), fabric.on(call))
                 .thenCompose(digest -> explained(packages.manifest(digest), "read")).thenApply(PackageRoutes::settings));
     }
 
-    private CompletionStage<String> usable(PackageApi.OfPackage request, Call call) {
-        String digest = digest(request.digest());
-        return fabric.on(call).checkPackage(digest).thenApply(allowed -> digest);
+    /** The digest that a request names, if its caller may use that package. */
+    static CompletionStage<String> usable(String named, FabricService ofCaller) {
+        String digest = digest(named);
+        return ofCaller.checkPackage(digest).thenApply(allowed -> digest);
     }
 
     private CompletionStage<PackageApi.Stored> store(String digest, Call call) {
         return call.upload(file -> CompletableFuture.runAsync(() -> verify(file, digest), HASHING)
                 .thenCompose(whole -> explained(packages.store(file), "stored"))
-                .thenCompose(stored -> call.caller().mayInCloud(Permission.OPERATE) ? CompletableFuture.completedStage(null)
-                        : fabric.on(call).noteUpload(digest))
+                .thenCompose(stored -> fabric.on(call).noteUpload(digest))
                 .thenApply(noted -> new PackageApi.Stored(digest)));
     }
 

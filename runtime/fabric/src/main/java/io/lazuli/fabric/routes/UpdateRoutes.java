@@ -97,10 +97,8 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
         return Boolean.TRUE.equals(staged) ? IfExists.STAGE : Boolean.TRUE.equals(update) ? IfExists.UPDATE : IfExists.REFUSE;
     }
 
-    /** The digest that a request names, if its caller may use that package. */
     private CompletionStage<String> usable(String named, Call call) {
-        String digest = PackageRoutes.digest(named);
-        return fabric.on(call).checkPackage(digest).thenApply(checked -> digest);
+        return PackageRoutes.usable(named, fabric.on(call));
     }
 
     private CompletionStage<UpdateApi.Differences> diff(ConfigApi.Compare request, Call call, boolean masked) {

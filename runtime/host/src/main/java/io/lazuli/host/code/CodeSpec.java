@@ -5,7 +5,9 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.log.Mask;
 import io.lazuli.host.packages.RoleJars;
+import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.kernel.config.Secrets;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,11 @@ public record CodeSpec(
         return Mask.of(settings.entrySet().stream().filter(setting -> grant.secrets().containsKey(setting.getKey())
                 || (setting.getValue().length() >= MIN_PASSWORD_CHARS && Secrets.isSecret(setting.getKey(), setting.getValue())))
                 .map(Map.Entry::getValue).toList());
+    }
+
+    /** Null for code that needs none. Blocks. */
+    public Sandbox openSandbox() throws IOException {
+        return grant.sandboxes().isPresent() ? grant.sandboxes().get().open(key) : null;
     }
 
     /** Without the settings. */

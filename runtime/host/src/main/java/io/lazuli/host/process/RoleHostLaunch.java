@@ -20,11 +20,6 @@ record RoleHostLaunch(List<String> command, RoleEnvironment environment, Path di
     /** The empty line tells the node that the sandbox stands. The answer tells that the node has found the process. */
     private static final List<String> GREETING = List.of("/bin/sh", "-c", "echo; read -r found && exec \"$@\"", "role-host");
 
-    /** Null for code that needs none. */
-    Sandbox openSandbox() throws IOException {
-        return code.grant().sandboxes().isPresent() ? code.grant().sandboxes().get().open(code.key()) : null;
-    }
-
     ProcessBuilder plain() throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).directory(Files.createDirectories(directory).toFile());
         builder.environment().entrySet()

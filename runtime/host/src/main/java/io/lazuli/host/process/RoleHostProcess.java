@@ -105,7 +105,7 @@ final class RoleHostProcess {
 
     /** This thread outlives the process, because a sandbox ends with the thread that has started it. */
     private void live() {
-        try (Sandbox sandbox = launch.openSandbox()) {
+        try (Sandbox sandbox = launch.code().openSandbox()) {
             ProcessBuilder builder = sandbox == null ? launch.plain() : launch.in(sandbox);
             Process started;
             synchronized (this) {

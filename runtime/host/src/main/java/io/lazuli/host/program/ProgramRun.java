@@ -88,7 +88,7 @@ public final class ProgramRun {
 
     private void live(StorageAccess storage, RoleEnvironment environment) {
         String reason = "the node failed while it ran the program";
-        try (log; Sandbox sandbox = openSandbox()) {
+        try (log; Sandbox sandbox = code.openSandbox()) {
             String script = prepare(storage, environment, Optional.ofNullable(sandbox));
             if (code.kind() == RoleKind.WEB && port.isTaken()) {
                 reason = takenByStranger();
@@ -106,11 +106,6 @@ public final class ProgramRun {
         } finally {
             events.accept(new CodeEvent.Ended(code.run(), stopping ? "" : reason, exitCode));
         }
-    }
-
-    /** Null for code that needs none. */
-    private Sandbox openSandbox() throws IOException {
-        return code.grant().sandboxes().isPresent() ? code.grant().sandboxes().get().open(code.key()) : null;
     }
 
     /** Fills the working directory. @return the script that starts the program there */

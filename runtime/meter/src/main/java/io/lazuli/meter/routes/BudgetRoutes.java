@@ -1,6 +1,5 @@
 package io.lazuli.meter.routes;
 
-import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
 import io.lazuli.api.RequestReader;
 import io.lazuli.api.Resource;
@@ -89,7 +88,8 @@ public record BudgetRoutes(
     /** That of a new budget; null for the cloud. */
     private Payer payerOf(BillingRights rights, Payers payers) {
         rights.project().ifPresent(project -> requireUpgrade());
-        return rights.project().map(project -> payers.named(project).orElseThrow(() -> rights.ownsCloud() ? noProject(project)
+        return rights.project().map(project -> payers.named(project).orElseThrow(() -> rights.ownsCloud()
+                ? Resource.project(project).notFound()
                 : BillingRights.forbidden("only an owner of project '" + project + "' sets its budgets"))).orElse(null);
     }
 
@@ -114,7 +114,7 @@ public record BudgetRoutes(
         scope.project().ifPresent(name -> {
             requireUpgrade();
             if (ofScope.isEmpty()) {
-                throw noProject(name);
+                throw Resource.project(name).notFound();
             }
         });
         scope.owner().ifPresent(owner -> owners.require(owner, operations.billing(), payers));
@@ -125,10 +125,6 @@ public record BudgetRoutes(
             throw new MeterException(MeterException.Reason.CONFLICT,
                     "not all nodes know budgets of projects; finish the upgrade first");
         }
-    }
-
-    private static ApiException noProject(String name) {
-        return new ApiException(404, "ProjectNotFound", "there is no project named '" + name + "'");
     }
 
     private static int percentage(String text) {

@@ -3,7 +3,6 @@ package io.lazuli.service.audit;
 /**
  * One change, refusal, or reading of a key or secret. It has no value of a setting and no body.
  *
- * @param atMillis is not used: the log dates an entry by the cloud's clock
  * @param principal empty if the caller is unknown
  * @param address of the client
  * @param action the method and the declared path of the endpoint
@@ -14,7 +13,7 @@ package io.lazuli.service.audit;
  * @param status of the answer
  * @param code of the error, or empty
  */
-public record AuditEntry(long atMillis, Kind kind, String principal, String address, String action, String target,
+public record AuditEntry(Kind kind, String principal, String address, String action, String target,
         String resource, String project, String detail, int status, String code) {
 
     /** Why a request is recorded. */

@@ -219,8 +219,7 @@ final class StoredKeyring implements Keyring {
      */
     CompletionStage<KeyState> change(String to, boolean lost) {
         if (!needs.level().hasReached(FormatLevel.TEAMS)) {
-            return CompletableFuture.failedStage(new ApiException(409, "NodesTooOld",
-                    "a master key needs format level " + FormatLevel.TEAMS + "; finish the upgrade of all nodes first"));
+            return CompletableFuture.failedStage(ApiException.nodesTooOld("master keys", FormatLevel.TEAMS));
         }
         return refresh().thenCompose(seen -> {
             MasterKey key = seen.file().newest().filter(newest -> to.isEmpty() || newest.id().equals(to)).orElseThrow(() ->

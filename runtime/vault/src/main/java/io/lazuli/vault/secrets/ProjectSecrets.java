@@ -2,6 +2,7 @@ package io.lazuli.vault.secrets;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.Resource;
 import io.lazuli.api.secret.SecretApi;
 import io.lazuli.fabric.api.UpdateService.Roll;
 import io.lazuli.fabric.api.UpdateService.SecretUse;
@@ -46,7 +47,7 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
         // The project may have been removed meanwhile. The next one of its name must inherit nothing.
         if (!projectExists.test(project)) {
             writer.forget(project);
-            throw noProject(project);
+            throw Resource.project(project).notFound();
         }
         int version = written.version().number();
         List<SecretApi.Roll> rolls = new ArrayList<>();
@@ -90,12 +91,8 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
 
     private void requireProject(String project) {
         if (!projectExists.test(project)) {
-            throw noProject(project);
+            throw Resource.project(project).notFound();
         }
-    }
-
-    private static ApiException noProject(String project) {
-        return new ApiException(404, "ProjectNotFound", "there is no project named '" + project + "'");
     }
 
     private static ApiException noSecret(String project, String name) {

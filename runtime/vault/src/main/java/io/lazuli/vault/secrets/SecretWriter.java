@@ -137,8 +137,7 @@ record SecretWriter(SecretRows rows) {
     /** @param edit adds what is to be written; it is called again after a conflict with another writer */
     private <T> T change(String project, BiFunction<SecretIndex, List<RowOp>, T> edit) {
         if (!rows.store().formatLevel().hasReached(FormatLevel.TEAMS)) {
-            throw new ApiException(409, "NodesTooOld",
-                    "secrets need format level " + FormatLevel.TEAMS + "; finish the upgrade of all nodes first");
+            throw ApiException.nodesTooOld("secrets", FormatLevel.TEAMS);
         }
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             try {

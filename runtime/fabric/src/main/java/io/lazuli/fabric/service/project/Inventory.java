@@ -71,7 +71,7 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
         }
     }
 
-    private static String some(List<String> things) {
+    static String some(List<String> things) {
         return String.join(", ", things.stream().limit(MAX_NAMED).toList())
                 + (things.size() > MAX_NAMED ? " and " + (things.size() - MAX_NAMED) + " more" : "");
     }

@@ -55,7 +55,6 @@ public final class AccountTransfer implements ItemTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(AccountTransfer.class);
     private static final List<String> KEY_FIELDS = List.of("key1", "key2");
     /** Absent for the default project. */
-    private static final String PROJECT_FIELD = "project";
 
     private final RowStore store;
     private final ConfiguredAccounts configured;
@@ -126,7 +125,7 @@ public final class AccountTransfer implements ItemTransfer {
         ObjectNode properties = AccountProperties.read(rows.store(), account).toJson();
         Optional.ofNullable(book.accounts().get(account)).filter(found -> !configured.names().contains(account))
                 .map(Account::project).filter(project -> !project.equals(Resource.DEFAULT_PROJECT))
-                .ifPresent(project -> properties.put(PROJECT_FIELD, project));
+                .ifPresent(project -> properties.put(Item.PROJECT, project));
         return Page.last(List.of(new Item(ItemKind.ACCOUNT, account, account, properties, secrets, "")));
     }
 
@@ -171,7 +170,7 @@ public final class AccountTransfer implements ItemTransfer {
     }
 
     private static String projectOf(Item item) {
-        return item.properties().path(PROJECT_FIELD).asText(Resource.DEFAULT_PROJECT);
+        return item.properties().path(Item.PROJECT).asText(Resource.DEFAULT_PROJECT);
     }
 
     /** A backup of one account may lack its project. A later project of that name must not inherit the account. */
