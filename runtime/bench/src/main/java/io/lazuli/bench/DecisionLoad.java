@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * The time that the decision on a request adds. One connection sends the same request by turns as the cloud's owner, who needs no
- * decision, and with a named token of a project.
+ * decision, and with a named token of a project. In the same way it compares two reads of an account, of which one is audited.
  */
 final class DecisionLoad {
 
@@ -37,14 +37,25 @@ final class DecisionLoad {
             for (String path : List.of("/whoami", "/deployments/counter", "/accounts/" + PROJECT + "/blob-settings")) {
                 List<byte[]> requests = Stream.of("", named)
                         .map(header -> connection.request("GET", connection.path() + path, header, "")).toList();
-                medianMicros(connection, requests, duration);
-                double[] micros = medianMicros(connection, requests, duration);
+                double[] micros = warmMedianMicros(connection, requests, duration);
                 table.text("decision on GET " + path, cloud.nodes(), String.format(Locale.ROOT,
                         "%+.0f µs: %.0f µs with a project's token, %.0f µs as the owner",
                         micros[1] - micros[0], micros[1], micros[0]));
             }
+            double[] micros = warmMedianMicros(connection, Stream.of("/blob-settings", "/keys")
+                    .map(path -> connection.request("GET", connection.path() + "/accounts/" + PROJECT + path, "", "")).toList(),
+                    duration);
+            table.text("entry of the audit log", cloud.nodes(), String.format(Locale.ROOT,
+                    "%+.0f µs: %.0f µs for an account's keys, %.0f µs for its settings",
+                    micros[1] - micros[0], micros[1], micros[0]));
         }
         cloud.remove();
+    }
+
+    private static double[] warmMedianMicros(HttpConnection connection, List<byte[]> requests, Duration duration)
+            throws IOException {
+        medianMicros(connection, requests, duration);
+        return medianMicros(connection, requests, duration);
     }
 
     private static double[] medianMicros(HttpConnection connection, List<byte[]> requests, Duration duration) throws IOException {
