@@ -1,7 +1,6 @@
 package io.lazuli.cli.admin;
 
 import io.lazuli.api.project.ProjectApi;
-import io.lazuli.cli.terminal.CliException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -36,7 +35,7 @@ final class ProjectGuard {
                 boolean has = kind.equals("account") ? project.accounts().contains(name) : project.deployments().contains(name)
                         || (method.equals("DELETE") && project.removedDeployments().contains(name));
                 if (has && !project.name().equals(wanted)) {
-                    throw new CliException(
+                    throw new AdminException(HttpURLConnection.HTTP_CONFLICT, "OtherProject",
                             kind + " '" + name + "' belongs to project '" + project.name() + "', not to '" + wanted + "'");
                 }
             }
