@@ -2,6 +2,7 @@ package io.lazuli.fabric.routes;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
+import io.lazuli.api.Permission;
 import io.lazuli.api.Routes;
 import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.fabric.api.FabricAsking;
@@ -50,7 +51,8 @@ public record PackageRoutes(PackageSource packages, FabricService fabric) {
     private CompletionStage<PackageApi.Stored> store(String digest, Call call) {
         return call.upload(file -> CompletableFuture.runAsync(() -> verify(file, digest), HASHING)
                 .thenCompose(whole -> explained(packages.store(file), "stored"))
-                .thenCompose(stored -> fabric.on(call).noteUpload(digest))
+                .thenCompose(stored -> call.caller().mayInCloud(Permission.OPERATE) ? CompletableFuture.completedStage(null)
+                        : fabric.on(call).noteUpload(digest))
                 .thenApply(noted -> new PackageApi.Stored(digest)));
     }
 
