@@ -40,8 +40,8 @@ class GrowAndShrinkIT {
             assertTrue(removed.startsWith("node-1 holds nothing any more."), removed);
             JsonNode status = cloud.status();
             assertEquals(0, copies(status, "node-1"), status::toString);
-            cloud.awaitStatus("nothing is wrong", now -> now.path("problems").isEmpty() && now.path("ready").asBoolean());
-            assertEquals(GROUPS * COPIES, copies(cloud.status(), ""));
+            cloud.awaitStatus("nothing is wrong", now -> now.path("problems").isEmpty() && now.path("ready").asBoolean()
+                    && copies(now, "") == GROUPS * COPIES);
 
             cloud.stop("node-1");
             cloud.awaitStatus("nothing is wrong without it",
