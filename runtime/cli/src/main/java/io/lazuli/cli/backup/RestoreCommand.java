@@ -89,7 +89,8 @@ public final class RestoreCommand extends RepositoryCommand {
         deployments.forEach(name -> items.add(new ItemName(ItemKind.DEPLOYMENT, name)));
         secrets.forEach(name -> items.add(new ItemName(ItemKind.SECRET,
                 name.contains("/") ? name : options().project().orElse(Resource.DEFAULT_PROJECT) + "/" + name)));
-        options().givenProject().filter(name -> secrets.isEmpty()).ifPresent(name -> items.add(new ItemName(ItemKind.PROJECT, name)));
+        options().givenProject().filter(name -> secrets.isEmpty())
+                .ifPresent(name -> items.add(new ItemName(ItemKind.PROJECT, name)));
         RestoreRequest request = new RestoreRequest(Optional.ofNullable(generation), Optional.ofNullable(cloud),
                 Optional.ofNullable(at).map(text -> TimeText.latestOf("--at", text, ZoneId.systemDefault())), accounts,
                 Optional.ofNullable(as), items, except, replace, passphrase.read(options().environment()), withoutSecrets,
