@@ -18,7 +18,7 @@ abstract class TeamTests extends ConsoleTests {
         createAndChooseAProject();
         setAndRevealASecret();
         String token = createAReadersToken();
-        moveAndGrantAnAccount();
+        grantAndMoveAnAccount();
         readTheAuditLog();
         lookAroundAsReader(token);
         api("DELETE", "/projects/garden", null);
@@ -67,12 +67,10 @@ abstract class TeamTests extends ConsoleTests {
         return token;
     }
 
-    private void moveAndGrantAnAccount() {
+    private void grantAndMoveAnAccount() {
         api("PUT", "/accounts/seeds?project=garden", null);
         open("/projects/garden");
-        button("Move seeds").click();
-        dialogButton("Move").click();
-        assertThat(row("seeds")).hasCount(0);
+        assertThat(row("seeds")).isVisible();
         link("Tokens").click();
         button("Grant to gardener").click();
         dialog().getByLabel("Scope").selectOption("account/seeds");
@@ -80,6 +78,12 @@ abstract class TeamTests extends ConsoleTests {
         button("Take away reader of account seeds from token/gardener").click();
         dialogButton("Take away").click();
         assertThat(row("account seeds")).hasCount(0);
+        open("/projects/garden");
+        button("Move seeds").click();
+        dialogButton("Move").click();
+        assertThat(page.getByText("Moved seeds")).isVisible();
+        page.keyboard().press("Escape");
+        assertThat(row("seeds")).hasCount(0);
         api("DELETE", "/accounts/seeds", null);
     }
 
