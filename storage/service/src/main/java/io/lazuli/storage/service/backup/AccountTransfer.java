@@ -54,7 +54,6 @@ public final class AccountTransfer implements ItemTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(AccountTransfer.class);
     private static final List<String> KEY_FIELDS = List.of("key1", "key2");
-    /** Absent for the default project. */
 
     private final RowStore store;
     private final ConfiguredAccounts configured;
