@@ -16,6 +16,7 @@
     <module>runtime/net</module>
     <module>runtime/security</module>
     <module>runtime/api</module>
+    <module>runtime/packing</module>
     <module>storage/model</module>
     <module>storage/client</module>
     <module>storage/store</module>
@@ -108,6 +109,8 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-chunk</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-packing</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-journal</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-partition</artifactId><version>${project.version}</version></dependency>

@@ -19,7 +19,7 @@ import java.util.List;
 public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
         boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue, EntityOptions entity,
-        int maxSteps) {
+        int maxSteps, WebOptions web) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -31,13 +31,14 @@ public record RoleOptions(
         job = job == null ? JobOptions.DEFAULT : job;
         queue = queue == null ? QueueOptions.NONE : queue;
         entity = entity == null ? EntityOptions.DEFAULT : entity;
+        web = web == null ? WebOptions.NONE : web;
     }
 
     public RoleOptions(
             List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
             boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
         this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate, job,
-                QueueOptions.NONE, EntityOptions.DEFAULT, 0);
+                QueueOptions.NONE, EntityOptions.DEFAULT, 0, WebOptions.NONE);
     }
 
     public RoleOptions(
@@ -54,37 +55,43 @@ public record RoleOptions(
     public RoleOptions withRoutes(List<Route> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps);
+                job, queue, entity, maxSteps, web);
     }
 
     public RoleOptions withOwnHeap() {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job,
-                queue, entity, maxSteps);
+                queue, entity, maxSteps, web);
     }
 
     public RoleOptions withBeforeUpdate(int position) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job,
-                queue, entity, maxSteps);
+                queue, entity, maxSteps, web);
     }
 
     public RoleOptions withQueue(QueueOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, other, entity, maxSteps);
+                job, other, entity, maxSteps, web);
     }
 
     public RoleOptions withEntity(EntityOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, other, maxSteps);
+                job, queue, other, maxSteps, web);
     }
 
     public RoleOptions withMaxSteps(int steps) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, steps);
+                job, queue, entity, steps, web);
+    }
+
+    public RoleOptions withWeb(WebOptions other) {
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
+                job, queue, entity, maxSteps, other);
     }
 
     /** Whether the instances of a role of this kind listen behind the gateway. */

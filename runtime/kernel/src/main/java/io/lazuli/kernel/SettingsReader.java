@@ -3,6 +3,7 @@ package io.lazuli.kernel;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValueType;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -89,6 +90,11 @@ public final class SettingsReader {
 
     public List<String> strings(String key) {
         return List.copyOf(read(key, "a list of strings", config::getStringList));
+    }
+
+    /** A list of strings, or one string without brackets. */
+    public List<String> stringOrStrings(String key) {
+        return has(key) && config.getValue(prefix + key).valueType() == ConfigValueType.LIST ? strings(key) : List.of(string(key));
     }
 
     /** An object of strings. Its names may have dots, with or without quotation marks. */

@@ -290,6 +290,7 @@ final class DurableFormat {
         JobFormat.writeOptions(json, options.job());
         QueueFormat.writeOptions(json, options.queue());
         EntityFormat.writeOptions(json, options.entity());
+        WebFormat.writeOptions(json, options.web());
         if (options.maxSteps() != 0) {
             json.put("maxSteps", options.maxSteps());
         }
@@ -303,7 +304,8 @@ final class DurableFormat {
         return new RoleOptions(
                 command, text(json, "healthPath"), number(json, "startTimeoutMillis"), number(json, "heartbeatTimeoutMillis"), routes,
                 field(json, "ownHeap").asBoolean(), json.path("maxUnavailable").asInt(), json.path("beforeUpdate").asInt(),
-                JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json), json.path("maxSteps").asInt());
+                JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json), json.path("maxSteps").asInt(),
+                WebFormat.options(json));
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

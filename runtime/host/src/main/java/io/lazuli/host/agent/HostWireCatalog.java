@@ -16,6 +16,7 @@ import io.lazuli.host.SecretRef;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebOptions;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.RoleManifest;
@@ -59,6 +60,7 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1333, Tenancy.class)
                 .message(1334, SecretRef.class)
                 .message(1335, NodeAgentProtocol.TrySandbox.class)
-                .message(1336, NodeAgentProtocol.Purge.class);
+                .message(1336, NodeAgentProtocol.Purge.class)
+                .message(1337, WebOptions.class);
     }
 }

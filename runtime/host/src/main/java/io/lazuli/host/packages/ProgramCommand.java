@@ -21,6 +21,9 @@ public final class ProgramCommand {
     /** Runs the package as the executable jar that it is. */
     static final List<String> OWN_JAR = List.of("java", "-jar", "$(" + ProgramVariables.PACKAGE + ")");
 
+    /** Of a role with a WAR. The node that starts it adds the arguments, because they depend on its installation. */
+    static final List<String> SERVLET_CONTAINER = List.of("java");
+
     private static final String KEY = "command";
     private static final Set<String> SHELLS = Set.of("sh", "bash", "/bin/sh", "/bin/bash");
     private static final int MAX_FIRST_LINE_BYTES = 1_024;

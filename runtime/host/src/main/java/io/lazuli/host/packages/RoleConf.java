@@ -34,7 +34,7 @@ final class RoleConf {
                 timeoutMillis(role, "heartbeat", PackageLimits.MAX_HEARTBEAT_MILLIS),
                 role.has("routes") ? routes(role) : List.of(), false,
                 role.has("max-unavailable") ? role.intIn("max-unavailable", 1, PackageLimits.MAX_INSTANCES_PER_ROLE) : 0, 0,
-                JobConf.options(role, kind));
+                JobConf.options(role, kind)).withWeb(WebConf.options(role, kind));
     }
 
     private static long timeoutMillis(SettingsReader role, String key, long maxMillis) {

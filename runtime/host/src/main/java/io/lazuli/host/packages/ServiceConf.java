@@ -33,6 +33,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the text of a package's {@code META-INF/lazuli/service.conf}. The text comes from a stranger: includes are
@@ -42,13 +44,15 @@ final class ServiceConf {
 
     static final String PATH = "META-INF/lazuli/service.conf";
 
+    /** Stored with each deployment of a static site. */
+    private static final String STATIC_SITE_CLASS = "io.lazuli.host.site.StaticSite";
     private static final Pattern ROLE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
-    private static final Set<String> ROLE_KEYS = Set.of(
+    private static final Set<String> ROLE_KEYS = Stream.concat(WebConf.KEYS.stream(), Stream.of(
             "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
             "schedule", "time-zone", "retries", "overlap", "timeout",
             "queue", "concurrency", "max-attempts", "encoding", "retry-delay", "visibility-timeout",
-            "http", "state", "idle-timeout", "max-live", "writes");
+            "http", "state", "idle-timeout", "max-live", "writes")).collect(Collectors.toUnmodifiableSet());
     private static final Config DEFAULTS = ConfigFactory.parseMap(Map.of(
             "instances", 1, "stop-timeout", PackageLimits.DEFAULT_STOP_TIMEOUT_MILLIS + " ms", "required-settings", List.of()));
     private static final long MIB = 1L << 20;
@@ -162,8 +166,12 @@ final class ServiceConf {
     /** Empty if the role is a class. */
     private static List<String> command(SettingsReader reader, RoleKind kind, DefaultCode defaultCode) {
         boolean needsClass = Set.of(RoleKind.ACTOR, RoleKind.QUEUE, RoleKind.ENTITY, RoleKind.WORKFLOW).contains(kind);
+        if (reader.has(WebConf.WAR)) {
+            return ProgramCommand.SERVLET_CONTAINER;
+        }
         if (!reader.has("command")) {
-            return defaultCode.ownJar() && !reader.has("class") && !needsClass ? ProgramCommand.OWN_JAR : List.of();
+            return defaultCode.ownJar() && !reader.has("class") && !reader.has(WebConf.SITE) && !needsClass
+                    ? ProgramCommand.OWN_JAR : List.of();
         }
         if (reader.has("class")) {
             throw reader.wrong("command", "a role is either a 'class' or a 'command'; remove one of them");
@@ -175,6 +183,9 @@ final class ServiceConf {
     }
 
     private static String roleClass(String name, SettingsReader reader, DefaultCode defaultCode) throws InvalidPackageException {
+        if (reader.has(WebConf.SITE)) {
+            return STATIC_SITE_CLASS;
+        }
         return reader.has("class") ? reader.string("class") : defaultCode.onlyRoleClass().orElseThrow(() -> invalid(
                 "role '" + name + "' needs a 'class' or a 'command', because the package does not name exactly one class in "
                         + RolePackage.SERVICES_PATH));
