@@ -49,9 +49,10 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
 
     private CompletionStage<DeployablePackage> prepare(String name, SavedDeployment saved) {
         String digest = saved.current().packageDigest();
-        return packages.keep(digest).thenCompose(kept -> packages.manifest(digest))
+        return packages.keep(digest).thenCompose(kept -> packages.manifest(digest, saved.current().overrides().keys()))
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(DeployablePackage.unreadable(failure)))
-                .thenApply(manifest -> SavedDeployments.current(name, saved, manifest, settings));
+                .thenApply(manifest -> SavedDeployments.current(name, saved, manifest, settings))
+                .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature()).thenApply(level -> checked));
     }
 
     private CompletionStage<ControllerReply.Registered> register(String name, DeployablePackage checked) {

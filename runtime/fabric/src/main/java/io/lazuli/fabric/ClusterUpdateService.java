@@ -35,6 +35,7 @@ import io.lazuli.host.SecretRef;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
+import io.lazuli.host.packages.RoleKeys;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.keys.SecretValues;
 import java.util.Collection;
@@ -97,6 +98,12 @@ final class ClusterUpdateService implements UpdateService {
     @Override
     public CompletionStage<String> nameOf(String packageDigest) {
         return FabricAsking.answering(() -> manifest(packageDigest).thenApply(PackageManifest::name));
+    }
+
+    @Override
+    public CompletionStage<List<String>> settableKeys() {
+        return FabricAsking.answering(() -> actors.reached(FormatLevel.APPLICATIONS, "keys that are set by hand")
+                .thenApply(level -> RoleKeys.SETTABLE));
     }
 
     @Override
@@ -209,8 +216,8 @@ final class ClusterUpdateService implements UpdateService {
         return answering(name, () -> actors.existing(actors.deadlineNanos(), name).thenCompose(state -> {
             Version current = state.current();
             return currentOverrides(state).thenCombine(newest(actors.projectOf(state), current.overrides().secretRefs()),
-                    (overrides, newest) ->
-                            new Config(current.number(), AppliedSettings.list(current.roles(), overrides), newest));
+                    (overrides, newest) -> new Config(
+                            current.number(), AppliedSettings.list(current.roles(), overrides), newest, overrides.keys()));
         }));
     }
 
@@ -295,14 +302,18 @@ final class ClusterUpdateService implements UpdateService {
 
     private CompletionStage<DeployablePackage> prepare(
             DeploymentState state, Cause cause, String digest, Overrides earlier, Change change) {
-        return manifest(digest).thenCompose(manifest -> {
-            Overrides next = RoleValues.carriedOver(earlier, manifest, change);
-            // Checked first, so that no more secrets are looked up than a deployment may have.
-            DeployablePackage checked = DeployablePackage.of(state.name(), digest, manifest, next, settings);
-            return next.secrets().isEmpty() ? CompletableFuture.completedStage(checked)
-                    : actors.reached(checked.formatLevel(), checked.feature())
-                            .thenCompose(level -> pinned(state, cause, next, change))
-                            .thenApply(pinned -> DeployablePackage.of(state.name(), digest, manifest, pinned, settings));
+        return manifest(digest).thenCompose(packaged -> {
+            Overrides next = RoleValues.carriedOver(earlier, packaged, change);
+            CompletionStage<PackageManifest> withKeys = next.keys().isEmpty()
+                    ? CompletableFuture.completedStage(packaged) : explained(packages.manifest(digest, next.keys()));
+            return withKeys.thenCompose(manifest -> {
+                // Checked first, so that no more secrets are looked up than a deployment may have.
+                DeployablePackage checked = DeployablePackage.of(state.name(), digest, manifest, next, settings);
+                return next.secrets().isEmpty() ? CompletableFuture.completedStage(checked)
+                        : actors.reached(checked.formatLevel(), checked.feature())
+                                .thenCompose(level -> pinned(state, cause, next, change))
+                                .thenApply(pinned -> DeployablePackage.of(state.name(), digest, manifest, pinned, settings));
+            });
         });
     }
 

@@ -13,6 +13,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
 import io.lazuli.host.SecretRef;
+import io.lazuli.host.WebOptions;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageManifest;
@@ -49,7 +50,10 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         }
     }
 
-    /** @throws FabricException with what is wrong with the overrides */
+    /**
+     * @param manifest with the {@link Overrides#keys} applied
+     * @throws FabricException with what is wrong with the other overrides
+     */
     static DeployablePackage of(String name, String digest, PackageManifest manifest, Overrides overrides, FabricSettings settings) {
         try {
             manifest.checkRoles(overrides.memoryMib().keySet());
@@ -94,6 +98,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (!overrides.keys().isEmpty() || roles.stream().anyMatch(role -> !role.options().web().equals(WebOptions.NONE))) {
+            return FormatLevel.APPLICATIONS;
+        }
         if (!overrides.secrets().isEmpty() || overrides.settings().containsKey(Overrides.ALL_ROLES)) {
             return FormatLevel.TEAMS;
         }
@@ -114,6 +121,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.APPLICATIONS) {
+            return "what this package or its keys use, which needs format level " + FormatLevel.APPLICATIONS;
+        }
         if (formatLevel() == FormatLevel.TEAMS) {
             return "secrets and settings for a whole deployment, which need format level " + FormatLevel.TEAMS;
         }

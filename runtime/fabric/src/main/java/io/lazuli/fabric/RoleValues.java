@@ -12,6 +12,7 @@ import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
+import io.lazuli.host.WebOptions;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.role.delivery.QueueOptions;
 import java.nio.charset.StandardCharsets;
@@ -130,8 +131,8 @@ final class RoleValues {
         Map<String, String> values = new HashMap<>();
         values.put("kind", role.kind().name().toLowerCase(Locale.ROOT));
         values.put("isolation", role.isolation().name().toLowerCase(Locale.ROOT));
-        values.put("class", role.roleClass());
-        values.put("command", String.join(" ", options.command()));
+        values.put("class", options.web().servesSite() ? "" : role.roleClass());
+        values.put("command", options.web().runsWar() ? "" : String.join(" ", options.command()));
         values.put("health", options.healthPath());
         values.put(Overrides.MEMORY, role.memoryMib() + " MiB");
         values.put("stop-timeout", role.stopTimeoutMillis() + " ms");
@@ -140,6 +141,7 @@ final class RoleValues {
         values.put("max-unavailable", unlessZero(options.maxUnavailable(), ""));
         values.put("before-update", unlessZero(options.beforeUpdate(), ""));
         values.put("concurrency", unlessZero(options.maxSteps(), ""));
+        values.putAll(described(options.web()));
         if (role.kind() == RoleKind.JOB) {
             JobOptions job = options.job();
             values.putAll(Map.of("schedule", job.schedule(), "time-zone", job.timeZone(),
@@ -161,6 +163,14 @@ final class RoleValues {
         }
         values.values().removeIf(String::isEmpty);
         return values;
+    }
+
+    private static Map<String, String> described(WebOptions web) {
+        return Map.of("health-timeout", unlessZero(web.healthTimeoutMillis(), " ms"),
+                "health-interval", unlessZero(web.healthIntervalMillis(), " ms"), "health-statuses", web.healthStatuses(),
+                "affinity", web.cookieAffinity() ? "cookie" : web.runsWar() ? "none" : "",
+                "request-target", web.rawTarget() ? "raw" : "", "war", web.war(), "sessions", web.storedSessions() ? "stored" : "",
+                "site", web.site(), "fallback", web.fallback());
     }
 
     private static String unlessZero(long number, String unit) {

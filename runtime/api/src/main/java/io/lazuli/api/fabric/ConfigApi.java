@@ -1,5 +1,6 @@
 package io.lazuli.api.fabric;
 
+import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.InBody;
 import io.lazuli.api.InPath;
@@ -14,6 +15,7 @@ import io.lazuli.api.Target;
 import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.api.fabric.UpdateApi.Differences;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The settings of deployments. The changes are those of {@link UpdateApi} with their settings in the body, because proxies log
@@ -43,6 +45,9 @@ public final class ConfigApi {
             "/deployments/{name}/changes/unmasked", Permission.OPERATE, Compare.class, Differences.class,
             "Shows what an update would change, with all plain values")
             .changingNothing().revealing(Reveals.SECRETS).on(Target.DEPLOYMENT);
+    public static final Endpoint<Empty, SettableKeys> KEYS = Endpoint.get(
+            "/role-keys", Permission.OPERATE, Empty.class, SettableKeys.class,
+            "Lists the keys of service.conf that a body can set; 503 while a node would ignore them").on(Target.ANY);
 
     private ConfigApi() {}
 
@@ -52,10 +57,11 @@ public final class ConfigApi {
      *
      * @param settings each {@code role.key=value}
      * @param secrets each {@code role.key=name of a secret}
+     * @param keys each {@code role.key=value}, with one of {@link #KEYS}; {@code unset=role.keys.key} takes one back
      */
-    public record Settings(List<String> settings, List<String> secrets) {
+    public record Settings(List<String> settings, List<String> secrets, List<String> keys) {
 
-        public static final Settings NONE = new Settings(List.of(), List.of());
+        public static final Settings NONE = new Settings(List.of(), List.of(), List.of());
 
         @Override
         public String toString() {
@@ -80,8 +86,14 @@ public final class ConfigApi {
             @InQuery Change change,
             @InBody(optional = true) Settings body) {}
 
-    /** Of the live version, in the order of role and key. */
-    public record Config(int version, List<Setting> settings) {}
+    public record SettableKeys(List<String> keys) {}
+
+    /**
+     * Of the live version, in the order of role and key.
+     *
+     * @param keys of {@code service.conf} that are set by hand, by role and then by key; absent if there are none
+     */
+    public record Config(int version, List<Setting> settings, @Omittable Map<String, Map<String, String>> keys) {}
 
     /**
      * @param source {@code package}, {@code deployment} or {@code role}; each overrides those before it

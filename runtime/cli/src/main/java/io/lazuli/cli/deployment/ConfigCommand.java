@@ -54,7 +54,13 @@ public final class ConfigCommand extends CloudCommand {
     private String text(ConfigApi.Config config) {
         Table table = new Table("ROLE", "KEY", "FROM", "VALUE");
         config.settings().forEach(setting -> table.row(setting.role(), setting.key(), setting.source(), value(setting)));
-        return config.settings().isEmpty() ? name + " has no settings." : table.toString();
+        String settings = config.settings().isEmpty() ? name + " has no settings." : table.toString();
+        if (config.keys() == null) {
+            return settings;
+        }
+        Table keys = new Table("ROLE", "KEY SET BY HAND", "VALUE");
+        config.keys().forEach((role, own) -> own.forEach((key, value) -> keys.row(role, key, value)));
+        return settings + "\n\n" + keys;
     }
 
     private static String value(ConfigApi.Setting setting) {

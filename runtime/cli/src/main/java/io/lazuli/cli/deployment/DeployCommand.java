@@ -53,7 +53,7 @@ public final class DeployCommand extends UpdateCommand {
     @Override
     public Integer call() {
         Path file = packageFile(source);
-        Overrides given = overrides.read(console());
+        Overrides given = overrides.read(console(), this::admin);
         AdminClient admin = admin();
         Optional<String> digest = PackageSender.send(admin, console(), file);
         if (digest.isEmpty()) {

@@ -42,7 +42,7 @@ public final class DiffCommand extends CloudCommand {
     @Override
     public Integer call() {
         Path file = DeployCommand.packageFile(source);
-        Overrides given = overrides.read(console());
+        Overrides given = overrides.read(console(), this::admin);
         AdminClient admin = admin();
         admin.call(DeploymentApi.SHOW, new OfDeployment(name));
         String digest = PackageSender.send(admin, console(), file)

@@ -1,9 +1,11 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,14 +37,19 @@ final class OverrideOptions {
     @Option(names = "--memory", paramLabel = "ROLE=SIZE", description = "Heap of a role's JVMs, such as web=1G; may be repeated.")
     private List<String> memories = List.of();
 
+    @Mixin
+    private KeyOptions keys;
+
     @Option(names = "--unset", paramLabel = "[ROLE.]KEY", description = "Return to the package's value; may be repeated.")
     private List<String> unset = List.of();
 
     @Option(names = "--reset", description = "Return to the package's values wherever this command sets no others.")
     private boolean reset;
 
-    Overrides read(Console console) {
+    /** @param admin is asked only if keys are set */
+    Overrides read(Console console, Supplier<AdminClient> admin) {
         Overrides all = new Overrides(reset);
+        keys.addTo(all, admin);
         sources.addTo(all, console);
         Counts.parse(counts).forEach((role, count) -> all.counts().add(role + "=" + count));
         settings.forEach(setting -> all.settings().add(assignment(setting).group()));

@@ -16,14 +16,14 @@ import java.util.function.Function;
  * @param reset whether all other keys return to the package's values
  */
 record Overrides(List<String> counts, List<String> settings, List<String> secrets, List<String> routes, List<String> memory,
-        List<String> unset, boolean reset) {
+        List<String> keys, List<String> unset, boolean reset) {
 
     static final String ALL_ROLES = "*";
 
     /** None yet; the lists can be added to. */
     Overrides(boolean reset) {
         this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
-                reset);
+                new ArrayList<>(), reset);
     }
 
     /**
@@ -32,7 +32,7 @@ record Overrides(List<String> counts, List<String> settings, List<String> secret
      * @param inBody gets a change without settings
      */
     <R> R send(Console console, BiFunction<Change, ConfigApi.Settings, R> inBody, Function<Change, R> inQuery) {
-        if (!settings.isEmpty() || !secrets.isEmpty()) {
+        if (!settings.isEmpty() || !secrets.isEmpty() || !keys.isEmpty()) {
             try {
                 return inBody.apply(changeWith(List.of()), body());
             } catch (AdminException e) {
@@ -49,11 +49,14 @@ record Overrides(List<String> counts, List<String> settings, List<String> secret
     }
 
     ConfigApi.Settings body() {
-        return new ConfigApi.Settings(settings, secrets);
+        return new ConfigApi.Settings(settings, secrets, keys);
     }
 
     /** For a node that takes no settings in a body. */
     Change inQuery(Console console) {
+        if (!keys.isEmpty()) {
+            throw KeyOptions.unsupported();
+        }
         if (!secrets.isEmpty() || settings.stream().anyMatch(setting -> setting.startsWith(ALL_ROLES))) {
             throw new CliException("the cloud's version of Lazuli knows neither secrets nor settings for a whole deployment; "
                     + "write ROLE.KEY=VALUE, or upgrade it first");

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code lazuli set}. */
 @Command(name = "set", description = {
-    "Changes settings, memory or routes of a deployment by a rolling update.",
+    "Changes settings, memory, routes or other keys of a deployment by a rolling update.",
     "KEY is memory (512M), routes (HOST/PREFIX,...), instances, or the name of a setting (also as settings.KEY).",
     "A setting without a role applies to all roles that have none of their own."})
 public final class SetCommand extends UpdateCommand {
@@ -32,11 +32,14 @@ public final class SetCommand extends UpdateCommand {
     private SettingOptions sources;
 
     @Mixin
+    private KeyOptions keys;
+
+    @Mixin
     private PolicyOptions policy;
 
     @Override
     public Integer call() {
-        if (assignments.isEmpty() && unset.isEmpty() && sources.isEmpty()) {
+        if (assignments.isEmpty() && unset.isEmpty() && sources.isEmpty() && keys.isEmpty()) {
             throw new CliException("nothing is to be set: write ROLE.KEY=VALUE or --unset ROLE.KEY");
         }
         Overrides overrides = new Overrides(false);
@@ -44,6 +47,7 @@ public final class SetCommand extends UpdateCommand {
         assignments.forEach(assignment -> OverrideOptions.addAssignment(overrides, assignment));
         unset.forEach(key -> OverrideOptions.addUnset(overrides, key));
         AdminClient admin = admin();
+        keys.addTo(overrides, () -> admin);
         SettingWarnings.print(admin, console(), () -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)).packageDigest(),
                 OverrideOptions.settingKeys(assignments));
         return overrides.send(console(),

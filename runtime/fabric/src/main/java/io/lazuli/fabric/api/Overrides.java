@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * What people have set instead of a package's values. The keys are paths as in {@code service.conf}: {@code web.instances},
  * {@code web.memory} (MiB), {@code web.routes} (separated by commas) and {@code web.settings.KEY}. A setting that refers to a
  * secret is {@code web.secrets.KEY}, with the value {@code name@version}. Those of the whole deployment have the role {@code *}.
+ * Any other key of a role is {@code web.keys.KEY}.
  *
  * @param complete false for a deployment of an earlier release, which stored its values merged with those of the package
  */
@@ -28,6 +29,7 @@ public record Overrides(Map<String, String> values, boolean complete) {
     public static final String ROUTES = "routes";
     public static final String SETTINGS = "settings.";
     public static final String SECRETS = "secrets.";
+    public static final String KEYS = "keys.";
     public static final String ALL_ROLES = "*";
     /** In a {@link SecretRef} of a change. No stored version has it. */
     public static final int UNPINNED = 0;
@@ -64,6 +66,13 @@ public record Overrides(Map<String, String> values, boolean complete) {
         return new Overrides(values, true);
     }
 
+    /** The map is by role, then by key. */
+    public static Overrides ofKeys(Map<String, Map<String, String>> keys) {
+        Map<String, String> values = new HashMap<>();
+        keys.forEach((role, own) -> own.forEach((name, value) -> values.put(key(role, KEYS + name), value)));
+        return new Overrides(values, true);
+    }
+
     /** The key by which a setting is known, whether its value is plain or a secret. Other keys stay as they are. */
     public static String slot(String key) {
         return property(key).startsWith(SECRETS) ? key(role(key), SETTINGS + property(key).substring(SECRETS.length())) : key;
@@ -76,7 +85,8 @@ public record Overrides(Map<String, String> values, boolean complete) {
     /** Tells whether there is a value for a key: its own, or for a setting also a secret or one of the whole deployment. */
     public Predicate<String> gives() {
         Set<String> slots = slots();
-        return key -> slots.contains(slot(key)) || slots.contains(slot(key(ALL_ROLES, property(key))));
+        return key -> slots.contains(slot(key)) || slots.contains(slot(key(ALL_ROLES, property(key))))
+                || slots.contains(key(role(key), KEYS + property(key)));
     }
 
     public static String key(String role, String property) {
@@ -113,6 +123,10 @@ public record Overrides(Map<String, String> values, boolean complete) {
 
     public Map<String, Map<String, String>> settings() {
         return byRoleAndName(SETTINGS, text -> text);
+    }
+
+    public Map<String, Map<String, String>> keys() {
+        return byRoleAndName(KEYS, text -> text);
     }
 
     public Map<String, Map<String, SecretRef>> secrets() {

@@ -27,6 +27,9 @@ public interface UpdateService {
     /** The name that a stored package gives its deployment; empty if it gives none. */
     CompletionStage<String> nameOf(String packageDigest);
 
+    /** The keys of roles that a change can set. Fails until every node supports that. */
+    CompletionStage<List<String>> settableKeys();
+
     /** Updates a deployment with the package that it has. It takes the newest versions of the secrets that the change names. */
     CompletionStage<Accepted> set(String name, Change change);
 
@@ -78,7 +81,7 @@ public interface UpdateService {
     CompletionStage<Map<String, SecretRef>> secretsOfRun(String name, String role, Map<String, String> secrets);
 
     /** @param newest the number of each secret's newest version, if it has one */
-    record Config(int version, List<Setting> settings, Map<String, Integer> newest) {}
+    record Config(int version, List<Setting> settings, Map<String, Integer> newest, Map<String, Map<String, String>> keys) {}
 
     /** @param value empty if it comes from a secret */
     record Setting(String role, String key, Source source, String value, Optional<SecretRef> secret) {}

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
@@ -150,20 +151,20 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
     }
 
     @Override
-    public CompletionStage<PackageManifest> manifest(String digest) {
+    public CompletionStage<PackageManifest> manifest(String digest, Map<String, Map<String, String>> keys) {
         return retrying(lookUps, () -> rows.has(digest)).thenCompose(inRows ->
-                inRows ? manifestOfRows(digest) : retrying(lookUps, () -> blobs.describe(digest).manifest()));
+                inRows ? manifestOfRows(digest, keys) : retrying(lookUps, () -> blobs.describe(digest).manifest(keys)));
     }
 
-    private CompletionStage<PackageManifest> manifestOfRows(String digest) {
+    private CompletionStage<PackageManifest> manifestOfRows(String digest, Map<String, Map<String, String>> keys) {
         PackageDescription known;
         synchronized (descriptions) {
             known = descriptions.get(digest);
         }
-        return known != null ? retrying(lookUps, known::manifest) : download(digest, file -> {
+        return known != null ? retrying(lookUps, () -> known.manifest(keys)) : download(digest, file -> {
             PackageDescription description = RolePackage.describe(file);
             remember(digest, description);
-            return description.manifest();
+            return description.manifest(keys);
         });
     }
 

@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
 final class ChangeParameters {
 
     private static final int MAX_OVERRIDES = 1_000;
+    private static final Pattern KEY = Pattern.compile("([^.=]+)\\.([^=]+)=(.*)", Pattern.DOTALL);
     private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
     /** As in {@code service.conf}: M and MiB count in 1,024, MB in 1,000. */
     private static final Pattern MEMORY = Pattern.compile("([^=]+)= *(\\d{1,6}(?:\\.\\d{1,3})?) *(?i:([mg])(i?b?)) *");
@@ -49,7 +50,7 @@ final class ChangeParameters {
         Overrides overrides = Overrides.of(
                 counts(change.counts()), settings(change.settings()), routes(change.routes()), memoryMib(change.memory()))
                 .and(Overrides.of(Map.of(), settings(body.settings()), Map.of(), Map.of()))
-                .and(Overrides.ofSecrets(secrets(body.secrets())));
+                .and(Overrides.ofSecrets(secrets(body.secrets()))).and(Overrides.ofKeys(keys(body.keys())));
         UpdatePolicy policy = new UpdatePolicy(
                 change.pauseAfter(), millis(change.minReadySeconds(), UpdatePolicy.DEFAULT.minReadyMillis()),
                 millis(change.healthTimeoutSeconds(), UpdatePolicy.DEFAULT.healthTimeoutMillis()));
@@ -89,6 +90,25 @@ final class ChangeParameters {
                     any -> new LinkedHashMap<>()).put(text.substring(dot + 1, equals), text.substring(equals + 1));
         }
         return settings;
+    }
+
+    /** @param texts {@code role.key=value} */
+    private static Map<String, Map<String, String>> keys(List<String> texts) {
+        Map<String, Map<String, String>> keys = new HashMap<>();
+        for (String text : bounded(texts)) {
+            Matcher key = KEY.matcher(text);
+            if (!key.matches()) {
+                throw ApiException.invalid("a key is set as role.key=value, as in web.health=/up, not as '" + text + "'");
+            }
+            keys.computeIfAbsent(Name.ROLE.checked(key.group(1).strip()), any -> new HashMap<>())
+                    .put(key.group(2).strip(), unquoted(key.group(3).strip()));
+        }
+        return keys;
+    }
+
+    /** People copy values from a {@code service.conf}. */
+    private static String unquoted(String value) {
+        return value.matches("\"[^\"]*\"") ? value.substring(1, value.length() - 1) : value;
     }
 
     /** @param texts {@code role.key=name} */

@@ -49,6 +49,7 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
         routes.answer(ConfigApi.DEPLOY, this::deployStored);
         routes.answer(ConfigApi.SET, (request, call) ->
                 updates(call).set(request.name(), read(request.change(), request.body(), call)).thenApply(UpdateRoutes::answer));
+        routes.serve(ConfigApi.KEYS, (request, call) -> updates(call).settableKeys().thenApply(ConfigApi.SettableKeys::new));
         routes.serve(ConfigApi.DIFF, (request, call) -> diff(request, call, true));
         routes.serve(ConfigApi.REVEAL_DIFF, (request, call) -> diff(request, call, false));
         routes.serve(ConfigApi.SHOW,
@@ -117,7 +118,7 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
                     pinned.name(), pinned.version(), config.newest().getOrDefault(pinned.name(), 0))).orElse(null);
             return new ConfigApi.Setting(setting.role(), setting.key(), ApiJson.word(setting.source()),
                     hidden || secret != null ? null : setting.value(), hidden, secret);
-        }).toList());
+        }).toList(), config.keys().isEmpty() ? null : config.keys());
     }
 
     private UpdateApi.History history(UpdateService.History history) {

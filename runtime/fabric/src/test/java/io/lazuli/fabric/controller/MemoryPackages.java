@@ -1,6 +1,7 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.host.packages.PackageDescription;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.packages.PackageSource.Stored;
@@ -23,7 +24,7 @@ public final class MemoryPackages implements PackageSource {
 
     public final Set<String> stored = ConcurrentHashMap.newKeySet();
     public volatile boolean broken;
-    private final Map<String, PackageManifest> manifests = new ConcurrentHashMap<>();
+    private final Map<String, PackageDescription> descriptions = new ConcurrentHashMap<>();
     private final Map<String, Integer> timesKept = new ConcurrentHashMap<>();
 
     @Override
@@ -33,7 +34,8 @@ public final class MemoryPackages implements PackageSource {
         }
         try {
             String digest = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar)));
-            manifests.put(digest, RolePackage.read(jar));
+            RolePackage.read(jar);
+            descriptions.put(digest, RolePackage.describe(jar));
             stored.add(digest);
             keep(digest);
             return CompletableFuture.completedStage(digest);
@@ -49,9 +51,13 @@ public final class MemoryPackages implements PackageSource {
     }
 
     @Override
-    public CompletionStage<PackageManifest> manifest(String digest) {
-        return stored.contains(digest) ? CompletableFuture.completedStage(manifests.get(digest))
-                : CompletableFuture.failedStage(new IOException("no package " + digest + " is stored"));
+    public CompletionStage<PackageManifest> manifest(String digest, Map<String, Map<String, String>> keys) {
+        try {
+            return stored.contains(digest) ? CompletableFuture.completedStage(descriptions.get(digest).manifest(keys))
+                    : CompletableFuture.failedStage(new IOException("no package " + digest + " is stored"));
+        } catch (InvalidPackageException e) {
+            return CompletableFuture.failedStage(e);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lazuli.host.packages;
 
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,6 +12,11 @@ import java.util.Optional;
 public record PackageDescription(String serviceConf, Optional<String> defaultClass, boolean executable) {
 
     public PackageManifest manifest() throws InvalidPackageException {
-        return ServiceConf.parse(serviceConf, new ServiceConf.DefaultCode(defaultClass, executable));
+        return manifest(Map.of());
+    }
+
+    /** @param keys set by hand, by role and then by {@linkplain RoleKeys key} */
+    public PackageManifest manifest(Map<String, Map<String, String>> keys) throws InvalidPackageException {
+        return ServiceConf.parse(serviceConf, new ServiceConf.DefaultCode(defaultClass, executable), keys);
     }
 }

@@ -3,6 +3,7 @@ package io.lazuli.host.packages;
 import io.lazuli.host.PackageFetcher;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /** The cloud's role packages, by their digest. Every call ends by itself, also if the storage does not answer. */
@@ -25,7 +26,12 @@ public interface PackageSource extends PackageFetcher {
     CompletionStage<Boolean> keep(String digest);
 
     /** The roles of a stored package. Fails with {@link InvalidPackageException} if this version does not accept them. */
-    CompletionStage<PackageManifest> manifest(String digest);
+    default CompletionStage<PackageManifest> manifest(String digest) {
+        return manifest(digest, Map.of());
+    }
+
+    /** As {@link #manifest(String)}, with {@linkplain RoleKeys keys} that are set by hand, by role and then by key. */
+    CompletionStage<PackageManifest> manifest(String digest, Map<String, Map<String, String>> keys);
 
     /** All that may be deleted if nobody needs it. */
     CompletionStage<List<Stored>> list();

@@ -47,7 +47,7 @@ final class ServiceConf {
     /** Stored with each deployment of a static site. */
     private static final String STATIC_SITE_CLASS = "io.lazuli.host.site.StaticSite";
     private static final Pattern ROLE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
-    private static final Set<String> ROLE_KEYS = Stream.concat(WebConf.KEYS.stream(), Stream.of(
+    static final Set<String> ROLE_KEYS = Stream.concat(WebConf.KEYS.stream(), Stream.of(
             "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
             "schedule", "time-zone", "retries", "overlap", "timeout",
@@ -68,16 +68,35 @@ final class ServiceConf {
     record DefaultCode(Optional<String> onlyRoleClass, boolean ownJar) {}
 
     static PackageManifest parse(String text, DefaultCode defaultCode) throws InvalidPackageException {
+        return parse(text, defaultCode, Map.of());
+    }
+
+    /** @param keys set by hand, by role and then by key */
+    static PackageManifest parse(String text, DefaultCode defaultCode, Map<String, Map<String, String>> keys)
+            throws InvalidPackageException {
         try {
             ConfigObject root = ConfigFactory.parseString(text, ConfigParseOptions.defaults()
                             .setSyntax(ConfigSyntax.CONF).setOriginDescription(PATH).setIncluder(new NoIncludes()))
                     .resolve(ConfigResolveOptions.noSystem()).root();
             refuseClashes(text);
-            return manifest(root, defaultCode);
+            PackageManifest packaged = manifest(root, defaultCode);
+            packaged.checkRoles(keys.keySet());
+            return keys.isEmpty() ? packaged : withKeys(root, defaultCode, keys);
         } catch (ConfigException e) {
             throw invalid(oneLine(e.getMessage()));
         } catch (SettingsException e) {
             throw new InvalidPackageException(Code.OUT_OF_RANGE, PATH + ": " + oneLine(e.getMessage()));
+        }
+    }
+
+    /** The package alone is valid, so the fault is one of the keys. They may be from an earlier command. */
+    private static PackageManifest withKeys(ConfigObject root, DefaultCode defaultCode, Map<String, Map<String, String>> keys)
+            throws InvalidPackageException {
+        try {
+            return manifest(RoleKeys.applied(root, keys), defaultCode);
+        } catch (SettingsException e) {
+            throw new InvalidPackageException(Code.OUT_OF_RANGE, "a key that is set by hand does not fit the package: "
+                    + oneLine(e.getMessage()).replaceFirst("roles\\.", "") + "; --unset-key ROLE.KEY takes an earlier one back");
         }
     }
 

@@ -45,6 +45,7 @@ import io.lazuli.support.link.Reply.Result;
 import io.lazuli.testing.api.Script.Reply;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -115,13 +116,15 @@ record ScriptedFabric(Script script) {
                 new UpdateService.Setting("web", "DB", UpdateService.Source.ROLE, "", Optional.of(new SecretRef("db", 1))),
                 new UpdateService.Setting("web", "color", UpdateService.Source.PACKAGE, "red", Optional.empty()),
                 new UpdateService.Setting("web", "password", UpdateService.Source.DEPLOYMENT, "hunter2", Optional.empty())),
-                Map.of("db", 2));
-        return script.fake(UpdateService.class, Map.of(
+                Map.of("db", 2), Map.of());
+        Map<String, Object> replies = new HashMap<>(Map.of(
                 "config", config, "secretsOfRun", Map.of("DB", new SecretRef("db", 2)),
                 "deploy", accepted, "set", accepted, "rollBack", accepted, "swap", accepted, "resume", accepted, "nameOf", "shop",
                 "history", (Reply) given -> given[0].equals("shop") ? busy : calm,
                 "diff", List.of(new UpdateService.Difference("web.instances", Optional.of("1"), Optional.empty(), false),
                         new UpdateService.Difference("web.memory", Optional.empty(), Optional.of("512"), true))));
+        replies.put("settableKeys", List.of("health"));
+        return script.fake(UpdateService.class, replies);
     }
 
     private JobService jobs() {

@@ -1,0 +1,93 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.api.Name;
+import io.lazuli.api.fabric.ConfigApi;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.terminal.CliException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options that set keys of {@code service.conf} by hand, for packages that have none or another value. */
+public final class KeyOptions {
+
+    private static final String DEFAULT_ROLE = "web";
+    private static final Pattern WITH_ROLE = Pattern.compile("(?:" + Name.ROLE.pattern() + ")=.*", Pattern.DOTALL);
+
+    @Option(names = "--health", paramLabel = "[ROLE=]PATH", description = "The path of a web role's health check.")
+    private List<String> health = List.of();
+
+    @Option(names = "--affinity", paramLabel = "[ROLE=]cookie|none", description = "Whether a browser stays with its instance.")
+    private List<String> affinity = List.of();
+
+    @Option(names = "--sessions", paramLabel = "[ROLE=]memory|stored", description = "Where a WAR keeps its sessions.")
+    private List<String> sessions = List.of();
+
+    @Option(names = "--fallback", paramLabel = "[ROLE=]FILE",
+            description = "The file of a static site that answers for unknown pages.")
+    private List<String> fallback = List.of();
+
+    @Option(names = "--key", paramLabel = "[ROLE.]KEY=VALUE",
+            description = "Any other key of service.conf, such as start-timeout=10m (default role: web); may be repeated.")
+    private List<String> keys = List.of();
+
+    @Option(names = "--unset-key", paramLabel = "[ROLE.]KEY", description = "Return to the package's key; may be repeated.")
+    private List<String> unset = List.of();
+
+    boolean isEmpty() {
+        return assignments().isEmpty() && unset.isEmpty();
+    }
+
+    void addTo(Overrides all, Supplier<AdminClient> admin) {
+        all.keys().addAll(assignments());
+        unset.forEach(key -> all.unset().add(withRole(key).replaceFirst("\\.(keys\\.)?", ".keys.")));
+        if (!all.keys().isEmpty()) {
+            requireSupport(admin.get());
+        }
+    }
+
+    /** The same keys as arguments of {@code deploy}. It has none to unset, because that can be done only once. */
+    public List<String> arguments() {
+        return assignments().stream().map(key -> "--key=" + key).toList();
+    }
+
+    /** A node of an earlier release would ignore the keys. */
+    private static void requireSupport(AdminClient admin) {
+        try {
+            admin.call(ConfigApi.KEYS);
+        } catch (AdminException e) {
+            throw Overrides.isOfEarlierRelease(e) ? unsupported() : e;
+        }
+    }
+
+    static CliException unsupported() {
+        return new CliException("the cloud's version of Lazuli cannot set keys by hand; upgrade it first");
+    }
+
+    /** Each is {@code role.key=value}. */
+    private List<String> assignments() {
+        List<String> all = new ArrayList<>();
+        for (String key : keys) {
+            if (key.indexOf('=') < 1) {
+                throw new CliException("'" + key + "' has no value: write --key [ROLE.]KEY=VALUE");
+            }
+            all.add(withRole(key));
+        }
+        Stream.of(of("health", health), of("affinity", affinity), of("sessions", sessions), of("fallback", fallback))
+                .forEach(all::addAll);
+        return all;
+    }
+
+    private static List<String> of(String key, List<String> values) {
+        return values.stream().map(value -> WITH_ROLE.matcher(value).matches()
+                ? value.replaceFirst("=", "." + key + "=") : DEFAULT_ROLE + "." + key + "=" + value).toList();
+    }
+
+    private static String withRole(String text) {
+        return text.split("=", 2)[0].contains(".") ? text : DEFAULT_ROLE + "." + text;
+    }
+}
