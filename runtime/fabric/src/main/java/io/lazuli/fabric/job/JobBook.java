@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -51,6 +52,7 @@ final class JobBook extends EventSourcedBehavior<JobBook.Command, JobEvent, JobB
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final Supplier<JobView> views;
+    private final Consumer<JobBookState> stored;
     private final JobBooks.Surroundings surroundings;
     private final Map<NodeId, Integer> missingTicks = new HashMap<>();
     /** Nodes that were asked whether they take a run, and have not answered. */
@@ -58,18 +60,23 @@ final class JobBook extends EventSourcedBehavior<JobBook.Command, JobEvent, JobB
 
     private JobBook(
             ActorContext<Command> context, TimerScheduler<Command> timers, Supplier<JobView> views,
-            JobBooks.Surroundings surroundings) {
+            Consumer<JobBookState> stored, JobBooks.Surroundings surroundings) {
         super(PersistenceId.of("jobs", views.get().name()), RESTART);
         this.context = context;
         this.timers = timers;
         this.views = views;
+        this.stored = stored;
         this.surroundings = surroundings;
     }
 
-    /** The view is read for each decision and not sent, so that a book which has waited for the journal acts on the newest. */
-    static Behavior<Command> create(Supplier<JobView> views, JobBooks.Surroundings surroundings) {
-        Behavior<Command> book =
-                Behaviors.setup(context -> Behaviors.withTimers(timers -> new JobBook(context, timers, views, surroundings)));
+    /**
+     * The view is read for each decision and not sent, so that a book which has waited for the journal acts on the newest.
+     *
+     * @param stored is given the state after each decision, once it is durable
+     */
+    static Behavior<Command> create(Supplier<JobView> views, Consumer<JobBookState> stored, JobBooks.Surroundings surroundings) {
+        Behavior<Command> book = Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new JobBook(context, timers, views, stored, surroundings)));
         return Behaviors.supervise(book).onFailure(RESTART);
     }
 
@@ -118,6 +125,7 @@ final class JobBook extends EventSourcedBehavior<JobBook.Command, JobEvent, JobB
         Runnable reply = serve(command, planner, new JobRequests(planner, view, nowMillis));
         List<JobEvent> events = planner.events();
         return (events.isEmpty() ? Effect().none() : Effect().persist(events)).thenRun((JobBookState after) -> {
+            stored.accept(after);
             reply.run();
             if (command instanceof Wake || !events.isEmpty()) {
                 logMissed(before, after, view);

@@ -2,12 +2,14 @@ package io.lazuli.fabric.job;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -56,7 +58,8 @@ public final class JobBooks {
 
     record Surroundings(Clock clock, Duration tick, RandomGenerator random, ActorRef<Notice> controller) {}
 
-    private record Book(ActorRef<JobBook.Command> actor, AtomicReference<JobView> view) {}
+    /** @param stored holds null until the book has read its journal */
+    private record Book(ActorRef<JobBook.Command> actor, AtomicReference<JobView> view, AtomicReference<JobBookState> stored) {}
 
     private final ActorContext<?> context;
     private final Surroundings surroundings;
@@ -124,11 +127,26 @@ public final class JobBooks {
         return cloud != null && notices.keySet().containsAll(books.keySet()) ? Optional.of(all) : Optional.empty();
     }
 
+    /** Of those deployments that have a setback or a queue. It asks nobody. Empty while a book with a schedule is not read. */
+    public Optional<List<Work>> work(Collection<DeploymentState> deployments) {
+        long nowMillis = surroundings.clock().epochMillis();
+        List<Work> found = new ArrayList<>();
+        for (DeploymentState deployment : deployments) {
+            Optional<JobBookState> stored = Optional.ofNullable(books.get(deployment.name())).map(book -> book.stored().get());
+            if (stored.isEmpty() && deployment.roles().stream().anyMatch(role -> !role.options().job().schedule().isEmpty())) {
+                return Optional.empty();
+            }
+            WorkReview.of(deployment, stored.orElse(JobBookState.EMPTY), nowMillis).ifPresent(found::add);
+        }
+        return Optional.of(found);
+    }
+
     private ActorRef<JobBook.Command> updated(DeploymentState deployment) {
         JobView view = new JobView(deployment, cloud);
         Book book = books.computeIfAbsent(deployment.name(), name -> {
             AtomicReference<JobView> shared = new AtomicReference<>(view);
-            return new Book(context.spawnAnonymous(JobBook.create(shared::get, surroundings)), shared);
+            AtomicReference<JobBookState> stored = new AtomicReference<>();
+            return new Book(context.spawnAnonymous(JobBook.create(shared::get, stored::set, surroundings)), shared, stored);
         });
         if (!view.equals(book.view().getAndSet(view))) {
             book.actor().tell(JobBook.Wake.VIEW_CHANGED);

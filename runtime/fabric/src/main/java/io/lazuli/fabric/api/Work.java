@@ -1,0 +1,42 @@
+package io.lazuli.fabric.api;
+
+import io.lazuli.kernel.wire.WireMessage;
+import java.util.List;
+
+/**
+ * What the controller knows of one deployment's work, beyond the states of its instances.
+ *
+ * @param account that its roles get; empty for the cloud's own
+ */
+public record Work(String deployment, String account, List<Setback> setbacks, List<Receiver> receivers) implements WireMessage {
+
+    /** The names travel between nodes. */
+    public enum Kind implements WireMessage {
+        /** The last scheduled runs of a job have failed. */
+        JOB_FAILS,
+        /** A scheduled time of a job has long passed, and its run has not begun. */
+        JOB_LATE,
+        /** The last update has failed, and the version before it runs. */
+        UPDATE_UNDONE,
+        /** The last update has failed, and cannot be undone. */
+        UPDATE_HALTED,
+        /** The only version has failed. */
+        NEVER_STARTED
+    }
+
+    /**
+     * @param role empty for an update
+     * @param number of the version, or of the run that has failed last or is in the way; 0 if there is none
+     * @param count of the kept runs that have failed in a row; otherwise 1
+     * @param error one line; empty if there is none
+     */
+    public record Setback(Kind kind, String role, int number, int count, long sinceMillis, String error) implements WireMessage {}
+
+    /**
+     * A queue role, or an entity role with a queue.
+     *
+     * @param queue as the package names it; the code of a queue role may choose another
+     * @param running whether it shall have instances
+     */
+    public record Receiver(String role, String queue, boolean running) implements WireMessage {}
+}
