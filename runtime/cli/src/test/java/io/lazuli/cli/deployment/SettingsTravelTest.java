@@ -29,7 +29,7 @@ class SettingsTravelTest {
         HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
             urls.add(exchange.getRequestURI().getPath() + "?" + exchange.getRequestURI().getQuery());
             bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-            boolean unknown = earlierRelease && exchange.getRequestURI().getPath().endsWith("/config");
+            boolean unknown = earlierRelease && exchange.getRequestURI().getPath().matches(".*/(config|role-keys)");
             byte[] reply = (unknown ? "{\"error\":{\"code\":\"NotFound\",\"message\":\"nothing\"}}"
                     : "{\"effect\":\"updating\",\"version\":2}").getBytes(UTF_8);
             exchange.sendResponseHeaders(unknown ? 404 : 200, reply.length);
@@ -51,7 +51,24 @@ class SettingsTravelTest {
     void settingsAreInNoUrl() throws IOException {
         assertEquals(0, set(false, "web.pw=hunter2", "level=a.b", "--secret", "DB=db"), printed::toString);
         assertFalse(urls.toString().contains("hunter2"), urls::toString);
-        assertEquals("{\"settings\":[\"web.pw=hunter2\",\"*.level=a.b\"],\"secrets\":[\"*.DB=db\"]}", bodies.getLast());
+        assertEquals("{\"settings\":[\"web.pw=hunter2\",\"*.level=a.b\"],\"secrets\":[\"*.DB=db\"],\"keys\":[]}",
+                bodies.getLast());
+    }
+
+    @Test
+    void keysAreOfTheWebRoleUnlessTheyNameAnother() throws IOException {
+        assertEquals(0, set(false, "--health", "/up?full=1", "--affinity", "api=none", "--key", "start-timeout=1.5m",
+                "--key", "mail.retries=2", "--unset-key", "sessions"), printed::toString);
+        assertTrue(bodies.getLast().endsWith("\"keys\":[\"web.start-timeout=1.5m\",\"mail.retries=2\","
+                + "\"web.health=/up?full=1\",\"api.affinity=none\"]}"), bodies::toString);
+        assertTrue(urls.getLast().contains("unset=web.keys.sessions"), urls::toString);
+    }
+
+    @Test
+    void anEarlierReleaseGetsNoKeysThatItWouldIgnore() throws IOException {
+        assertEquals(1, set(true, "--health", "/up"));
+        assertEquals(List.of("/api/v1/role-keys?null"), urls);
+        assertTrue(printed.toString(UTF_8).contains("upgrade it first"), printed::toString);
     }
 
     @Test

@@ -81,7 +81,10 @@ final class ServiceConf {
             refuseClashes(text);
             PackageManifest packaged = manifest(root, defaultCode);
             packaged.checkRoles(keys.keySet());
-            return keys.isEmpty() ? packaged : withKeys(root, defaultCode, keys);
+            PackageManifest manifest = keys.isEmpty() ? packaged : withKeys(root, defaultCode, keys);
+            // A key that is set by hand does not change the heap of any role.
+            return sharesHeap(packaged) ? manifest
+                    : new PackageManifest(manifest.roles().stream().map(ServiceConf::withOwnHeap).toList(), manifest.name());
         } catch (ConfigException e) {
             throw invalid(oneLine(e.getMessage()));
         } catch (SettingsException e) {
@@ -129,10 +132,12 @@ final class ServiceConf {
         for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(byName).entrySet()) {
             manifests.add(role(entry.getKey(), entry.getValue(), defaultCode));
         }
-        manifests = JobConf.withMigrations(new SettingsReader(root.toConfig()), manifests);
-        boolean sharedHeap = manifests.stream().allMatch(
+        return new PackageManifest(JobConf.withMigrations(new SettingsReader(root.toConfig()), manifests), name(root));
+    }
+
+    private static boolean sharesHeap(PackageManifest manifest) {
+        return manifest.roles().stream().allMatch(
                 role -> !role.kind().overlaps() && role.kind() != RoleKind.JOB && role.options().equals(RoleOptions.NONE));
-        return new PackageManifest(sharedHeap ? manifests : manifests.stream().map(ServiceConf::withOwnHeap).toList(), name(root));
     }
 
     private static String name(ConfigObject root) throws InvalidPackageException {
