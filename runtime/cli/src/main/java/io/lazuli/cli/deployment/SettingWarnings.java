@@ -1,5 +1,7 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.fabric.Accepted;
+import io.lazuli.api.fabric.Deployed;
 import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
@@ -27,6 +29,13 @@ final class SettingWarnings {
 
     /** A setting of a role. */
     record Key(String role, String name) {}
+
+    /** Prints what the cloud has warned of when it took a change. */
+    static void print(Console console, Deployed answer) {
+        if (answer instanceof Accepted accepted && accepted.warnings() != null) {
+            accepted.warnings().forEach(warning -> console.note("lazuli: warning: " + warning));
+        }
+    }
 
     /** Says nothing if the cloud cannot tell what the package declares. */
     static void print(AdminClient admin, Console console, Supplier<String> packageDigest, List<Key> keys) {

@@ -117,8 +117,16 @@ public interface UpdateService {
      */
     record Change(String requestId, Overrides overrides, Set<String> unset, boolean reset, UpdatePolicy policy) {}
 
-    /** @param version the one that the request has made, continued or cancelled */
-    record Accepted(Effect effect, int version) {}
+    /**
+     * @param version the one that the request has made, continued or cancelled
+     * @param warnings sentences about what will not work as it was asked for
+     */
+    record Accepted(Effect effect, int version, List<String> warnings) {
+
+        public Accepted(Effect effect, int version) {
+            this(effect, version, List.of());
+        }
+    }
 
     /** What a request has done. */
     enum Effect { CREATED, UPDATING, CANCELLING, UNCHANGED }
