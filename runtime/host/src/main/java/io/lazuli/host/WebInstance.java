@@ -8,8 +8,21 @@ package io.lazuli.host;
  * @param state it gets requests only when this is {@code READY}
  * @param lastError one line, empty if there was none
  * @param roleGeneration as in its {@link InstanceSpec}
+ * @param cookieAffinity with {@code rawTarget} as in its {@link WebOptions}; the versions of a role may differ in both
+ * @param handler whether it runs on the JDK's server, which answers some requests before any code of the role sees them
  */
-public record WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration) {
+public record WebInstance(
+        InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration,
+        boolean cookieAffinity, boolean rawTarget, boolean handler) {
+
+    public WebInstance(InstanceSpec spec, String host, int port, InstanceState state, String lastError) {
+        this(spec.key(), host, port, state, lastError, spec.roleGeneration(), spec.options().web().cookieAffinity(),
+                spec.options().web().rawTarget(), spec.isolation() != Isolation.PROCESS);
+    }
+
+    public WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration) {
+        this(key, host, port, state, lastError, roleGeneration, false, false, false);
+    }
 
     public WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError) {
         this(key, host, port, state, lastError, 0);

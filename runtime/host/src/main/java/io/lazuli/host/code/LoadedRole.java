@@ -2,6 +2,7 @@ package io.lazuli.host.code;
 
 import io.lazuli.host.packages.CodeRun;
 import io.lazuli.host.packages.RoleClassLoader;
+import io.lazuli.host.site.StaticSite;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 
@@ -13,7 +14,9 @@ record LoadedRole<R>(R role, RoleClassLoader loader) implements AutoCloseable {
         RoleClassLoader loader = RoleClassLoader.of(new CodeRun(spec.key(), spec.generation(), spec.run()), spec.jars());
         try {
             Thread.currentThread().setContextClassLoader(loader);
-            return new LoadedRole<>(kind.cast(Class.forName(spec.roleClass(), true, loader).getConstructor().newInstance()), loader);
+            Object role = spec.options().web().servesSite() ? new StaticSite(spec.jars().jar(), spec.options().web())
+                    : Class.forName(spec.roleClass(), true, loader).getConstructor().newInstance();
+            return new LoadedRole<>(kind.cast(role), loader);
         } catch (InvocationTargetException e) {
             loader.close();
             throw e.getCause() instanceof Exception cause ? cause : e;

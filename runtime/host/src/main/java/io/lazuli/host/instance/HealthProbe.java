@@ -37,20 +37,18 @@ final class HealthProbe {
     private static final int MAX_REST_BYTES = 1 << 20;
     private static final long MAX_REST_MILLIS = 100;
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.\\d ([1-9]\\d\\d)( .*)?", Pattern.DOTALL);
+    private static final Pattern HTTPS_LOCATION = Pattern.compile("(?i)location:\\s*https://");
     /** At most one for each instance. Not virtual: roles with isolation node can hold every carrier. */
     private static final Executor THREADS =
             Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("health-check").factory());
 
     private HealthProbe() {}
 
-    /**
-     * @param pid of the instance
-     * @param path empty to ask only whether the port accepts
-     */
-    static CompletionStage<Result> check(long pid, String host, int port, String path, long timeoutMillis) {
+    /** @param pid of the instance */
+    static CompletionStage<Result> check(long pid, String host, int port, HealthCheck check) {
         return CompletableFuture.supplyAsync(() -> isSuspended(pid)
                 ? Result.failed("its process is suspended by a signal")
-                : checkNow(host, port, path, timeoutMillis), THREADS);
+                : checkNow(host, port, check), THREADS);
     }
 
     /** The port of such a process still accepts. False where there is no {@code /proc}. */
@@ -63,25 +61,37 @@ final class HealthProbe {
         }
     }
 
-    private static Result checkNow(String host, int port, String path, long timeoutMillis) {
-        String authority = (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
-        String asked = path.isEmpty() ? "connecting" : "GET " + path;
+    private static Result checkNow(String host, int port, HealthCheck check) {
+        if (!check.path().isEmpty()) {
+            return check.run(request -> ask(host, port, check, request));
+        }
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            TimedInput timed = new TimedInput(socket, timeoutMillis);
-            socket.connect(new InetSocketAddress(host, port), (int) timeoutMillis);
-            if (path.isEmpty()) {
-                return Result.PASSED;
-            }
-            socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: " + authority
+            socket.connect(new InetSocketAddress(host, port), (int) check.timeoutMillis());
+            return Result.PASSED;
+        } catch (IOException e) {
+            return check.failed(HealthCheck.Request.BY_ADDRESS, e);
+        }
+    }
+
+    private static HealthCheck.Answer ask(String host, int port, HealthCheck check, HealthCheck.Request request)
+            throws IOException {
+        String authority = !request.host().isEmpty() ? request.host()
+                : (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            TimedInput timed = new TimedInput(socket, check.timeoutMillis());
+            socket.connect(new InetSocketAddress(host, port), (int) check.timeoutMillis());
+            socket.getOutputStream().write(("GET " + check.path() + " HTTP/1.1\r\nHost: " + authority
+                    + (request.https() ? "\r\nX-Forwarded-Proto: https\r\nForwarded: proto=https" : "")
                     + "\r\nUser-Agent: lazuli-health\r\nAccept: */*\r\nConnection: close\r\n\r\n")
                     .getBytes(StandardCharsets.UTF_8));
-            int status = status(new BufferedInputStream(timed));
+            InputStream in = new BufferedInputStream(timed);
+            int status = status(in);
+            boolean redirect = status >= HttpURLConnection.HTTP_MULT_CHOICE && status < HttpURLConnection.HTTP_BAD_REQUEST;
+            HealthCheck.Answer answer = new HealthCheck.Answer(status, redirect && leadsToHttps(in));
             skipRest(socket);
-            return status < HttpURLConnection.HTTP_BAD_REQUEST ? Result.PASSED : Result.failed(asked + " answered " + status);
-        } catch (SocketTimeoutException e) {
-            return new Result(asked + " got no answer within " + RunHealth.text(timeoutMillis), true);
-        } catch (IOException e) {
-            return Result.failed(asked + " failed: " + e.getMessage());
+            return answer;
+        } catch (EOFException e) {
+            return new HealthCheck.Answer(HealthCheck.Answer.CLOSED, false);
         }
     }
 
@@ -100,6 +110,20 @@ final class HealthProbe {
             while (!line.isEmpty()) {
                 line = line(answer);
             }
+        }
+    }
+
+    private static boolean leadsToHttps(InputStream headers) {
+        try {
+            for (String line = line(headers); !line.isEmpty(); line = line(headers)) {
+                if (HTTPS_LOCATION.matcher(line).lookingAt()) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            // The status alone decides.
+            return false;
         }
     }
 

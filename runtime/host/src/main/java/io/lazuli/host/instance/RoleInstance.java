@@ -94,7 +94,15 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     /** What the instances of a node have in common. */
     public record Surroundings(
             HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, Places places,
-            StorageAccess storage, RunListener runs, Grants grants) {}
+            StorageAccess storage, RunListener runs, Grants grants, RoleHostNames hostNames) {
+
+        public Surroundings(
+                HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, Places places,
+                StorageAccess storage, RunListener runs, Grants grants) {
+            this(settings, packages, runner, logs, clock, places, storage, runs, grants,
+                    new RoleHostNames(com.typesafe.config.ConfigFactory.empty()));
+        }
+    }
 
     private static final DispatcherSelector ROLE_DISPATCHER = DispatcherSelector.fromConfig("lazuli.host.role-dispatcher");
     private static final long NO_PID = 0;
@@ -113,6 +121,9 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     private Optional<CompletionStage<CodePlace>> place = Optional.empty();
     /** Of the newest run that had code; null before the first. */
     private RunHealth health;
+    private HealthCheck healthCheck;
+    /** What the log has last said of the health checks of that run. */
+    private String loggedHealth = "";
     /** Of the newest run that has got one. */
     private Optional<Grant> grant = Optional.empty();
     private Mask errorMask = Mask.NONE;
@@ -253,7 +264,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 }
                 yield List.of();
             }
-            case Checked checked -> judge(checked.run(), run -> run.checked(checked.result()), nowMillis);
+            case Checked checked ->
+                    judge(checked.run(), run -> logged(checked.result(), run.checked(checked.result())), nowMillis);
             case SpawnRoleActor spawn -> {
                 getContext().spawnAnonymous(spawn.supervisor(), ROLE_DISPATCHER);
                 yield List.of();
@@ -306,11 +318,26 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         return steps;
     }
 
+    /** Logs a check whose outcome counts and differs from the one before. */
+    private List<RunHealth.Verdict> logged(HealthProbe.Result result, List<RunHealth.Verdict> verdicts) {
+        String line = loggedHealth;
+        if (verdicts.getFirst() instanceof RunHealth.Verdict.Failing && !result.problem().isEmpty()) {
+            line = "health check: " + result.problem();
+        } else if (verdicts.getFirst() instanceof RunHealth.Verdict.Healthy
+                && !(loggedHealth.isEmpty() && healthCheck.kept().equals(HealthCheck.Request.BY_ADDRESS))) {
+            line = "health check passes" + healthCheck.kept().text();
+        }
+        if (!line.equals(loggedHealth)) {
+            loggedHealth = line;
+            log(line);
+        }
+        return verdicts;
+    }
+
     private void check(CodeSpec running) {
         CodePlace where = running.place();
-        long timeoutMillis = surroundings.settings().health().timeoutMillis();
         getContext().pipeToSelf(
-                HealthProbe.check(pid, where.localHost(), where.port(), spec.options().healthPath(), timeoutMillis),
+                HealthProbe.check(pid, where.localHost(), where.port(), healthCheck),
                 (result, failure) -> new Checked(
                         running.run(), failure == null ? result : HealthProbe.Result.failed(Errors.describe(failure))));
     }
@@ -377,6 +404,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
             timers.startSingleTimer(KeyDue.class, new KeyDue(run), KEY_CHECK_INTERVAL);
         }
         health = new RunHealth(surroundings.settings().health(), spec.kind(), spec.options(), taken.port());
+        healthCheck = new HealthCheck(spec.options(), health.checkTimeoutMillis(), () -> surroundings.hostNames().of(spec));
+        loggedHealth = "";
         timers.startTimerWithFixedDelay(StartTick.class, new StartTick(run), Duration.ofMillis(health.startTickMillis()));
         reportEnd = surroundings.runs().started(spec);
         host.start(starting);
@@ -401,7 +430,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 code.map(running -> running.place().port()).orElse(0), life.failures());
     }
 
-    /** A line of the supervisor's in the instance's log, written while no code of the instance runs. */
+    /** A line of the supervisor's in the instance's log. */
     private void log(String line) {
         Thread.ofVirtual().start(() -> {
             try (InstanceLog log = surroundings.logs().of(spec.key())) {

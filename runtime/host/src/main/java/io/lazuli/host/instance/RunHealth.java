@@ -62,6 +62,11 @@ final class RunHealth {
         return start.tickMillis();
     }
 
+    /** How long one request of a check may take. */
+    long checkTimeoutMillis() {
+        return options.web().healthTimeoutMillis() > 0 ? options.web().healthTimeoutMillis() : settings.timeoutMillis();
+    }
+
     List<Verdict> startTick() {
         if (started) {
             return List.of();
@@ -93,12 +98,12 @@ final class RunHealth {
             return List.of(new Verdict.Healthy(), nextCheck());
         }
         failures++;
-        failingMillis += waitMillis + (result.timedOut() ? settings.timeoutMillis() : 0);
+        failingMillis += Math.min(waitMillis, retryMillis()) + (result.timedOut() ? checkTimeoutMillis() : 0);
         startProblem = problem;
         if (failures < MIN_FAILURES || failingMillis < settings.unhealthyAfterMillis()) {
             return List.of(nextCheck());
         }
-        if (started && failingMillis >= settings.recycleAfterMillis()) {
+        if (started && failures > MIN_FAILURES && failingMillis >= settings.recycleAfterMillis()) {
             return List.of(new Verdict.Recycle(
                     "failed its health check for " + text(settings.recycleAfterMillis()) + ": " + problem));
         }
@@ -115,8 +120,20 @@ final class RunHealth {
     }
 
     private Verdict nextCheck() {
-        long intervalMillis = settings.intervalMillis();
-        waitMillis = started ? intervalMillis : Backoff.exponential(FIRST_POLL_MILLIS, intervalMillis).delayMillis(++polls);
+        if (started) {
+            waitMillis = failures == 0 ? intervalMillis() : retryMillis();
+        } else {
+            waitMillis = Backoff.exponential(FIRST_POLL_MILLIS, retryMillis()).delayMillis(++polls);
+        }
         return new Verdict.Check(waitMillis);
+    }
+
+    private long intervalMillis() {
+        return options.web().healthIntervalMillis() > 0 ? options.web().healthIntervalMillis() : settings.intervalMillis();
+    }
+
+    /** A role's long interval holds only while checks pass. So it delays no start, and stretches none of the node's times. */
+    private long retryMillis() {
+        return Math.min(intervalMillis(), settings.intervalMillis());
     }
 }

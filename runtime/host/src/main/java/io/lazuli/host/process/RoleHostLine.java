@@ -15,6 +15,7 @@ import io.lazuli.host.NodeAgentProtocol.PeerInfo;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.StorageAccess;
+import io.lazuli.host.WebOptions;
 import io.lazuli.host.WorkflowAccess;
 import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
@@ -159,7 +160,7 @@ final class RoleHostLine {
                 json.getString("account"), json.getString("accountKey"));
     }
 
-    /** Of the options only the heartbeat, the queue, HTTP commands, pipelined writes and steps concern a role host. */
+    /** Of the options only the heartbeat, the queue, HTTP commands, pipelined writes, steps and the site concern a role host. */
     private static void code(Map<String, Object> json, CodeSpec code) {
         instance(json, code.key(), code.run());
         json.put("generation", code.generation());
@@ -174,6 +175,8 @@ final class RoleHostLine {
         json.put("http", code.options().entity().httpCommands());
         json.put("pipelined", code.options().entity().pipelined());
         json.put("maxSteps", code.options().maxSteps());
+        json.put("site", code.options().web().site());
+        json.put("fallback", code.options().web().fallback());
         QueueOptions queue = code.options().queue();
         json.put("queue", Map.of(
                 "name", queue.name(), "concurrency", queue.concurrency(), "maxAttempts", queue.maxAttempts(),
@@ -202,6 +205,8 @@ final class RoleHostLine {
                 json.getString("roleClass"), settings, json.getLong("stopTimeoutMillis"), json.getLong("interruptAfterMillis"),
                 new RoleJars(Path.of(json.getString("jar")), libraries),
                 new RoleOptions(List.of(), "", 0, json.getLong("heartbeatTimeoutMillis"), List.of(), false)
+                        .withWeb(new WebOptions(0, 0, "", false, false, "", false,
+                                json.getString("site"), json.getString("fallback")))
                         .withMaxSteps(json.getInt("maxSteps")).withQueue(queue(json.getConfig("queue"))).withEntity(new EntityOptions(
                                 json.getStringList("http"), "", EntityOptions.DEFAULT.idleTimeoutMillis(),
                                 EntityOptions.DEFAULT.maxLive(), json.getBoolean("pipelined"))),

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.host.RoleOptions;
 import io.lazuli.host.instance.HealthProbe.Result;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -50,7 +52,7 @@ class HealthProbeTest {
         long pid = ProcessHandle.current().pid();
         try (ServerSocket mute = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
             assertEquals(Result.PASSED, check(pid, mute, "", PATIENCE_MILLIS));
-            assertEquals(new Result("GET /up got no answer within 50 ms", true), check(pid, mute, "/up", 50));
+            assertEquals(new Result("GET /up got no answer within 50 ms ('health-timeout')", true), check(pid, mute, "/up", 50));
         }
     }
 
@@ -70,7 +72,8 @@ class HealthProbeTest {
     }
 
     private static Result check(long pid, ServerSocket server, String path, long timeoutMillis) {
-        return HealthProbe.check(pid, server.getInetAddress().getHostAddress(), server.getLocalPort(), path, timeoutMillis)
+        HealthCheck check = new HealthCheck(new RoleOptions(List.of(), path, 0, 0, List.of(), false), timeoutMillis, List::of);
+        return HealthProbe.check(pid, server.getInetAddress().getHostAddress(), server.getLocalPort(), check)
                 .toCompletableFuture().join();
     }
 }

@@ -1,0 +1,40 @@
+package io.lazuli.host.instance;
+
+import com.typesafe.config.Config;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Route;
+import io.lazuli.host.WebCatalog;
+import io.lazuli.host.WebRoleInfo;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Knows the host names under which clients reach each web role. Routes change while instances run. Thread-safe. */
+public final class RoleHostNames {
+
+    private static final String DOMAIN_KEY = "lazuli.cloud.domain";
+
+    private final String cloudDomain;
+    private volatile WebCatalog catalog = WebCatalog.UNKNOWN;
+
+    /** @param config of the node, which has checked its domain */
+    public RoleHostNames(Config config) {
+        String domain = config.hasPath(DOMAIN_KEY) ? config.getString(DOMAIN_KEY) : "";
+        cloudDomain = domain.isBlank() ? "" : Route.parse(domain).host();
+    }
+
+    public void learn(WebCatalog newer) {
+        catalog = newer;
+    }
+
+    /** Those of routes come first. A staged instance also gets the names that it has after the swap. */
+    List<String> of(InstanceSpec spec) {
+        WebRoleInfo own = new WebRoleInfo(spec.key().deployment(), spec.key().role(), spec.options().routes(), "");
+        List<WebRoleInfo> versions = Stream.concat(catalog.roles().stream()
+                .filter(role -> role.deployment().equals(own.deployment()) && role.role().equals(own.role())), Stream.of(own))
+                .toList();
+        return Stream.concat(
+                        versions.stream().flatMap(role -> role.routes().stream()),
+                        versions.stream().flatMap(role -> role.allRoutes(cloudDomain).stream()))
+                .map(Route::host).filter(host -> !host.isEmpty()).distinct().toList();
+    }
+}
