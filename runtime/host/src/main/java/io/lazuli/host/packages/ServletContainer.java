@@ -1,0 +1,62 @@
+package io.lazuli.host.packages;
+
+import io.lazuli.host.StartFailure;
+import io.lazuli.host.WebOptions;
+import io.lazuli.host.code.CodeSpec;
+import io.lazuli.storage.client.SessionContainers;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/**
+ * How {@code java} runs the WAR of a role. The container also reads the variables that every web program gets.
+ *
+ * @param arguments follow the options of the JVM
+ * @param libraries the folder of the container's jars, which a sandbox must show
+ */
+public record ServletContainer(List<String> arguments, Path libraries) {
+
+    private static final String FOLDER = "servlet";
+
+    /** Reads the package, so it blocks. A WAR that is the whole package is not expected in the working directory. */
+    public static ServletContainer of(CodeSpec code) throws IOException {
+        WebOptions web = code.options().web();
+        Path packageFile = code.jars().jar().toAbsolutePath();
+        ServletApi api;
+        try (ZipFile zip = new ZipFile(packageFile.toFile())) {
+            api = ServletApi.of(new WarEntries(zip, web.war()));
+        }
+        Path libraries = find(api);
+        Path war = web.war().equals(WebOptions.WHOLE_PACKAGE)
+                ? packageFile : code.place().workDirectory().toAbsolutePath().resolve(web.war());
+        List<String> arguments = new ArrayList<>(List.of("-cp", libraries + "/*", "io.lazuli.servlet." + api.word() + ".Main",
+                war.toString(), Long.toString(code.stopTimeoutMillis())));
+        if (web.storedSessions()) {
+            arguments.add(SessionContainers.nameOf(code.key().deployment()) + "/" + code.key().role());
+        }
+        return new ServletContainer(List.copyOf(arguments), libraries);
+    }
+
+    /** Beside {@code lib}. A node that runs from the modules of a checkout, as in a test, takes the distribution built there. */
+    private static Path find(ServletApi api) {
+        Path jars = ownJar().getParent();
+        List<Path> places = Stream.of(jars.resolveSibling(FOLDER), jars.resolve("../../node/target/lazuli/" + FOLDER))
+                .map(folder -> folder.resolve(api.word()).normalize()).toList();
+        return places.stream().filter(Files::isDirectory).findFirst().orElseThrow(() -> new StartFailure(
+                StartFailure.Kind.LASTING, "this installation lacks the servlet container " + FOLDER + "/" + api.word()
+                        + "; install Lazuli again, or run 'lazuli build' in its sources"));
+    }
+
+    private static Path ownJar() {
+        try {
+            return Path.of(ServletContainer.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("the node's classes come from no file", e);
+        }
+    }
+}
