@@ -1,0 +1,77 @@
+package io.lazuli.packing;
+
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A folder on a disk as items. No link is followed. */
+final class DiskFolder {
+
+    private final Path top;
+    private final Path named;
+
+    private DiskFolder(Path top, Path named) {
+        this.top = top;
+        this.named = named;
+    }
+
+    static Item.Folder of(Path folder) throws IOException {
+        DiskFolder disk = new DiskFolder(folder.toRealPath(), folder.toAbsolutePath().normalize());
+        return new Item.Folder(() -> disk.list(disk.top));
+    }
+
+    private SortedMap<String, Item> list(Path folder) throws IOException {
+        SortedMap<String, Item> items = new TreeMap<>();
+        try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder)) {
+            for (Path path : paths) {
+                item(path).ifPresent(item -> items.put(Names.of(path.getFileName()), item));
+            }
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
+        }
+        return items;
+    }
+
+    /** Empty if it has been removed meanwhile. */
+    private Optional<Item> item(Path path) throws IOException {
+        try {
+            PosixFileAttributes found = Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            if (found.isSymbolicLink()) {
+                return Optional.of(new Item.Link(target(path)));
+            }
+            if (found.isDirectory()) {
+                return Optional.of(new Item.Folder(() -> list(path)));
+            }
+            boolean executable = found.permissions().contains(PosixFilePermission.OWNER_EXECUTE);
+            return Optional.of(found.isOther() ? new Item.Special() : new Item.File(
+                    found.size(), executable ? Item.Mode.EXECUTABLE : Item.Mode.PLAIN, found.lastModifiedTime().toMillis(),
+                    () -> Files.newInputStream(path)));
+        } catch (NoSuchFileException removed) {
+            return Optional.empty();
+        }
+    }
+
+    /** An absolute target inside the folder becomes relative, so that it holds wherever the package is unpacked. */
+    private String target(Path link) throws IOException {
+        String target = Names.of(Files.readSymbolicLink(link));
+        for (Path folder : target.startsWith("/") ? List.of(top, named) : List.<Path>of()) {
+            String prefix = Names.of(folder);
+            if ((target + "/").startsWith(prefix + "/")) {
+                String up = "../".repeat(link.getNameCount() - top.getNameCount() - 1);
+                String relative = up + target.substring(Math.min(target.length(), prefix.length() + 1));
+                return relative.isEmpty() ? "." : relative;
+            }
+        }
+        return target;
+    }
+}

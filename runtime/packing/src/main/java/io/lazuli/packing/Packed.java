@@ -1,0 +1,26 @@
+package io.lazuli.packing;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A package that is ready to be sent or stored.
+ *
+ * @param made whether the file is not the one that was given; closing deletes it then
+ * @param found what completes "Found ..." for people; empty if the file is of no known kind, so that a node will refuse it
+ * @param notes sentences for people
+ * @param leftOutEnv whether a file with variables has stayed out
+ */
+public record Packed(Path file, boolean made, Optional<String> found, List<String> notes, boolean leftOutEnv) implements Closeable {
+
+    @Override
+    public void close() throws IOException {
+        if (made) {
+            Files.deleteIfExists(file);
+        }
+    }
+}

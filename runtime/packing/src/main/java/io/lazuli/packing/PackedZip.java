@@ -1,0 +1,132 @@
+package io.lazuli.packing;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * The package of a folder: a zip file whose bytes depend only on names, contents, links and executable bits. It has an entry for
+ * each folder, the order of {@link Tree#walk}, one time for all entries, and a comment that marks it.
+ */
+public final class PackedZip {
+
+    /** Other rules for finding roles need another number, because a restore finds the roles of a package again. */
+    private static final String MARK = "lazuli-folder-1";
+    /** For the first second of 1980 the JDK adds a field that depends on the time zone. */
+    private static final LocalDateTime TIME = LocalDateTime.of(1980, 2, 1, 0, 0);
+    private static final int MODE_PLAIN = 0644;
+    private static final int MODE_EXECUTABLE = 0755;
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final ZipOutputStream out;
+    private final FileChannel channel;
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private final List<Integer> modes = new ArrayList<>();
+    private long unpackedBytes;
+
+    private PackedZip(FileChannel channel) {
+        this.channel = channel;
+        this.out = new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES));
+    }
+
+    /** Whether its modes count. In any other package all files are executable. */
+    public static boolean isPacked(ZipFile zip) {
+        try {
+            return MARK.equals(zip.getComment());
+        } catch (IllegalArgumentException commentIsNoUtf8) {
+            return false;
+        }
+    }
+
+    /** Checks it again, because anybody can send a file with the mark. @param zip that file, open while the tree is used */
+    public static Tree read(ZipFile zip, Path file) throws IOException, PackingException {
+        Tree tree = new ZipReader(zip).read(file);
+        TreeCheck.check(tree);
+        List<String> names = new ArrayList<>();
+        tree.walk((path, item) -> names.add(entryName(path, item)));
+        if (!names.equals(zip.stream().map(ZipEntry::getName).toList())) {
+            throw new PackingException("the package has been changed since it was packed; deploy the folder itself");
+        }
+        return tree;
+    }
+
+    static void write(Tree tree, Path file) throws IOException, PackingException {
+        PackedZip zip = new PackedZip(FileChannel.open(file, StandardOpenOption.WRITE));
+        try (ZipOutputStream out = zip.out) {
+            out.setLevel(Deflater.BEST_SPEED);
+            out.setComment(MARK);
+            tree.walk(zip::add);
+        }
+        checkSize(Files.size(file));
+        PackingLimits.checkUnpacked(zip.unpackedBytes, Files.size(file));
+        zip.writeModes(file);
+    }
+
+    private static String entryName(String path, Item item) {
+        return item instanceof Item.Folder ? path + "/" : path;
+    }
+
+    private void add(String path, Item item) throws IOException, PackingException {
+        ZipEntry entry = new ZipEntry(entryName(path, item));
+        entry.setTimeLocal(TIME);
+        out.putNextEntry(entry);
+        modes.add(switch (item) {
+            case Item.Folder folder -> ZipDirectory.TYPE_FOLDER | MODE_EXECUTABLE;
+            case Item.File file -> ZipDirectory.TYPE_FILE | (copy(file) ? MODE_EXECUTABLE : MODE_PLAIN);
+            case Item.Link link -> {
+                out.write(link.target().getBytes(StandardCharsets.UTF_8));
+                yield ZipDirectory.TYPE_LINK | MODE_EXECUTABLE;
+            }
+            case Item.Special special -> throw new IllegalArgumentException(path + " cannot be packed");
+        });
+        out.closeEntry();
+    }
+
+    /** Tells whether the file is executable. Full buffers keep the compressed bytes the same for every source. */
+    private boolean copy(Item.File file) throws IOException, PackingException {
+        try (InputStream in = file.content().open()) {
+            int read = in.readNBytes(buffer, 0, buffer.length);
+            String head = new String(buffer, 0, Math.min(read, Integer.BYTES), StandardCharsets.ISO_8859_1);
+            for (; read > 0; read = in.readNBytes(buffer, 0, buffer.length)) {
+                out.write(buffer, 0, read);
+                unpackedBytes += read;
+                checkSize(channel.position());
+            }
+            return file.mode() == Item.Mode.EXECUTABLE
+                    || (file.mode() == Item.Mode.UNKNOWN && (head.startsWith("#!") || head.equals("\177ELF")));
+        }
+    }
+
+    static void checkSize(long bytes) throws PackingException {
+        if (bytes > PackingLimits.MAX_PACKAGE_BYTES) {
+            throw PackingException.tooLarge("the package has more than " + (PackingLimits.MAX_PACKAGE_BYTES >> 20) + " MiB");
+        }
+    }
+
+    /** {@link ZipOutputStream} cannot be given modes. */
+    private void writeModes(Path file) throws IOException {
+        try (ZipDirectory directory = new ZipDirectory(file); RandomAccessFile zip = new RandomAccessFile(file.toFile(), "rw")) {
+            for (int mode : modes) {
+                long position = directory.next().position();
+                zip.seek(position + ZipDirectory.HOST_OFFSET);
+                zip.write(ZipDirectory.HOST_UNIX);
+                zip.seek(position + ZipDirectory.MODE_OFFSET);
+                zip.write(new byte[] {(byte) mode, (byte) (mode >> Byte.SIZE)});
+            }
+        }
+    }
+}

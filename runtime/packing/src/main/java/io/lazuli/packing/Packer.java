@@ -1,0 +1,148 @@
+package io.lazuli.packing;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/** Makes the package of a folder, or of a zip or tar file of one. A file that is a package already stays as it is. Blocks. */
+public final class Packer {
+
+    private static final int MAX_BUILT_FILES = 20;
+
+    private final Path result;
+    private final List<String> notes = new ArrayList<>();
+
+    private Packer(Path result) {
+        this.result = result;
+    }
+
+    /** @param scratch a directory for the package; nothing is left in it after a failure */
+    public static Packed pack(Path source, Path scratch) throws IOException, PackingException {
+        try {
+            boolean folder = Files.isDirectory(source);
+            if (!folder) {
+                PackedZip.checkSize(Files.size(source));
+            }
+            if (folder || TarReader.isTar(source)) {
+                return make(scratch, packer -> folder ? packer.pack(DiskFolder.of(source)) : packer.packTar(source));
+            }
+            try (ZipFile zip = ZipReader.open(source).orElse(null)) {
+                Optional<String> kind = zip == null ? Optional.empty() : JavaArchive.kind(zip);
+                return zip == null || kind.isPresent() ? new Packed(source, false, kind, List.of(), false)
+                        : make(scratch, packer -> packer.packZip(zip, source));
+            }
+        } catch (ZipException | EOFException e) {
+            throw new PackingException("the archive is damaged or incomplete: " + Objects.toString(e.getMessage(), "it ends early"));
+        }
+    }
+
+    private interface Work {
+        Packed by(Packer packer) throws IOException, PackingException;
+    }
+
+    private static Packed make(Path scratch, Work work) throws IOException, PackingException {
+        Path result = Files.createTempFile(scratch, "lazuli-package-", ".zip");
+        try {
+            return work.by(new Packer(result));
+        } catch (IOException | PackingException | RuntimeException e) {
+            Files.deleteIfExists(result);
+            throw e;
+        }
+    }
+
+    private Packed packZip(ZipFile zip, Path file) throws IOException, PackingException {
+        ZipReader reader = new ZipReader(zip);
+        Item.Folder top = unwrapped(reader.read(file).top());
+        reader.guessedName().ifPresent(name -> notes.add("The zip file does not tell the encoding of names such as '" + name
+                + "'. If that name is wrong, deploy the folder or a tar.gz of it."));
+        return pack(top);
+    }
+
+    private Packed packTar(Path file) throws IOException, PackingException {
+        try (FileChannel spool = FileChannel.open(Files.createTempFile(result.getParent(), "lazuli-spool-", ""),
+                StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
+            return pack(unwrapped(TarReader.read(file, spool).top()));
+        }
+    }
+
+    /** Most archives of a folder have that folder itself as their only item. */
+    private static Item.Folder unwrapped(Item.Folder top) throws IOException {
+        List<Map.Entry<String, Item>> items =
+                top.listing().list().entrySet().stream().filter(item -> !Selection.isOfFinder(item.getKey())).toList();
+        if (items.size() == 1 && items.getFirst().getValue() instanceof Item.Folder only) {
+            String name = items.getFirst().getKey();
+            boolean ofApplication = Set.of("META-INF", "WEB-INF", "target", ".git").contains(name)
+                    || (name.equals("build") && only.listing().list().containsKey("libs")
+                            && !only.listing().list().containsKey("index.html"));
+            return ofApplication ? top : unwrapped(only);
+        }
+        return top;
+    }
+
+    private Packed pack(Item.Folder top) throws IOException, PackingException {
+        Selection selection = Selection.of(top, any -> true);
+        Tree tree = selection.tree();
+        Optional<Packed> built = builtPackage(tree);
+        if (built.isPresent()) {
+            return built.get();
+        }
+        TreeCheck.check(tree);
+        FoundRoles roles = RoleFinder.find(tree);
+        PackedZip.write(tree, result);
+        selection.note().ifPresent(notes::add);
+        return new Packed(result, true, Optional.of(roles.summary()), notes, selection.leftOutEnv());
+    }
+
+    /** The one jar or WAR of a build is the package, byte for byte. */
+    private Optional<Packed> builtPackage(Tree tree) throws IOException, PackingException {
+        List<String> paths = RoleFinder.builtFiles(tree);
+        if (paths.isEmpty() || RoleFinder.declared(tree).isPresent()) {
+            return Optional.empty();
+        }
+        if (paths.size() > MAX_BUILT_FILES) {
+            throw several(paths.subList(0, MAX_BUILT_FILES));
+        }
+        Map<String, String> kinds = new TreeMap<>();
+        for (String path : paths) {
+            copy(tree, path);
+            try (ZipFile zip = ZipReader.open(result).orElseThrow(() -> new PackingException(path + " is no jar; build it again"))) {
+                JavaArchive.kind(zip).ifPresent(kind -> kinds.put(path, kind));
+            }
+        }
+        if (kinds.size() > 1) {
+            throw several(List.copyOf(kinds.keySet()));
+        }
+        Optional<String> only = kinds.keySet().stream().findFirst();
+        if (only.isPresent() && !only.get().equals(paths.getLast())) {
+            copy(tree, only.get());
+        }
+        return only.map(path -> new Packed(result, true, Optional.of(path + ", " + kinds.get(path)), notes, false));
+    }
+
+    private static PackingException several(List<String> paths) {
+        return new PackingException("found several packages: " + String.join(", ", paths)
+                + "; deploy one of these files, or remove the others with a clean build");
+    }
+
+    private void copy(Tree tree, String path) throws IOException, PackingException {
+        Item.File file = tree.file(path).orElseThrow();
+        PackedZip.checkSize(file.bytes());
+        try (InputStream in = file.content().open(); OutputStream out = Files.newOutputStream(result)) {
+            in.transferTo(out);
+        }
+    }
+}

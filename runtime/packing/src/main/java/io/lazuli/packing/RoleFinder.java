@@ -1,0 +1,90 @@
+package io.lazuli.packing;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds the roles of a folder. They depend on nothing but its files, and no code of it runs. */
+public final class RoleFinder {
+
+    /** Of a WAR that has no service.conf. */
+    public static final String WAR_ROLES = "roles.web { kind = web, war = \".\" }\n";
+
+    static final String SERVICE_CONF = "service.conf";
+
+    private static final List<String> SERVICE_CONFS =
+            List.of(JavaArchive.SERVICE_CONF, SERVICE_CONF, JavaArchive.BOOT_SERVICE_CONF, JavaArchive.WAR_SERVICE_CONF);
+    private static final String INDEX = "index.html";
+    private static final List<String> BUILD_FOLDERS = List.of("target", "build/libs");
+    private static final Pattern BUILT =
+            Pattern.compile("(?!original-).*(?<!-plain|-sources|-javadoc|-tests)\\.[jw]ar", Pattern.CASE_INSENSITIVE);
+    private static final List<String> SITE_FOLDERS = List.of("dist", "build", "out", "_site", "public", "site", "www");
+    /** At the top of a folder these tell that it is a program or the source of one. */
+    private static final Pattern OF_PROGRAM = Pattern.compile("pom\\.xml|build\\.gradle(\\.kts)?|requirements\\.txt|Pipfile"
+            + "|pyproject\\.toml|composer\\.json|Gemfile|go\\.mod|Cargo\\.toml|META-INF|.*\\.(py|php|rb|go|java|csproj)");
+
+    private RoleFinder() {}
+
+    /** Of a folder that was packed. Of one with a built jar, that jar has become the package. */
+    public static FoundRoles find(Tree tree) throws IOException, PackingException {
+        Optional<FoundRoles> declared = declared(tree);
+        return declared.isPresent() ? declared.get() : site(tree);
+    }
+
+    /** What goes before a built jar. */
+    static Optional<FoundRoles> declared(Tree tree) throws IOException, PackingException {
+        for (String path : SERVICE_CONFS) {
+            Optional<String> text = tree.text(path);
+            if (text.isPresent()) {
+                return Optional.of(new FoundRoles(path, text.get(), "the roles in " + path));
+            }
+        }
+        Optional<String> procfile = tree.list("").stream()
+                .filter(name -> name.equalsIgnoreCase(Procfile.NAME) && tree.file(name).isPresent()).findFirst();
+        if (procfile.isPresent()) {
+            return Optional.of(Procfile.roles(tree.text(procfile.get()).orElseThrow()));
+        }
+        Optional<NodeProject> node = NodeProject.of(tree);
+        Optional<FoundRoles> started = node.isPresent() ? node.get().roles() : Optional.empty();
+        return started.or(() -> tree.isFolder("WEB-INF")
+                ? Optional.of(new FoundRoles("WEB-INF", WAR_ROLES, "WEB-INF: the web role is an unpacked WAR")) : Optional.empty());
+    }
+
+    /** The jars and WARs that a build has made, without those that only accompany them. */
+    static List<String> builtFiles(Tree tree) {
+        return BUILD_FOLDERS.stream().flatMap(folder -> tree.list(folder).stream().filter(BUILT.asMatchPredicate())
+                .map(name -> folder + "/" + name)).filter(path -> tree.file(path).isPresent()).toList();
+    }
+
+    /** The last possibility. All files of a site are public, so it refuses what looks like the sources of a program. */
+    static FoundRoles site(Tree tree) throws IOException, PackingException {
+        if (tree.file(INDEX).isEmpty()) {
+            throw new PackingException("found no roles: there is no service.conf (at the top or in META-INF/lazuli), no Procfile, "
+                    + "no package.json with a start script, no executable jar or WAR in target/ or build/libs/, and no " + INDEX
+                    + advice(tree).map(advice -> "; " + advice).orElse(""));
+        }
+        Optional<String> sign = NodeProject.of(tree).filter(NodeProject::hasSources).map(any -> NodeProject.FILE)
+                .or(() -> tree.list("").stream().filter(OF_PROGRAM.asMatchPredicate()).findFirst());
+        if (sign.isPresent()) {
+            throw new PackingException("found " + INDEX + " beside " + sign.get() + ", so a static site would publish sources; "
+                    + advice(tree).orElse("build the site and deploy the folder of the result, or add a Procfile")
+                    + "; to publish all files, add a service.conf with: roles.web { kind = web, site = \".\" }");
+        }
+        return new FoundRoles(INDEX, "roles.web { kind = web, site = \".\" }\n", INDEX + ": the web role is a static site");
+    }
+
+    private static Optional<String> advice(Tree tree) {
+        List<String> built = builtFiles(tree);
+        if (!built.isEmpty()) {
+            return Optional.of(built.getFirst() + " has no Main-Class; build one executable jar with all dependencies");
+        }
+        if (tree.list("").stream().anyMatch(name -> name.equals("pom.xml") || name.startsWith("build.gradle"))) {
+            return Optional.of("nothing is built in the cloud, so build the project first");
+        }
+        return tree.list("").stream().filter(name -> name.matches("(?i)(service\\.conf|procfile|index\\.html?)(\\.txt)?"))
+                .filter(name -> !name.equals(INDEX)).findFirst().map(name -> "'" + name + "' must have exactly such a name")
+                .or(() -> SITE_FOLDERS.stream().filter(folder -> tree.file(folder + "/" + INDEX).isPresent()).findFirst()
+                        .map(folder -> "if " + folder + "/ is the site, deploy that folder"));
+    }
+}

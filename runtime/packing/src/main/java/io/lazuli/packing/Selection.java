@@ -1,0 +1,118 @@
+package io.lazuli.packing;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The items of a folder that go into its package, and what stays out. A folder that stays out is not read. */
+final class Selection {
+
+    static final String IGNORE_FILE = ".lazuliignore";
+
+    private static final String ENV = ".env";
+    /** Of all files above an item. */
+    private static final int MAX_RULES = 2_000;
+    private static final int MAX_NAMED = 5;
+
+    private final Tree tree = new Tree();
+    private final Predicate<List<String>> entered;
+    private final List<String> leftOut = new ArrayList<>();
+    private int ignored;
+    private boolean leftOutEnv;
+
+    private Selection(Predicate<List<String>> entered) {
+        this.entered = entered;
+    }
+
+    /** @param entered whether the items of the folder with these names are wanted */
+    static Selection of(Item.Folder top, Predicate<List<String>> entered) throws IOException, PackingException {
+        Selection selection = new Selection(entered);
+        selection.add(top, List.of(), List.of());
+        return selection;
+    }
+
+    /** What macOS adds to folders and archives. */
+    static boolean isOfFinder(String name) {
+        return name.equals("__MACOSX") || name.equals(".DS_Store") || name.startsWith("._");
+    }
+
+    private void add(Item.Folder folder, List<String> above, List<IgnoreRule> inherited) throws IOException, PackingException {
+        SortedMap<String, Item> items = folder.listing().list();
+        List<IgnoreRule> rules = rules(items.get(IGNORE_FILE), above, inherited);
+        for (Map.Entry<String, Item> entry : items.entrySet()) {
+            List<String> names = new ArrayList<>(above);
+            names.add(entry.getKey());
+            if (isKept(names, entry.getValue(), rules)) {
+                tree.add(String.join("/", names), entry.getValue());
+                if (entry.getValue() instanceof Item.Folder inner && entered.test(names)) {
+                    add(inner, names, rules);
+                }
+            }
+        }
+    }
+
+    private static List<IgnoreRule> rules(Item ignoreFile, List<String> folder, List<IgnoreRule> inherited)
+            throws IOException, PackingException {
+        if (ignoreFile == null) {
+            return inherited;
+        }
+        String path = Names.join(String.join("/", folder), IGNORE_FILE);
+        if (!(ignoreFile instanceof Item.File file)) {
+            throw new PackingException("'" + path + "' must be a file, not a link or a folder");
+        }
+        List<IgnoreRule> rules = Stream.concat(inherited.stream(),
+                Tree.text(path, file).lines().flatMap(line -> IgnoreRule.parse(line, folder.size()).stream())).toList();
+        if (rules.size() > MAX_RULES) {
+            throw PackingException.tooLarge("'" + path + "' has more than " + MAX_RULES + " patterns");
+        }
+        return rules;
+    }
+
+    private boolean isKept(List<String> names, Item item, List<IgnoreRule> rules) {
+        String name = names.getLast();
+        if (isOfFinder(name) || name.equals(IGNORE_FILE)) {
+            return false;
+        }
+        Optional<IgnoreRule> deciding =
+                rules.reversed().stream().filter(rule -> rule.matches(names, item instanceof Item.Folder)).findFirst();
+        if (deciding.isPresent() && !deciding.get().negated()) {
+            ignored++;
+            return false;
+        }
+        // A pattern such as !* must not bring secrets back.
+        boolean env = name.startsWith(ENV) && deciding.filter(rule -> rule.text().contains(ENV)).isEmpty();
+        if (env || name.equals(".git") || item instanceof Item.Special) {
+            leftOut.add(String.join("/", names));
+            leftOutEnv |= env && item instanceof Item.File && !names.contains(NodeProject.MODULES);
+            return false;
+        }
+        return true;
+    }
+
+    Tree tree() {
+        return tree;
+    }
+
+    boolean leftOutEnv() {
+        return leftOutEnv;
+    }
+
+    /** A sentence, if anything stays out. */
+    Optional<String> note() {
+        List<String> parts = new ArrayList<>(leftOut.stream()
+                .sorted(Comparator.comparingInt(path -> Tree.names(path).size())).limit(MAX_NAMED).toList());
+        if (leftOut.size() > MAX_NAMED) {
+            parts.add((leftOut.size() - MAX_NAMED) + " more like these");
+        }
+        if (ignored > 0) {
+            parts.add(ignored + (ignored == 1 ? " path" : " paths") + " that " + IGNORE_FILE + " names");
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of("Left out: " + String.join(", ", parts) + ".");
+    }
+}

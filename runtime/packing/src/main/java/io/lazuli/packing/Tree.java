@@ -1,0 +1,138 @@
+package io.lazuli.packing;
+
+import io.lazuli.kernel.config.TextEncoding;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The items of a package in memory, within the {@link PackingLimits}. Paths have slashes, and none at their ends. */
+public final class Tree {
+
+    private static final Pattern DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
+
+    /** All folders by their paths. */
+    private final Map<String, SortedMap<String, Item>> folders = new HashMap<>(Map.of("", new TreeMap<>()));
+    private int items;
+    private long pathChars;
+
+    Tree() {}
+
+    /** Is told each item of a tree. */
+    interface Visitor {
+        void visit(String path, Item item) throws IOException, PackingException;
+    }
+
+    /** Adds the folders above it, too. It replaces a file or link of the same path, as unpacking does. */
+    void add(String given, Item item) throws PackingException {
+        List<String> names = names(given);
+        if (given.startsWith("/") || DRIVE.matcher(String.join("/", names)).matches() || names.contains("..")) {
+            throw new PackingException("the package has an entry whose path leads out of it: '" + given + "'");
+        }
+        if (names.size() > PackingLimits.MAX_DEPTH) {
+            throw PackingException.tooLarge("'" + names.getFirst() + "' has more than " + PackingLimits.MAX_DEPTH
+                    + " levels of folders");
+        }
+        String folder = "";
+        for (int i = 0; i < names.size(); i++) {
+            boolean last = i == names.size() - 1;
+            folder = put(folder, names.get(i), last && !(item instanceof Item.Folder) ? Optional.of(item) : Optional.empty());
+        }
+    }
+
+    static List<String> names(String path) {
+        return Stream.of(path.split("/")).filter(name -> !name.isEmpty() && !name.equals(".")).toList();
+    }
+
+    /** Returns its path. @param item empty for a folder */
+    private String put(String folder, String name, Optional<Item> item) throws PackingException {
+        String path = Names.join(folder, name);
+        Item before = folders.get(folder).get(name);
+        if (before != null && (before instanceof Item.Folder) == item.isPresent()) {
+            throw new PackingException("the archive has '" + path + "' both as a folder and as a file or link");
+        }
+        if (before == null || item.isPresent()) {
+            count(path, item.orElse(null) instanceof Item.Link link ? link.target().length() : 0);
+            folders.get(folder).put(name, item.orElseGet(
+                    () -> Item.Folder.of(folders.computeIfAbsent(path, any -> new TreeMap<>()))));
+        }
+        return path;
+    }
+
+    private void count(String path, int targetChars) throws PackingException {
+        pathChars += path.length() + targetChars;
+        if (++items > PackingLimits.MAX_ITEMS || pathChars > PackingLimits.MAX_ALL_PATHS_CHARS) {
+            throw PackingException.tooLarge("a folder can have " + PackingLimits.MAX_ITEMS + " files, folders and links, and "
+                    + (PackingLimits.MAX_ALL_PATHS_CHARS >> 20) + " MiB of paths; leave out what is not needed");
+        }
+    }
+
+    Item.Folder top() {
+        return Item.Folder.of(folders.get(""));
+    }
+
+    /** Without following links; null if nothing is there. */
+    Item at(String path) {
+        int slash = path.lastIndexOf('/');
+        SortedMap<String, Item> folder = folders.get(path.substring(0, Math.max(0, slash)));
+        return folder == null ? null : folder.get(path.substring(slash + 1));
+    }
+
+    /** As {@link Links#resolve}. */
+    public Optional<String> resolve(String path) {
+        return Links.resolve(path, each -> at(each) instanceof Item.Link link ? link.target() : null);
+    }
+
+    /** Follows links, as all that comes below. */
+    Optional<Item.File> file(String path) {
+        return resolve(path).map(this::at).filter(Item.File.class::isInstance).map(Item.File.class::cast);
+    }
+
+    public boolean isExecutable(String path) {
+        return file(path).filter(file -> file.mode() == Item.Mode.EXECUTABLE).isPresent();
+    }
+
+    boolean isFolder(String path) {
+        return resolve(path).filter(folders::containsKey).isPresent();
+    }
+
+    /** In order; none if it is no folder. */
+    List<String> list(String folder) {
+        return resolve(folder).map(folders::get).map(listed -> List.copyOf(listed.keySet())).orElse(List.of());
+    }
+
+    Optional<String> text(String path) throws IOException, PackingException {
+        Optional<Item.File> file = file(path);
+        return file.isPresent() ? Optional.of(text(path, file.get())) : Optional.empty();
+    }
+
+    static String text(String path, Item.File file) throws IOException, PackingException {
+        if (file.bytes() > PackingLimits.MAX_TEXT_BYTES) {
+            throw PackingException.tooLarge(path + " has more than " + PackingLimits.MAX_TEXT_BYTES + " bytes");
+        }
+        try (InputStream in = file.content().open()) {
+            return TextEncoding.decode(in.readNBytes(PackingLimits.MAX_TEXT_BYTES));
+        }
+    }
+
+    /** In the order of the names, each folder before its items. */
+    void walk(Visitor visitor) throws IOException, PackingException {
+        walk("", visitor);
+    }
+
+    private void walk(String folder, Visitor visitor) throws IOException, PackingException {
+        for (Map.Entry<String, Item> entry : folders.get(folder).entrySet()) {
+            String path = Names.join(folder, entry.getKey());
+            visitor.visit(path, entry.getValue());
+            if (entry.getValue() instanceof Item.Folder) {
+                walk(path, visitor);
+            }
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.lazuli.packing;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Refuses a tree that would not be the same after unpacking on a node. */
+final class TreeCheck {
+
+    private static final String IGNORE_IT = "name it in " + Selection.IGNORE_FILE;
+
+    private TreeCheck() {}
+
+    static void check(Tree tree) throws IOException, PackingException {
+        Map<String, Long> bytesByTop = new HashMap<>();
+        tree.walk((path, item) -> {
+            checkName(path);
+            if (item instanceof Item.Link link) {
+                checkLink(tree, path, link.target());
+            } else if (item instanceof Item.File file) {
+                bytesByTop.merge(path.split("/", 2)[0], file.bytes(), Long::sum);
+            }
+        });
+        long maxBytes = PackingLimits.maxUnpackedBytes(PackingLimits.MAX_PACKAGE_BYTES);
+        if (bytesByTop.values().stream().mapToLong(Long::longValue).sum() > maxBytes) {
+            throw PackingException.tooLarge("the package would have more than " + (maxBytes >> 20) + " MiB unpacked, most in '"
+                    + Collections.max(bytesByTop.entrySet(), Map.Entry.comparingByValue()).getKey() + "'; if that is not needed, "
+                    + IGNORE_IT);
+        }
+    }
+
+    private static void checkName(String path) throws PackingException {
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        if (name.indexOf(Names.UNREADABLE) >= 0) {
+            throw new PackingException("the name of '" + path + "' is not in UTF-8; rename it, or " + IGNORE_IT);
+        }
+        if (name.contains("\\") || name.contains("\0")) {
+            throw new PackingException("the name of '" + path + "' has a backslash or NUL; rename it, or " + IGNORE_IT);
+        }
+        if (name.getBytes(StandardCharsets.UTF_8).length > PackingLimits.MAX_NAME_BYTES) {
+            throw new PackingException("the name of '" + path + "' has more than " + PackingLimits.MAX_NAME_BYTES + " bytes");
+        }
+    }
+
+    private static void checkLink(Tree tree, String path, String target) throws PackingException {
+        if (target.getBytes(StandardCharsets.UTF_8).length > PackingLimits.MAX_TARGET_BYTES) {
+            throw new PackingException("the target of the symbolic link '" + path + "' has more than "
+                    + PackingLimits.MAX_TARGET_BYTES + " bytes");
+        }
+        if (tree.resolve(path).isEmpty()) {
+            throw new PackingException("the symbolic link '" + path + "' (to '" + target
+                    + "') leads out of the package, or in a circle; " + advice(tree, path));
+        }
+    }
+
+    private static String advice(Tree tree, String path) {
+        for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
+            String folder = path.substring(0, slash);
+            if (tree.file(folder + "/pyvenv.cfg").isPresent()) {
+                return "a virtual environment works only where it was made: name '" + folder + "' in " + Selection.IGNORE_FILE
+                        + ", run 'pip install --target vendor -r requirements.txt', and deploy with --set PYTHONPATH=vendor";
+            }
+        }
+        return Tree.names(path).contains(NodeProject.MODULES)
+                ? "for a part of a workspace, deploy the whole workspace or the folder that 'pnpm deploy' writes, "
+                        + "or run 'npm install --install-links'"
+                : "put a copy in its place, or " + IGNORE_IT;
+    }
+}
