@@ -4,10 +4,13 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueType;
+import io.lazuli.kernel.config.AmbiguousTextException;
+import io.lazuli.kernel.config.Quantity;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -63,25 +66,27 @@ public final class SettingsReader {
     }
 
     public int intIn(String key, int min, int max) {
-        return (int) within(key, wholeNumber(key), min, max, "");
+        return (int) within(key, Quantity.COUNT, wholeNumber(key), min, max, "");
     }
 
     public long longIn(String key, long min, long max) {
-        return within(key, wholeNumber(key), min, max, "");
+        return within(key, Quantity.COUNT, wholeNumber(key), min, max, "");
     }
 
     /** A duration such as {@code 500ms} or {@code 30s}, in milliseconds; a part of a millisecond is refused. */
     public long millisIn(String key, long minMillis, long maxMillis) {
-        long nanos = read(key, "a duration such as 500ms or 30s", path -> config.getDuration(path, TimeUnit.NANOSECONDS));
+        long nanos = quantity(key, Quantity.DURATION, "a duration such as 500 ms, 30 s, 2 min, 1 h or 7 days",
+                (plain, path) -> plain.getDuration(path, TimeUnit.NANOSECONDS));
         if (nanos % 1_000_000 != 0) {
             throw wrong(key, "must be a whole number of milliseconds");
         }
-        return within(key, nanos / 1_000_000, minMillis, maxMillis, " ms");
+        return within(key, Quantity.DURATION, nanos / 1_000_000, minMillis, maxMillis, " ms");
     }
 
     /** A size such as {@code 64 KiB} or {@code 128 MiB}, in bytes. */
     public long bytesIn(String key, long minBytes, long maxBytes) {
-        return within(key, read(key, "a size such as 64 KiB", config::getBytes), minBytes, maxBytes, " bytes");
+        long bytes = quantity(key, Quantity.SIZE, "a size such as 64 KiB, 512M or 1.5 GiB", Config::getBytes);
+        return within(key, Quantity.SIZE, bytes, minBytes, maxBytes, " bytes");
     }
 
     public boolean bool(String key) {
@@ -114,18 +119,35 @@ public final class SettingsReader {
     }
 
     private long wholeNumber(String key) {
-        Number number = read(key, "a whole number", config::getNumber);
+        Number number = quantity(key, Quantity.COUNT, "a whole number", Config::getNumber);
         if (number instanceof Double && number.doubleValue() != number.longValue()) {
-            throw wrong(key, "must be a whole number, not " + number);
+            throw wrong(key, "must be a whole number, not " + number + doubt(key, Quantity.COUNT));
         }
         return number.longValue();
     }
 
-    private long within(String key, long value, long min, long max, String unit) {
+    private long within(String key, Quantity kind, long value, long min, long max, String unit) {
         if (value < min || value > max) {
-            throw wrong(key, "must be within " + min + ".." + max + unit + ", not " + value);
+            throw wrong(key, "must be within " + min + ".." + max + unit + ", not " + value + doubt(key, kind));
         }
         return value;
+    }
+
+    private String doubt(String key, Quantity kind) {
+        return kind.doubt(config, prefix + key).map(doubt -> "; " + doubt).orElse("");
+    }
+
+    private <T> T quantity(String key, Quantity kind, String expected, BiFunction<Config, String, T> reading) {
+        return read(key, expected, path -> {
+            try {
+                return reading.apply(kind.plain(config, path), path);
+            } catch (AmbiguousTextException e) {
+                throw wrong(key, e.getMessage());
+            } catch (ConfigException.BadValue e) {
+                // The library's message lists only its own units.
+                throw wrong(key, "must be " + expected + ", not '" + config.getString(path) + "'");
+            }
+        });
     }
 
     private <T> T read(String key, String expected, Function<String, T> reading) {

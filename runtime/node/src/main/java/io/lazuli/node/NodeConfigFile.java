@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.host.RoleEnvironment;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.ConfigWarnings;
+import io.lazuli.kernel.config.Quantity;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.service.NodeStartException;
 import java.io.IOException;
@@ -26,11 +27,14 @@ final class NodeConfigFile {
     /** What the file says in vain. That never stops a start. */
     static List<String> warnings(Path file, Config config) {
         try {
-            Config reference = ConfigFactory.systemProperties().withFallback(defaults(file, ConfigFactory.empty())).resolve();
-            return ConfigWarnings.of(ConfigFile.parse(file), config, reference);
+            return ConfigWarnings.of(ConfigFile.parse(file), config, reference(file));
         } catch (ConfigException e) {
             return List.of("the keys of " + file + " could not be checked: " + e.getMessage());
         }
+    }
+
+    private static Config reference(Path file) {
+        return ConfigFactory.systemProperties().withFallback(defaults(file, ConfigFactory.empty())).resolve();
     }
 
     private static Config defaults(Path file, Config machineDefaults) {
@@ -45,9 +49,10 @@ final class NodeConfigFile {
             throw new NodeStartException("there is no configuration file " + file);
         }
         try {
-            Config config = RoleEnvironment.resolve(ConfigFactory.systemProperties()
+            Config config = Quantity.allPlain(RoleEnvironment.resolve(ConfigFactory.systemProperties()
                     .withFallback(ConfigFile.parse(file))
-                    .withFallback(defaults(file, machineDefaults)));
+                    .withFallback(defaults(file, machineDefaults))),
+                    () -> defaults(file, ConfigFactory.empty()).withFallback(ConfigFactory.systemProperties()).resolve());
             String data = config.getString(DATA_DIRECTORY);
             if (data.isBlank() && Files.readString(file, StandardCharsets.ISO_8859_1).replace('\0', ' ').isBlank()) {
                 throw new NodeStartException(file

@@ -4,6 +4,8 @@ import io.lazuli.api.meter.QuotaApi;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
+import io.lazuli.cli.terminal.Unambiguous;
+import io.lazuli.kernel.config.Numbers;
 import java.util.function.ToLongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,9 +52,10 @@ final class QuotaCommand extends AccountCommand.OneAccount {
     }
 
     private static long parseRate(String text) {
-        if (!text.matches("[1-9]\\d{0,8}")) {
+        long rate = Unambiguous.read(() -> Numbers.whole(text.replaceFirst("/s$", ""))).orElse(0);
+        if (rate < 1 || rate > 999_999_999) {
             throw new CliException("--transactions must be a whole number from 1 to 999999999, or 'none'; not '" + text + "'");
         }
-        return Long.parseLong(text);
+        return rate;
     }
 }

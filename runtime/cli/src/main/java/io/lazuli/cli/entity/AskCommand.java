@@ -5,6 +5,7 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.cli.terminal.NumberOptions;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,8 @@ public final class AskCommand extends CloudCommand {
     @Parameters(index = "1", paramLabel = "JSON", description = "The command, such as '{\"type\": \"Add\", \"count\": 1}'.")
     private String command;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait for the answer: 1 to 25 (default: 10).")
+    @Option(names = "--timeout", paramLabel = "SECONDS", converter = NumberOptions.Seconds.class,
+            description = "How long to wait for the answer: 1 to 25 (default: 10).")
     private int timeoutSeconds = 10;
 
     @Override

@@ -1,6 +1,7 @@
 package io.lazuli.cli.kubernetes;
 
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.terminal.NumberOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class RolloutCommand extends CloudCommand {
     @Option(names = "--kube-context", paramLabel = "NAME", description = "The context of kubectl (default: its current one).")
     private String kubeContext;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "1800",
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "1800", converter = NumberOptions.Seconds.class,
             description = "How long to wait before each pod (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 

@@ -5,6 +5,7 @@ import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.CloudStopper;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.NumberOptions;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -15,6 +16,7 @@ public final class DownCommand extends CloudCommand {
     static final int DEFAULT_TIMEOUT_SECONDS = 60;
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "" + DEFAULT_TIMEOUT_SECONDS,
+            converter = NumberOptions.Seconds.class,
             description = "Kill nodes that take longer to stop (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 

@@ -14,6 +14,7 @@ import io.lazuli.cli.local.NodeConf;
 import io.lazuli.cli.local.NodeLauncher;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.local.StartArchive;
+import io.lazuli.cli.terminal.NumberOptions;
 import io.lazuli.cli.terminal.Table;
 import io.lazuli.net.tls.TlsMode;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ public final class UpCommand extends CloudCommand {
     @Option(names = "--foreground", description = "Stay in this terminal until Ctrl-C, which stops the cloud.")
     private boolean foreground;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "120",
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "120", converter = NumberOptions.Seconds.class,
             description = "How long the cloud may take to become ready (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 

@@ -8,6 +8,7 @@ import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.job.JobClient;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.NumberOptions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -26,7 +27,7 @@ public final class DrainNodeCommand extends CloudCommand {
     @Option(names = "--no-wait", description = "Return when the cloud remembers it.")
     private boolean noWait;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "300",
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "300", converter = NumberOptions.Seconds.class,
             description = "How long to wait (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 

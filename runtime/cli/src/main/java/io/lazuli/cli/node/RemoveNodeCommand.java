@@ -8,6 +8,7 @@ import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.NumberOptions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,6 +33,7 @@ public final class RemoveNodeCommand extends CloudCommand {
     private boolean noWait;
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "86400",
+            converter = NumberOptions.Seconds.class,
             description = "How long to wait (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 

@@ -1,7 +1,9 @@
 package io.lazuli.cli.team;
 
-import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Unambiguous;
+import io.lazuli.kernel.config.Numbers;
+import io.lazuli.kernel.config.Sizes;
 import picocli.CommandLine.Option;
 
 /** The quotas of a project. */
@@ -21,10 +23,11 @@ final class QuotaOptions {
         if (instances == null) {
             return null;
         }
-        if (!instances.matches("(?i)[1-9]\\d{0,8}|" + NONE)) {
+        long count = Unambiguous.read(() -> Numbers.whole(instances)).orElse(0);
+        if ((count < 1 || count > Integer.MAX_VALUE) && !instances.equalsIgnoreCase(NONE)) {
             throw new CliException("--max-instances must be a whole number from 1 on, or 'none'; not '" + instances + "'");
         }
-        return instances.equalsIgnoreCase(NONE) ? 0 : Integer.parseInt(instances);
+        return (int) count;
     }
 
     /** The same. As in the memory of a role, 1G is 1024M. */
@@ -32,7 +35,7 @@ final class QuotaOptions {
         if (memory == null) {
             return null;
         }
-        long mib = ByteCount.parse(memory.strip().replaceFirst("(?i)(?<=[\\d ])([mgt])$", "$1i")).orElse(0) / MIB;
+        long mib = Unambiguous.read(() -> Sizes.ofMemory(memory, Long.MAX_VALUE)).orElse(0) / MIB;
         if (mib == 0 && !memory.equalsIgnoreCase(NONE)) {
             throw new CliException("--max-memory must be a size from 1M on, such as 8G, or 'none'; not '" + memory + "'");
         }

@@ -83,7 +83,7 @@ final class TokenCommand extends CloudCommand {
             if (expires == null) {
                 return null;
             }
-            Duration length = expires.strip().matches("\\d{4}-.*")
+            Duration length = DurationText.parse(expires).isEmpty() && expires.matches("(.*\\D)?\\d{4}\\b.*")
                     ? Duration.between(Instant.now(), TimeText.latestOf("--expires", expires, ZoneId.systemDefault()))
                     : DurationText.of("--expires", expires);
             if (length.toSeconds() < 1 || length.toSeconds() > AccessApi.MAX_TOKEN_SECONDS) {

@@ -1,31 +1,20 @@
 package io.lazuli.cli.terminal;
 
-import java.math.BigDecimal;
-import java.math.BigInteger;
+import io.lazuli.kernel.config.Sizes;
 import java.util.Locale;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Numbers of bytes as people read them. */
 public final class ByteCount {
 
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
-    private static final String PREFIXES = "kmgtp";
-    private static final Pattern SIZE = Pattern.compile("(\\d+(?:\\.\\d+)?) *(?:b?|([" + PREFIXES + "])(i?)b?)");
 
     private ByteCount() {}
 
     /** Of a text such as {@code 500GB} or {@code 1.5 TiB}. Empty unless it is a size of at least one byte. */
     public static OptionalLong parse(String text) {
-        Matcher size = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
-        if (!size.matches()) {
-            return OptionalLong.empty();
-        }
-        BigDecimal unit = size.group(2) == null ? BigDecimal.ONE
-                : BigDecimal.valueOf(size.group(3).isEmpty() ? 1_000 : 1_024).pow(PREFIXES.indexOf(size.group(2)) + 1);
-        BigInteger count = new BigDecimal(size.group(1)).multiply(unit).toBigInteger();
-        return count.signum() > 0 && count.bitLength() < Long.SIZE ? OptionalLong.of(count.longValue()) : OptionalLong.empty();
+        OptionalLong bytes = Unambiguous.read(() -> Sizes.ofStorage(text));
+        return bytes.orElse(0) > 0 ? bytes : OptionalLong.empty();
     }
 
     public static String of(double bytes) {

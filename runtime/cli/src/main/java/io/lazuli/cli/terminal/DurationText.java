@@ -1,31 +1,23 @@
 package io.lazuli.cli.terminal;
 
+import io.lazuli.kernel.config.Durations;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** A length of time as a person types it: a whole number and a unit, such as {@code 30d} or {@code 90 minutes}. */
+/** A length of time as a person types it: whole seconds, such as {@code 30d} or {@code 90 minutes}. */
 public final class DurationText {
 
-    private static final Pattern FORM =
-            Pattern.compile("(?i)([0-9]{1,10}) *(s|secs?|seconds?|m|mins?|minutes?|h|hours?|d|days?)|0+");
     private static final List<ChronoUnit> UNITS =
             List.of(ChronoUnit.DAYS, ChronoUnit.HOURS, ChronoUnit.MINUTES, ChronoUnit.SECONDS);
     private static final String LETTERS = "dhms";
 
     private DurationText() {}
 
-    /** Empty if the text is none. Only 0 needs no unit. */
+    /** Empty if the text is none. Only 0 needs no unit. An ambiguous text is a {@link CliException}. */
     public static Optional<Duration> parse(String text) {
-        Matcher parts = FORM.matcher(text.strip());
-        if (!parts.matches()) {
-            return Optional.empty();
-        }
-        return Optional.of(parts.group(1) == null ? Duration.ZERO : Duration.of(
-                Long.parseLong(parts.group(1)), UNITS.get(LETTERS.indexOf(Character.toLowerCase(parts.group(2).charAt(0))))));
+        return Unambiguous.read(() -> Durations.parse(text)).filter(length -> length.getNano() == 0);
     }
 
     /** @throws CliException if the option's value is none */

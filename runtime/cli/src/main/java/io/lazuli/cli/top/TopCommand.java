@@ -5,6 +5,7 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.cli.terminal.NumberOptions;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -29,7 +30,7 @@ public final class TopCommand extends CloudCommand {
     private static final String ENTER_SCREEN = CSI + "?1049h" + CSI + "?7l";
     private static final String LEAVE_SCREEN = CSI + "?7h" + CSI + "?1049l";
 
-    @Option(names = "--interval", paramLabel = "SECONDS", defaultValue = "2",
+    @Option(names = "--interval", paramLabel = "SECONDS", defaultValue = "2", converter = NumberOptions.FractionalSeconds.class,
             description = "Time between two readings (default: ${DEFAULT-VALUE}).")
     private double intervalSeconds;
 

@@ -7,6 +7,7 @@ import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.DurationText;
+import io.lazuli.cli.terminal.NumberOptions;
 import io.lazuli.cli.terminal.TimeText;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -49,7 +50,7 @@ final class StartWorkflow extends HubCall {
             description = "Wait for the end and print the result. The exit status is 1 unless it has completed.")
     private boolean waits;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS",
+    @Option(names = "--timeout", paramLabel = "SECONDS", converter = NumberOptions.Seconds.class,
             description = "With --wait: give up after so long, or up to 10 s later. The workflow goes on (default: never).")
     private Integer timeoutSeconds;
 

@@ -19,11 +19,12 @@ class QuotaCommandTest {
         new Random(seed).longs(100, 1, 1_000_000).forEach(
                 count -> units.forEach((unit, bytes) -> assertEquals(count * bytes, QuotaCommand.parseBytes(count + unit))));
         assertEquals(1_536, QuotaCommand.parseBytes("1.5KiB"));
+        assertEquals(1_500_000_000, QuotaCommand.parseBytes("1,5G"));
     }
 
     @Test
     void whatIsNoSizeIsRefused() {
-        for (String text : List.of("", "0", "0.1", "-5", "1,5GB", "GB", "5 apples", "9000PiB")) {
+        for (String text : List.of("", "0", "0.1", "-5", "1,500GB", "GB", "5 apples", "9000PiB")) {
             assertThrows(CliException.class, () -> QuotaCommand.parseBytes(text), text);
         }
     }

@@ -19,7 +19,7 @@ class DurationTextTest {
 
     @Test
     void whatHasNoClearUnitIsRefused() {
-        for (String text : List.of("", "30", "-1d", "1.5h", "3 months", "5ms", "99999999999d")) {
+        for (String text : List.of("", "30", "-1d", "1.500h", "6M", "3 months", "5ms", "99999999999d")) {
             assertThrows(CliException.class, () -> DurationText.of("--for", text), text);
         }
     }

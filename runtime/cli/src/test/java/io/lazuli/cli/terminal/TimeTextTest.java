@@ -30,8 +30,28 @@ class TimeTextTest {
     }
 
     @Test
+    void localFormsOfDayAndTimeAreRead() {
+        for (String text : List.of("31.01.2030 14:05", "1/31/2030 2:05 PM", "Jan 31, 2030, 2:05pm", "31-01-2030 13:05 UTC",
+                "2030-1-31 8:05-05:00")) {
+            assertEquals(Instant.parse("2030-01-31T13:05:00Z"), TimeText.earliestOf("--at", text, BERLIN), text);
+        }
+        for (String text : List.of("31-01-2030", "2030-01-31+01", "1/31/2030 12:00 AM")) {
+            assertEquals(Instant.parse("2030-01-30T23:00:00Z"), TimeText.earliestOf("--at", text, BERLIN), text);
+        }
+    }
+
+    @Test
+    void anAmbiguousTimeIsRefusedWithBothMeanings() {
+        assertEquals("--at: '01/02/2030' can be read in two ways; write 2030-02-01 or 2030-01-02",
+                assertThrows(CliException.class, () -> TimeText.latestOf("--at", "01/02/2030 10:00", BERLIN)).getMessage());
+        assertEquals("--at: the clocks of Europe/Berlin change at '2030-10-27 02:30'; write 2030-10-27T02:30+02:00 or "
+                + "2030-10-27T02:30+01:00",
+                assertThrows(CliException.class, () -> TimeText.latestOf("--at", "2030-10-27 02:30", BERLIN)).getMessage());
+    }
+
+    @Test
     void whatIsNoTimeIsRefused() {
-        for (String text : List.of("", "yesterday", "31.01.2030", "2030-02-30", "2030-01-31 25:00", "2030-01-31T12:00+99")) {
+        for (String text : List.of("", "yesterday", "31.01.30", "2030-02-30", "2030-01-31 25:00", "2030-01-31T12:00+99")) {
             assertThrows(CliException.class, () -> TimeText.latestOf("--at", text, BERLIN), text);
         }
     }

@@ -12,25 +12,56 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Parses a configuration file in any {@link TextEncoding}. The library by itself reads only UTF-8. */
 public final class ConfigFile {
+
+    private static final Pattern STRING_COMMENT_OR_NUMBER = Pattern.compile(
+            "\"{3}(?s:.*?)\"{3,}|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|(?:#|//).*+"
+            + "|([=:]\\h*+)(\\d[\\d.]*+(?:,\\d[\\d.]*+)++(?:\\h*+[A-Za-z]++)?+)(?=\\h*+(?:[,}#\\r\\n]|//|\\z))");
 
     private ConfigFile() {}
 
     /** The unresolved content. Throws a {@link ConfigException} if the file cannot be read or parsed. */
     public static Config parse(Path file) {
         try {
-            if (TextEncoding.wide(file).isEmpty()) {
-                return ConfigFactory.parseFile(file.toFile());
-            }
-            return ConfigFactory.parseString(TextEncoding.decode(Files.readAllBytes(file)), ConfigParseOptions.defaults()
-                    .setOriginDescription(file.toString()).setIncluder(new Siblings(file)));
+            return TextEncoding.wide(file).isEmpty() ? parseUtf8(file) : parseAsText(file);
         } catch (IOException e) {
             throw new ConfigException.Generic(e.toString(), e);
         } catch (ConfigException.Parse e) {
             throw withEncoding(e);
         }
+    }
+
+    private static Config parseUtf8(Path file) throws IOException {
+        try {
+            return ConfigFactory.parseFile(file.toFile());
+        } catch (ConfigException.Parse e) {
+            String text = TextEncoding.decode(Files.readAllBytes(file));
+            if (withQuotedCommas(text).equals(text)) {
+                throw e;
+            }
+            return parseAsText(file);
+        }
+    }
+
+    private static Config parseAsText(Path file) throws IOException {
+        return parse(TextEncoding.decode(Files.readAllBytes(file)),
+                ConfigParseOptions.defaults().setOriginDescription(file.toString()).setIncluder(new Siblings(file)));
+    }
+
+    /** Parses HOCON, and also takes a value such as {@code 1,5G}, which for HOCON ends at its comma. */
+    public static Config parse(String text, ConfigParseOptions options) {
+        try {
+            return ConfigFactory.parseString(text, options);
+        } catch (ConfigException.Parse e) {
+            return ConfigFactory.parseString(withQuotedCommas(text), options);
+        }
+    }
+
+    private static String withQuotedCommas(String text) {
+        return STRING_COMMENT_OR_NUMBER.matcher(text).replaceAll(found -> found.group(2) == null ? "$0" : "$1\"$2\"");
     }
 
     private static ConfigException withEncoding(ConfigException.Parse failure) {

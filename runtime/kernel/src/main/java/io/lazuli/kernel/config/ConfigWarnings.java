@@ -15,11 +15,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Finds what a configuration file says in vain: keys that the reference configuration lacks, and damaged values.
+ * Finds what a configuration file says in vain: keys that the reference configuration lacks, and damaged or ambiguous values.
  *
  * <p>Below {@code lazuli} every unknown key is reported. Elsewhere, and in the blocks of Pekko's plug-ins and dispatchers, the
  * reference is incomplete, so a key is reported only if it resembles a known one. An empty object in the reference takes any
- * key. A key that a substitution uses is the owner's variable. No warning shows a value, which may be secret.
+ * key. A key that a substitution uses is the owner's variable. No warning shows a value other than a number, since it
+ * may be secret.
  */
 public final class ConfigWarnings {
 
@@ -78,6 +79,9 @@ public final class ConfigWarnings {
                 compareElements(path, list, ELEMENT_KEYS.get(path));
             } else if (complete && value.unwrapped() instanceof String text && text.indexOf(REPLACEMENT) >= 0) {
                 warnings.add(place(value) + "the value of '" + path + "' has bytes that are not UTF-8; save the file as UTF-8");
+            } else if (complete && !value.equals(known.get(key))) {
+                Quantity.ofDefault(known.get(key)).flatMap(kind -> kind.doubt(value.atKey("value"), "value"))
+                        .ifPresent(doubt -> warnings.add(place(value) + path + ": " + doubt));
             }
         });
     }

@@ -1,0 +1,59 @@
+package io.lazuli.host.packages;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigResolveOptions;
+import io.lazuli.kernel.config.ConfigFile;
+import io.lazuli.kernel.config.Quantity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * How a {@code service.conf} writes the counts, durations and sizes of its roles.
+ *
+ * @param warnings of values that may be meant otherwise; they are not refused, since earlier versions have deployed them
+ * @param newForm the first value that versions before format level 12 cannot read, such as {@code timeout = 2 min}
+ */
+public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
+
+    /** Memory is never doubted: of the two readings of {@code 1.125G}, one is beyond its limits. */
+    private static final String MEMORY = "memory";
+
+    /** Only for a text from which a manifest was made. That has refused includes. */
+    public static RoleQuantities of(String serviceConf) {
+        List<String> warnings = new ArrayList<>();
+        List<String> newForms = new ArrayList<>();
+        Config config = ConfigFile.parse(serviceConf, ConfigParseOptions.defaults()).resolve(ConfigResolveOptions.noSystem());
+        for (String role : new TreeSet<>(config.getObject("roles").keySet())) {
+            for (String key : new TreeSet<>(config.getObject("roles." + role).keySet())) {
+                String path = "roles." + role + "." + key;
+                kindOf(key).filter(kind -> config.hasPath(path)).ifPresent(kind -> {
+                    if (!kind.isPlain(config, path)) {
+                        newForms.add(path + " = " + config.getAnyRef(path));
+                    } else if (!key.equals(MEMORY)) {
+                        kind.doubt(config, path).ifPresent(doubt -> warnings.add(path + ": " + doubt));
+                    }
+                });
+            }
+        }
+        try {
+            ConfigFactory.parseString(serviceConf);
+        } catch (ConfigException.Parse e) {
+            newForms.add("a comma within a value that has no quotes");
+        }
+        return new RoleQuantities(List.copyOf(warnings), newForms.stream().findFirst());
+    }
+
+    static Optional<Quantity> kindOf(String key) {
+        return Optional.ofNullable(switch (key) {
+            case "instances", "max-unavailable", "retries", "concurrency", "max-attempts", "max-live" -> Quantity.COUNT;
+            case "heartbeat", "retry-delay", "health-interval" -> Quantity.DURATION;
+            case MEMORY -> Quantity.SIZE;
+            default -> key.endsWith("timeout") ? Quantity.DURATION : null;
+        });
+    }
+}
