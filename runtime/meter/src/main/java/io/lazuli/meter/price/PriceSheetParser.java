@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Reads one price sheet. Sheets are stored as text: what was accepted once must stay valid and keep its meaning. */
 final class PriceSheetParser {
-    private static final int MAX_CHARS = 16 << 10;
+    static final int MAX_CHARS = 16 << 10;
     private static final Pattern PRICE = Pattern.compile("(\\S+) (\\S+) per (?:([1-9]\\d{0,11}) )?(\\S+?)s?");
     private static final Pattern FREE = Pattern.compile("first (\\S+) free");
     private static final Pattern STEP = Pattern.compile("(\\S+) above (\\S+)");
@@ -34,11 +34,15 @@ final class PriceSheetParser {
             try {
                 read(lines.get(i).replaceFirst("#.*", "").replaceAll("[\\h\\uFEFF]+", " ").strip().toLowerCase(Locale.ROOT));
             } catch (MeterException e) {
-                throw MeterException.invalid("line " + (i + 1) + " of the price sheet: " + e.getMessage());
+                throw inLine(i, e.getMessage());
             }
         }
         require(currency != null, "the price sheet needs a line such as 'currency EUR'");
         return new PriceSheet(currency, Map.copyOf(prices));
+    }
+
+    static MeterException inLine(int index, String problem) {
+        return MeterException.invalid("line " + (index + 1) + " of the price sheet: " + problem);
     }
 
     private void read(String line) {
@@ -63,7 +67,7 @@ final class PriceSheetParser {
                 .orElseThrow(() -> MeterException.invalid("the unit of '" + head.group(1) + "' must be "
                         + units.stream().map(PriceUnit::word).collect(Collectors.joining(" or "))));
         return new Price(head.group(1), unit, head.group(3) == null ? 1 : Long.parseLong(head.group(3)),
-                steps(Inputs.decimal(head.group(2)), clauses.subList(1, clauses.size())));
+                steps(Inputs.plainDecimal(head.group(2)), clauses.subList(1, clauses.size())));
     }
 
     private static List<Price.Step> steps(BigDecimal basePrice, List<String> clauses) {
@@ -74,10 +78,10 @@ final class PriceSheetParser {
             Price.Step next;
             if (steps.size() == 1 && free.matches()) {
                 steps.set(0, new Price.Step(BigDecimal.ZERO, BigDecimal.ZERO));
-                next = new Price.Step(Inputs.decimal(free.group(1)), basePrice);
+                next = new Price.Step(Inputs.plainDecimal(free.group(1)), basePrice);
             } else {
                 require(step.matches(), "expected 'first QUANTITY free', then 'PRICE above QUANTITY'; found '" + clause + "'");
-                next = new Price.Step(Inputs.decimal(step.group(2)), Inputs.decimal(step.group(1)));
+                next = new Price.Step(Inputs.plainDecimal(step.group(2)), Inputs.plainDecimal(step.group(1)));
             }
             require(next.above().compareTo(steps.getLast().above()) > 0,
                     "the quantity in '" + clause + "' must be more than " + steps.getLast().above().toPlainString());

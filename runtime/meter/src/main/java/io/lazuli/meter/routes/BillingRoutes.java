@@ -15,6 +15,7 @@ import io.lazuli.meter.bill.UsageQuery;
 import io.lazuli.meter.bill.UsageReport;
 import io.lazuli.meter.price.PriceSheet;
 import io.lazuli.meter.price.PriceVersions;
+import io.lazuli.meter.price.TypedSheet;
 import io.lazuli.meter.project.Payer;
 import io.lazuli.meter.project.Payers;
 import io.lazuli.service.usage.Owner;
@@ -94,7 +95,8 @@ public record BillingRoutes(BillingOperations operations, KnownOwners owners, Bo
                         Payer.of(line.owner()).equals(Payer.DEFAULT) ? null : payers.projectOf(line.owner()))).toList());
     }
 
-    private void setPrices(LocalDate from, String sheet) {
+    private void setPrices(LocalDate from, String typed) {
+        String sheet = TypedSheet.stored(typed);
         if (!knowsWorkflows.getAsBoolean() && PriceSheet.parse(sheet).namesWorkflows()) {
             throw new MeterException(MeterException.Reason.CONFLICT,
                     "not all nodes can read prices of workflows; upgrade them first");

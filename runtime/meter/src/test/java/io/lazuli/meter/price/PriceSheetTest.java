@@ -10,10 +10,12 @@ import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;
 import io.lazuli.service.usage.UsageKey;
 import java.math.BigDecimal;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -59,6 +61,39 @@ class PriceSheetTest {
     }
 
     @Test
+    void aTypedSheetIsStoredWithPlainNumbers() {
+        assertEquals(DEFAULT, TypedSheet.stored(DEFAULT));
+        Map.of("transactions 0.01 per request, first 1.000 free", "transactions 0.01 per request, first 1000 free",
+                "Transactions 0,004 per 10,000 requests,first 1 000 000 free # 1,5",
+                "Transactions 0.004 per 10000 requests,first 1000000 free # 1,5",
+                "egress 1.234,50 per GiB, first 2,5 free, 0,05 above 1.000.000",
+                "egress 1234.50 per GiB, first 2.5 free, 0.05 above 1000000",
+                "instances/web/512 100 per hour", "instances/web/512 100 per hour",
+                "egress 1,125 per GiB\r\ningress 0,5 per GiB", "egress 1.1250 per GiB\r\ningress 0.5 per GiB",
+                "egress 1.125 per GiB\ringress 0.5 per GiB", "egress 1.1250 per GiB\ringress 0.5 per GiB")
+                .forEach((typed, stored) -> {
+                    assertEquals("currency EUR\n" + stored, TypedSheet.stored("currency EUR\n" + typed));
+                    assertEquals(stored, TypedSheet.stored(stored));
+                    assertFalse(PriceSheet.parse("currency EUR\n" + stored).prices().isEmpty());
+                });
+    }
+
+    @Test
+    void anAmbiguousNumberIsRefusedInATypedSheetAndKeepsItsMeaningInAStoredOne() {
+        Map.of("egress 0.08 per GiB, first 1.000 free", "'1.000' can be read in two ways; write 1000 or 1",
+                "egress 1.500 per GiB", "'1.500' can be read in two ways; write 1500 or 1.5",
+                "egress 0.5 per GiB, 1,125 above 9", "'1,125' can be read in two ways; write 1125 or 1.1250")
+                .forEach((line, cause) -> assertEquals("line 2 of the price sheet: " + cause,
+                        assertThrows(MeterException.class, () -> TypedSheet.stored("currency EUR\r\n" + line)).getMessage()));
+        YearMonth month = YearMonth.of(2030, 1);
+        PriceVersions stored = new PriceVersions(
+                new TreeMap<>(Map.of("1970-01-01", "currency EUR\ntransactions 1 per request, first 1.000 free")))
+                .with(month.plusMonths(1).atDay(1), DEFAULT, month);
+        assertEquals(1, stored.of(month).firstEntry().getValue().prices().get("transactions").steps().getLast().above()
+                .intValueExact());
+    }
+
+    @Test
     void aDamagedSheetIsReadOrRefusedWithAMessage() {
         String alphabet = " ,/*#.-09es\n(\\";
         for (int round = 0; round < 300; round++) {
@@ -66,7 +101,7 @@ class PriceSheetTest {
             String damaged = new StringBuilder(DEFAULT)
                     .replace(at, at + random.nextInt(12), "" + alphabet.charAt(random.nextInt(alphabet.length()))).toString();
             try {
-                assertFalse(PriceSheet.parse(damaged).prices().isEmpty());
+                assertFalse(PriceSheet.parse(TypedSheet.stored(damaged)).prices().isEmpty());
             } catch (MeterException e) {
                 assertTrue(e.getMessage().contains("price sheet"), e.getMessage());
             }
