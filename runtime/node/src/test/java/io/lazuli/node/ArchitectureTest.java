@@ -78,7 +78,8 @@ class ArchitectureTest {
         check(noClasses().that().resideInAPackage("io.lazuli.cli..").should().dependOnClassesThat(resideInAPackage(OURS)
                 .and(not(belongToAnyOf(FormatLevel.class, FormatRange.class, NodeId.class, SettingsException.class)))
                 .and(not(resideInAnyPackage("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
-                        "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", CLIENT, NET)))));
+                        "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.packing..",
+                        CLIENT, NET)))));
     }
 
     @Test

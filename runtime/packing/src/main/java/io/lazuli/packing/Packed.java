@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A package that is ready to be sent or stored.
@@ -16,6 +17,11 @@ import java.util.Optional;
  * @param leftOutEnv whether a file with variables has stayed out
  */
 public record Packed(Path file, boolean made, Optional<String> found, List<String> notes, boolean leftOutEnv) implements Closeable {
+
+    /** What was found, and the notes. */
+    public List<String> sentences() {
+        return Stream.concat(found.map(what -> "Found " + what + ".").stream(), notes.stream()).toList();
+    }
 
     @Override
     public void close() throws IOException {

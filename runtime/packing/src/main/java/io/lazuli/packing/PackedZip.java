@@ -3,6 +3,7 @@ package io.lazuli.packing;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -13,6 +14,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -28,6 +32,8 @@ public final class PackedZip {
     private static final String MARK = "lazuli-folder-1";
     /** For the first second of 1980 the JDK adds a field that depends on the time zone. */
     private static final LocalDateTime TIME = LocalDateTime.of(1980, 2, 1, 0, 0);
+    /** A static site answers with ranges of these straight from the package. */
+    private static final Pattern MEDIA = Pattern.compile("(?is).*\\.(mp4|m4[av]|webm|mov|mp3|og[agv])");
     private static final int MODE_PLAIN = 0644;
     private static final int MODE_EXECUTABLE = 0755;
     private static final int BUFFER_BYTES = 64 << 10;
@@ -83,6 +89,9 @@ public final class PackedZip {
     private void add(String path, Item item) throws IOException, PackingException {
         ZipEntry entry = new ZipEntry(entryName(path, item));
         entry.setTimeLocal(TIME);
+        if (item instanceof Item.File file && MEDIA.matcher(path).matches()) {
+            leaveUncompressed(entry, file);
+        }
         out.putNextEntry(entry);
         modes.add(switch (item) {
             case Item.Folder folder -> ZipDirectory.TYPE_FOLDER | MODE_EXECUTABLE;
@@ -94,6 +103,15 @@ public final class PackedZip {
             case Item.Special special -> throw new IllegalArgumentException(path + " cannot be packed");
         });
         out.closeEntry();
+    }
+
+    private static void leaveUncompressed(ZipEntry entry, Item.File file) throws IOException, PackingException {
+        checkSize(file.bytes());
+        try (CheckedInputStream in = new CheckedInputStream(file.content().open(), new CRC32())) {
+            entry.setMethod(ZipEntry.STORED);
+            entry.setSize(in.transferTo(OutputStream.nullOutputStream()));
+            entry.setCrc(in.getChecksum().getValue());
+        }
     }
 
     /** Tells whether the file is executable. Full buffers keep the compressed bytes the same for every source. */

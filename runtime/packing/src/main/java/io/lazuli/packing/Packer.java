@@ -50,6 +50,14 @@ public final class Packer {
         }
     }
 
+    /** Refuses a folder in which no roles can be found. */
+    public static void checkRoles(Path folder) throws IOException, PackingException {
+        Tree tree = Selection.of(DiskFolder.of(folder), any -> true).tree();
+        if (RoleFinder.builtFiles(tree).isEmpty()) {
+            RoleFinder.find(tree);
+        }
+    }
+
     private interface Work {
         Packed by(Packer packer) throws IOException, PackingException;
     }

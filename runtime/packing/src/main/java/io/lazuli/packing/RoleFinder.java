@@ -75,6 +75,13 @@ public final class RoleFinder {
     }
 
     private static Optional<String> advice(Tree tree) {
+        if (tree.file("META-INF/application.xml").isPresent()) {
+            return Optional.of("this is an EAR, which needs a full Jakarta EE server; a WAR of it may run alone");
+        }
+        Optional<String> loose = tree.list("").stream().filter(BUILT.asMatchPredicate()).findFirst();
+        if (loose.isPresent()) {
+            return Optional.of("to run " + loose.get() + ", deploy that file");
+        }
         List<String> built = builtFiles(tree);
         if (!built.isEmpty()) {
             return Optional.of(built.getFirst() + " has no Main-Class; build one executable jar with all dependencies");

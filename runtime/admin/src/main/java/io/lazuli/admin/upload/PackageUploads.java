@@ -17,8 +17,9 @@ import java.util.function.Function;
 /** Admits the requests that bring a package, and counts those under way. Used on the API's event loop. */
 public final class PackageUploads {
 
-    private static final Set<String> JAR_TYPES =
-            Set.of("", "application/java-archive", "application/x-java-archive", "application/octet-stream", "application/zip");
+    private static final Set<String> JAR_TYPES = Set.of(
+            "", "application/java-archive", "application/x-java-archive", "application/octet-stream", "application/zip",
+            "application/gzip", "application/x-tar");
 
     private final Vertx vertx;
     private final AdminSettings settings;

@@ -1,7 +1,9 @@
 package io.lazuli.api.fabric;
 
+import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.InPath;
+import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Target;
 import java.util.List;
@@ -13,6 +15,10 @@ public final class PackageApi {
     public static final Endpoint<OfPackage, Stored> STORE = Endpoint.put(
             "/packages/{digest}", Permission.OPERATE, OfPackage.class, Stored.class,
             "Checks and stores the package in the body").answering(201).by(Endpoint.Transport.UPLOAD).on(Target.ANY);
+    public static final Endpoint<Empty, Made> MAKE = Endpoint.post(
+            "/packages", Permission.OPERATE, Empty.class, Made.class,
+            "Stores the package in the body, or makes one of the zip or tar file of a folder")
+            .answering(201).by(Endpoint.Transport.UPLOAD).on(Target.ANY);
     public static final Endpoint<OfPackage, Stored> FIND = Endpoint.get(
             "/packages/{digest}", Permission.OPERATE, OfPackage.class, Stored.class,
             "Tells whether a package is stored; if so, it stays for the grace time").on(Target.ANY);
@@ -27,7 +33,23 @@ public final class PackageApi {
 
     public record OfPackage(@InPath("The SHA-256 in hexadecimal digits") String digest) {}
 
-    public record Stored(String digest) {}
+    /** @param warnings sentences about values that may not mean what they seem to; only after an upload, and if there are any */
+    public record Stored(String digest, @Omittable List<String> warnings) {
+
+        public Stored {
+            warnings = warnings == null || warnings.isEmpty() ? null : List.copyOf(warnings);
+        }
+
+        public Stored(String digest) {
+            this(digest, null);
+        }
+    }
+
+    /**
+     * @param digest of the package, which is that of the body only if the body is a package already
+     * @param notes sentences about what was found and what was left out
+     */
+    public record Made(String digest, List<String> notes, List<String> warnings) {}
 
     public record PackageName(String name) {}
 

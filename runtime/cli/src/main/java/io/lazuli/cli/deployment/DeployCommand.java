@@ -15,30 +15,25 @@ import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "deploy", description = {
-    "Deploys a package, or updates a deployment with it, and waits for its instances.",
-    "That is a jar or zip with META-INF/lazuli/service.conf, or an executable jar that listens on the port in PORT."})
+    "Deploys an application, or updates a deployment with it, and waits for its instances.",
+    "That is a folder, a zip or tar.gz of one, a WAR, an executable jar, or a package with META-INF/lazuli/service.conf."})
 public final class DeployCommand extends UpdateCommand {
 
     private static final int NOT_FOUND = 404;
 
-    @Parameters(paramLabel = "FILE|SAMPLE",
-            description = "A package, or the name of a sample that comes with Lazuli: cart, guestbook, order, word-count.")
+    @Parameters(paramLabel = "FOLDER|FILE|SAMPLE", description = "The application, or the name of a sample that comes with "
+            + "Lazuli: cart, guestbook, order, soap, word-count.")
     private String source;
 
     @Option(names = "--name", paramLabel = "NAME",
-            description = "Name of the deployment (default: that in service.conf, or the file's).")
+            description = "Name of the deployment (default: that in service.conf, or the folder's or file's).")
     private String name;
 
     @Option(names = "--staged", description = "Start the web roles beside those that run, at staging-NAME, until 'lazuli swap'.")
@@ -52,27 +47,33 @@ public final class DeployCommand extends UpdateCommand {
 
     @Override
     public Integer call() {
-        Path file = packageFile(source);
+        try (LocalPackage local = LocalPackage.open(source, console())) {
+            return deploy(local);
+        }
+    }
+
+    private int deploy(LocalPackage local) {
         Overrides given = overrides.read(console(), this::admin);
         AdminClient admin = admin();
-        Optional<String> digest = PackageSender.send(admin, console(), file);
+        Optional<String> digest = PackageSender.send(admin, console(), local);
         if (digest.isEmpty()) {
-            return deployToEarlierRelease(admin, file, given.inQuery(console()));
+            return deployToEarlierRelease(admin, local, given.inQuery(console()));
         }
         SettingWarnings.print(admin, console(), digest::get, overrides.settingKeys());
         String declared = name != null ? name
                 : patiently(() -> admin.call(PackageApi.NAME, new PackageApi.OfPackage(digest.get()))).name();
         boolean named = name != null || !declared.isEmpty();
-        String deployment = named ? declared : defaultName(file);
-        boolean guessed = !named && !deployment.equals(ownName(file));
+        String deployment = named ? declared : local.defaultName();
+        boolean guessed = !named && local.isNameGuessed();
         if (guessed) {
-            refuseToReplace(admin, deployment, file);
+            refuseToReplace(admin, deployment, local);
         }
         Deployed deployed = given.send(console(),
                 (change, body) -> send(admin, ConfigApi.DEPLOY,
                         new ConfigApi.DeployStored(deployment, policy.addTo(change), staged, !guessed, digest.get(), body)),
                 change -> send(admin, UpdateApi.DEPLOY,
                         new UpdateApi.Deploy(deployment, policy.addTo(change), staged, !guessed, digest.get())));
+        SettingWarnings.print(console(), deployed);
         return deployed instanceof Accepted accepted && isUpdate(admin, deployment, accepted)
                 ? follow(admin, deployment, accepted) : awaitCreated(admin, deployment);
     }
@@ -87,20 +88,20 @@ public final class DeployCommand extends UpdateCommand {
                 || patiently(() -> admin.call(UpdateApi.HISTORY, new OfDeployment(deployment))).current() == 0;
     }
 
-    private int deployToEarlierRelease(AdminClient admin, Path file, Change change) {
+    private int deployToEarlierRelease(AdminClient admin, LocalPackage local, Change change) {
         if (staged || overrides.setsMemory()) {
             throw new CliException("the cloud's version of Lazuli knows neither --staged nor --memory; upgrade it first");
         }
-        String deployment = name != null ? name : defaultName(file);
-        console().progress("storing " + file.getFileName());
-        admin.upload(UpdateApi.DEPLOY, new UpdateApi.Deploy(deployment, change, null, null, null), file);
+        String deployment = name != null ? name : local.defaultName();
+        console().progress("storing " + local.label());
+        admin.upload(UpdateApi.DEPLOY, new UpdateApi.Deploy(deployment, change, null, null, null), local.file());
         return awaitCreated(admin, deployment);
     }
 
-    private static void refuseToReplace(AdminClient admin, String deployment, Path file) {
+    private static void refuseToReplace(AdminClient admin, String deployment, LocalPackage local) {
         try {
             Deployment existing = admin.call(DeploymentApi.SHOW, new OfDeployment(deployment));
-            throw new CliException(file.getFileName() + " would replace the deployment '" + deployment + "' (package "
+            throw new CliException(local.label() + " would replace the deployment '" + deployment + "' (package "
                     + UpdateWatch.shortDigest(existing.packageDigest()) + ", roles "
                     + String.join(", ", existing.roles().stream().map(Deployment.Role::name).toList())
                     + "); add '--name " + deployment + "' to update it, or choose another --name");
@@ -109,36 +110,5 @@ public final class DeployCommand extends UpdateCommand {
                 throw e;
             }
         }
-    }
-
-    static Path packageFile(String source) {
-        Path file = Path.of(source);
-        if (Files.isRegularFile(file)) {
-            return file;
-        }
-        Path samples = Path.of(System.getProperty("lazuli.home", "."), "samples");
-        Path sample = samples.resolve(source + ".jar");
-        if (source.matches("[a-z0-9-]+") && Files.isRegularFile(sample)) {
-            return sample;
-        }
-        throw new CliException("there is no file and no sample '" + source + "'; samples: " + sampleNames(samples));
-    }
-
-    private static String sampleNames(Path samples) {
-        try (Stream<Path> files = Files.list(samples)) {
-            return String.join(", ",
-                    files.map(file -> file.getFileName().toString().replaceFirst("\\.jar$", "")).sorted().toList());
-        } catch (IOException e) {
-            return "none";
-        }
-    }
-
-    private static String ownName(Path file) {
-        return file.getFileName().toString().replaceFirst("(?i)\\.(jar|zip|war)$", "").toLowerCase(Locale.ROOT);
-    }
-
-    /** Without what looks like a version. */
-    private static String defaultName(Path file) {
-        return ownName(file).replaceFirst("-[0-9][0-9a-z.-]*$", "");
     }
 }

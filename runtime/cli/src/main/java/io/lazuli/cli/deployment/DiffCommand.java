@@ -11,7 +11,6 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +26,7 @@ public final class DiffCommand extends CloudCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
     private String name;
 
-    @Parameters(index = "1", paramLabel = "FILE|SAMPLE", description = "A package, or the name of a sample.")
+    @Parameters(index = "1", paramLabel = "FOLDER|FILE|SAMPLE", description = "What 'lazuli deploy' takes.")
     private String source;
 
     @Mixin
@@ -41,11 +40,16 @@ public final class DiffCommand extends CloudCommand {
 
     @Override
     public Integer call() {
-        Path file = DeployCommand.packageFile(source);
+        try (LocalPackage local = LocalPackage.open(source, console())) {
+            return diff(local);
+        }
+    }
+
+    private int diff(LocalPackage local) {
         Overrides given = overrides.read(console(), this::admin);
         AdminClient admin = admin();
         admin.call(DeploymentApi.SHOW, new OfDeployment(name));
-        String digest = PackageSender.send(admin, console(), file)
+        String digest = PackageSender.send(admin, console(), local)
                 .orElseThrow(() -> new CliException("the cloud's version of Lazuli knows no updates; upgrade it first"));
         SettingWarnings.print(admin, console(), () -> digest, overrides.settingKeys());
         Reply<UpdateApi.Differences> answer = compare(admin, digest, given);

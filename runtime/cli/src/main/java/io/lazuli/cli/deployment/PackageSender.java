@@ -5,7 +5,6 @@ import static io.lazuli.cli.admin.Patience.patiently;
 import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Progress;
@@ -13,27 +12,38 @@ import io.lazuli.kernel.files.FileDigest;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 
 /** Brings a package into a cloud, unless the cloud has the same bytes already. */
 final class PackageSender {
 
     private static final int NOT_FOUND = 404;
-    /** No cloud takes more, so a larger file is not even read. */
-    private static final long MAX_PACKAGE_BYTES = 1L << 30;
+    /** What an earlier release says of a package whose roles it cannot find. */
+    private static final Pattern OF_EARLIER_RELEASE = Pattern.compile("the package (has no META-INF/lazuli/|is a WAR, which needs)");
     private static final long PROGRESS_STEP_BYTES = 512 << 10;
 
     private PackageSender() {}
 
     /** Returns the package's digest; empty if the cloud is of a version that takes packages only with a deployment. */
-    static Optional<String> send(AdminClient admin, Console console, Path file) {
-        long bytes = file.toFile().length();
-        if (bytes > MAX_PACKAGE_BYTES) {
-            throw new CliException(file + " has " + bytes + " bytes; a package can have " + ByteCount.of(MAX_PACKAGE_BYTES));
+    static Optional<String> send(AdminClient admin, Console console, LocalPackage local) {
+        try {
+            return send(admin, console, local.file(), local.label());
+        } catch (AdminException e) {
+            if (local.packed().found().isPresent() && OF_EARLIER_RELEASE.matcher(e.getMessage()).find()) {
+                throw new CliException("the cloud's version of Lazuli takes neither folders nor WARs; upgrade it first");
+            }
+            throw e;
         }
-        console.progress("reading " + file.getFileName());
+    }
+
+    static Optional<String> send(AdminClient admin, Console console, Path file, String label) {
+        long bytes = file.toFile().length();
+        console.progress("reading " + label);
         String digest = digestOf(file);
         PackageApi.OfPackage request = new PackageApi.OfPackage(digest);
         try {
@@ -47,8 +57,10 @@ final class PackageSender {
                 return Optional.empty();
             }
         }
-        admin.upload(PackageApi.STORE, request, file, progress(console, file.getFileName().toString(), bytes));
+        PackageApi.Stored stored = admin.upload(PackageApi.STORE, request, file, progress(console, label, bytes));
         console.clearProgress();
+        Objects.requireNonNullElse(stored.warnings(), List.<String>of())
+                .forEach(warning -> console.note("lazuli: warning: " + warning));
         return Optional.of(digest);
     }
 

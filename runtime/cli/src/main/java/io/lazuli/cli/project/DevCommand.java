@@ -2,26 +2,36 @@ package io.lazuli.cli.project;
 
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
+import io.lazuli.cli.deployment.KeyOptions;
 import io.lazuli.cli.instance.InstanceLogPrinter;
 import io.lazuli.cli.instance.LogFollower;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.packing.Packer;
+import io.lazuli.packing.PackingException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Destroys
 @Command(name = "dev", description = {
-    "Builds a Maven project, deploys it and shows its logs, and again after each change.",
+    "Deploys a folder and shows its logs, and again after each change. Builds it first if it has a pom.xml.",
     "Starts the cloud of this machine if it does not run. Ctrl-C leaves cloud and deployment running."})
 public final class DevCommand extends CloudCommand {
     /** A version that hangs keeps the next one waiting for so long. */
     private static final int HEALTH_TIMEOUT_SECONDS = 60;
+    private static final String WAITING = "Waiting for changes. Ctrl-C leaves the cloud running.";
 
     @Parameters(paramLabel = "DIR", arity = "0..1", defaultValue = ".", description = "The project (default: this directory).")
     private Path project;
@@ -33,14 +43,48 @@ public final class DevCommand extends CloudCommand {
     @Option(names = "--test", description = "Run the tests in each build, and deploy only if they pass.")
     private boolean test;
 
+    @Option(names = "--set", paramLabel = "[ROLE.]KEY=VALUE", description = "Value for a setting; may be repeated.")
+    private List<String> settings = List.of();
+
+    @Option(names = "--env-file", paramLabel = "[ROLE=]FILE", description = "Settings from a .env file; may be repeated.")
+    private List<String> envFiles = List.of();
+
+    @Mixin
+    private KeyOptions keys;
+
     private final Set<String> followed = new HashSet<>();
 
     @Override
     public Integer call() throws InterruptedException {
         project = project.toAbsolutePath().normalize();
-        if (!Files.isRegularFile(project.resolve("pom.xml"))) {
-            throw new CliException("there is no pom.xml in " + project + "; 'lazuli new NAME' writes a project");
+        if (!Files.isDirectory(project)) {
+            throw new CliException("there is no folder " + project + "; 'lazuli new NAME' writes a project");
         }
+        return Files.isRegularFile(project.resolve("pom.xml")) ? buildOnChange() : deployOnChange();
+    }
+
+    private int deployOnChange() throws InterruptedException {
+        if (test) {
+            throw new CliException("--test is for Maven projects, and there is no pom.xml in " + project);
+        }
+        FolderWatch watch = new FolderWatch(project);
+        // A folder that is no application neither starts a cloud nor is watched.
+        requireRoles();
+        while (true) {
+            if (needsStart() && options().execute("up") != 0) {
+                return 1;
+            }
+            try {
+                deploy(project, () -> ProjectName.ofDeployment(project));
+            } catch (CliException e) {
+                console().note("lazuli: " + e.getMessage());
+            }
+            console().print(WAITING);
+            watch.awaitChange();
+        }
+    }
+
+    private int buildOnChange() throws InterruptedException {
         MavenBuild maven = new MavenBuild(project, Path.of(System.getProperty("java.home")), test);
         Runtime.getRuntime().addShutdownHook(new Thread(maven::cancel, "end-maven"));
         Sources sources = Sources.of(project);
@@ -55,11 +99,13 @@ public final class DevCommand extends CloudCommand {
                 Path jar = maven.awaitPackage();
                 clean = false;
                 console().print("Built " + jar.getFileName() + ".");
-                deploy(jar);
+                boolean declared = Stream.of("service.conf", "Procfile").map(project::resolve).anyMatch(Files::isRegularFile);
+                deploy(declared ? project : jar,
+                        () -> declared ? ProjectName.ofDeployment(project) : ProjectName.ofDeployment(project, jar));
             } catch (CliException e) {
                 console().note("lazuli: " + e.getMessage());
             }
-            console().print("Waiting for changes. Ctrl-C leaves the cloud running.");
+            console().print(WAITING);
             Sources changed = sources.awaitChange();
             clean |= changed.needsCleanAfter(sources);
             sources = changed;
@@ -71,12 +117,26 @@ public final class DevCommand extends CloudCommand {
                 && directory().nodes().stream().map(LocalNode::process).allMatch(Optional::isEmpty);
     }
 
-    private void deploy(Path jar) {
-        String deployment = name != null ? name : ProjectName.ofDeployment(project, jar);
+    private void requireRoles() {
+        try {
+            Packer.checkRoles(project);
+        } catch (PackingException e) {
+            throw new CliException(project + ": " + e.getMessage());
+        } catch (IOException e) {
+            throw new CliException("cannot read " + project + ": " + e);
+        }
+    }
+
+    private void deploy(Path source, Supplier<String> defaultName) {
+        String deployment = name != null ? name : defaultName.get();
         if (followed.add(deployment)) {
             new LogFollower(new InstanceLogPrinter(admin(), console(), deployment), console()).start();
         }
-        options().execute("deploy", jar.toString(), "--name=" + deployment, "--min-ready=0", "--fail-fast",
-                "--health-timeout=" + HEALTH_TIMEOUT_SECONDS);
+        List<String> line = new ArrayList<>(List.of("deploy", source.toString(), "--name=" + deployment, "--min-ready=0",
+                "--fail-fast", "--health-timeout=" + HEALTH_TIMEOUT_SECONDS));
+        settings.forEach(setting -> line.add("--set=" + setting));
+        envFiles.forEach(file -> line.add("--env-file=" + file));
+        line.addAll(keys.arguments());
+        options().execute(line.toArray(String[]::new));
     }
 }

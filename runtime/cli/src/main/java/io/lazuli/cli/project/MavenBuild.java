@@ -17,7 +17,7 @@ public final class MavenBuild {
     private static final String JVM_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions "
             + "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow";
     private static final List<String> SYSTEM_TRUST_STORES = List.of("/etc/ssl/certs/java/cacerts", "/etc/pki/java/cacerts");
-    private static final Pattern PACKAGE = Pattern.compile("(?!original-).*(?<!-sources|-javadoc|-tests)\\.jar");
+    private static final Pattern PACKAGE = Pattern.compile("(?!original-).*(?<!-sources|-javadoc|-tests|-classes)\\.[jw]ar");
 
     private final Path project;
     private final Path jdk;
@@ -54,7 +54,7 @@ public final class MavenBuild {
         }
     }
 
-    /** Returns the newest jar in {@code target} when Maven has ended, or fails with a {@link CliException}. */
+    /** Returns the newest jar or WAR in {@code target} when Maven has ended, or fails with a {@link CliException}. */
     public Path awaitPackage() throws InterruptedException {
         if (process.waitFor() != 0) {
             throw new CliException("the build failed; what is deployed stays as it is");
@@ -63,7 +63,8 @@ public final class MavenBuild {
         try (Stream<Path> files = Files.isDirectory(target) ? Files.list(target) : Stream.empty()) {
             return files.filter(file -> PACKAGE.matcher(file.getFileName().toString()).matches())
                     .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
-                    .orElseThrow(() -> new CliException("the build made no jar in " + target + "; name the module of the role"));
+                    .orElseThrow(() -> new CliException("the build made no jar or WAR in " + target
+                            + "; name the module of the role"));
         } catch (IOException e) {
             throw new CliException("cannot read " + target + ": " + e);
         }

@@ -2,14 +2,20 @@ package io.lazuli.cli.project;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import io.lazuli.api.Name;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.TextEncoding;
+import io.lazuli.packing.JavaArchive;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import javax.lang.model.SourceVersion;
@@ -23,11 +29,24 @@ public final class ProjectName {
 
     /** "My Café" gives "my-cafe". */
     static String of(String directoryName) {
-        String name = Normalizer.normalize(directoryName, Normalizer.Form.NFD).replaceAll("\\p{M}", "")
-                .toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+        String name = plain(directoryName);
         if (name.isEmpty() || name.length() > MAX_CHARS) {
             throw new CliException(
                     "'" + directoryName + "' cannot name a project; use 1 to " + MAX_CHARS + " of a-z, 0-9 and hyphens");
+        }
+        return name;
+    }
+
+    private static String plain(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFD).replaceAll("\\p{M}", "")
+                .toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+    }
+
+    /** For the deployment of a folder or file of that name. A valid name stays as it is. */
+    public static String ofDeployment(String fileName) {
+        String name = fileName.matches(Name.DEPLOYMENT.pattern()) ? fileName : plain(fileName);
+        if (!name.matches(Name.DEPLOYMENT.pattern())) {
+            throw new CliException("'" + fileName + "' cannot name a deployment; give one with --name");
         }
         return name;
     }
@@ -44,12 +63,28 @@ public final class ProjectName {
     /** The name that the package gives itself, or else that of the project. */
     public static String ofDeployment(Path project, Path jar) {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
-            ZipEntry entry = zip.getEntry("META-INF/lazuli/service.conf");
-            Config service = entry == null ? ConfigFactory.empty()
-                    : ConfigFactory.parseString(TextEncoding.decode(zip.getInputStream(entry).readAllBytes()));
-            return service.root().containsKey("name") ? service.resolve().getString("name") : of(project);
+            ZipEntry entry = Stream.of(JavaArchive.SERVICE_CONF, JavaArchive.WAR_SERVICE_CONF).map(zip::getEntry)
+                    .filter(Objects::nonNull).findFirst().orElse(null);
+            return nameIn(entry == null ? new byte[0] : zip.getInputStream(entry).readAllBytes()).orElseGet(() -> of(project));
         } catch (IOException | ConfigException e) {
             throw new CliException("cannot read the service.conf of " + jar + ": " + e.getMessage());
         }
+    }
+
+    /** The name in the folder's service.conf, or else its own. */
+    static String ofDeployment(Path folder) {
+        Optional<Path> conf = Stream.of(JavaArchive.SERVICE_CONF, "service.conf").map(folder::resolve)
+                .filter(Files::isRegularFile).findFirst();
+        try {
+            return nameIn(conf.isEmpty() ? new byte[0] : Files.readAllBytes(conf.get()))
+                    .orElseGet(() -> ofDeployment(Objects.toString(folder.getFileName(), "")));
+        } catch (IOException | ConfigException e) {
+            throw new CliException("cannot read " + conf.orElse(folder) + ": " + e.getMessage());
+        }
+    }
+
+    private static Optional<String> nameIn(byte[] serviceConf) {
+        Config service = ConfigFile.parse(TextEncoding.decode(serviceConf), ConfigParseOptions.defaults());
+        return service.root().containsKey("name") ? Optional.of(service.resolve().getString("name")) : Optional.empty();
     }
 }

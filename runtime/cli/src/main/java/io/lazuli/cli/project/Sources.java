@@ -16,13 +16,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** A project's {@code pom.xml} and {@code src} at one moment. Polled, because shared folders send no notifications. */
+/** A Maven project's sources at one moment. Polled, because shared folders send no notifications. */
 public record Sources(Path project, Map<Path, Stamp> files) {
     private static final long POLL_MILLIS = 200;
     /** A file that never stops changing delays a build by so many polls. */
     private static final int MAX_SETTLING_POLLS = 10;
     private static final int MAX_DEPTH = 64;
-    private static final Pattern OF_EDITORS = Pattern.compile(".*~|\\..*\\.sw.|\\.?#.*|\\.DS_Store");
+    static final Pattern OF_EDITORS = Pattern.compile(".*~|\\..*\\.sw.|\\.?#.*|\\.DS_Store");
 
     /** What tells that a file has changed. */
     public record Stamp(FileTime modified, long bytes) {}
@@ -49,7 +49,7 @@ public record Sources(Path project, Map<Path, Stamp> files) {
             }
         };
         try {
-            for (String top : List.of("pom.xml", "src")) {
+            for (String top : List.of("pom.xml", "src", "Procfile", "service.conf")) {
                 Files.walkFileTree(project.resolve(top), Set.of(FileVisitOption.FOLLOW_LINKS), MAX_DEPTH, visitor);
             }
         } catch (IOException e) {

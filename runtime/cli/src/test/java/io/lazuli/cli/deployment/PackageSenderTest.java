@@ -70,6 +70,7 @@ class PackageSenderTest {
     private Optional<String> send() {
         PrintStream terminal = new PrintStream(shown, true, StandardCharsets.UTF_8);
         AdminClient admin = new AdminClient(List.of(first.url(), second.url()), Optional.empty(), "the test");
-        return PackageSender.send(admin.impatient(Duration.ofMinutes(2)), new Console(terminal, terminal, true, 80), file);
+        return PackageSender.send(admin.impatient(Duration.ofMinutes(2)), new Console(terminal, terminal, true, 80), file,
+                "app.jar");
     }
 }

@@ -27,6 +27,7 @@ import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.NewContent;
+import io.lazuli.storage.partition.format.Ticks;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -40,7 +41,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +63,8 @@ final class PackageBlobs {
     private static final String PACKAGE_BYTES = "packageBytes";
     private static final String DEFAULT_CLASS = "defaultClass";
     private static final String EXECUTABLE = "executable";
+    /** Absent unless it is true. */
+    private static final String WAR = "war";
     private static final int PART_BYTES = 64 << 10;
     private static final int PAGE_BLOBS = 1_000;
 
@@ -73,10 +78,13 @@ final class PackageBlobs {
     void write(String digest, Path jar, PackageDescription description) throws IOException {
         ContainerCommand create = new ContainerCommand.Create(Map.of(), ContainerState.PublicAccess.NONE);
         awaitUnless(blobs.changeContainer(ACCOUNT, CONTAINER, create), CONTAINER_ALREADY_EXISTS);
-        Map<String, String> metadata = Map.of(
+        Map<String, String> metadata = new HashMap<>(Map.of(
                 PACKAGE_BYTES, Long.toString(Files.size(jar)),
                 DEFAULT_CLASS, description.defaultClass().orElse(""),
-                EXECUTABLE, Boolean.toString(description.executable()));
+                EXECUTABLE, Boolean.toString(description.executable())));
+        if (description.war()) {
+            metadata.put(WAR, "true");
+        }
         BlobDraft draft = new BlobDraft(BlobHeaders.NONE, metadata, null, null, null, false);
         NewContent content = upload(digest, jar, description.serviceConf().getBytes(StandardCharsets.UTF_8));
         BlobCommand put = new BlobCommand.PutBlockBlob(digest, draft, content, BlobConditions.NONE, AccountRules.NONE);
@@ -106,9 +114,11 @@ final class PackageBlobs {
         return awaitUnless(blobs.change(ACCOUNT, CONTAINER, touch), CONTAINER_NOT_FOUND, BLOB_NOT_FOUND).isPresent();
     }
 
-    void read(String digest, OutputStream out) throws IOException {
+    /** Returns when the package was stored. */
+    Instant read(String digest, OutputStream out) throws IOException {
         OpenBlob blob = open(digest);
         copy(blob.download(0, packageBytes(blob)), out);
+        return Instant.ofEpochMilli(Ticks.toEpochMillis(blob.state().createdTicks()));
     }
 
     long lengthBytes(String digest) throws IOException {
@@ -141,7 +151,7 @@ final class PackageBlobs {
         return new PackageDescription(
                 serviceConf.toString(StandardCharsets.UTF_8),
                 Optional.of(metadata.get(DEFAULT_CLASS)).filter(name -> !name.isEmpty()),
-                Boolean.parseBoolean(metadata.get(EXECUTABLE)));
+                Boolean.parseBoolean(metadata.get(EXECUTABLE)), metadata.containsKey(WAR));
     }
 
     private OpenBlob open(String digest) throws IOException {

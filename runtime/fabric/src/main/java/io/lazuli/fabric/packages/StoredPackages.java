@@ -8,6 +8,7 @@ import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.packages.PackageSource.Stored;
 import io.lazuli.host.packages.RolePackage;
+import io.lazuli.host.packages.RoleQuantities;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.FileDigest;
@@ -19,6 +20,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +95,9 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
 
     private void write(String digest, Path jar) throws IOException, InvalidPackageException {
         PackageDescription description = RolePackage.describe(jar);
+        if (formatLevel.getAsInt() < FormatLevel.APPLICATIONS) {
+            refuseNewKind(jar, description);
+        }
         if (formatLevel.getAsInt() >= FormatLevel.UPDATES) {
             blobs.write(digest, jar, description);
         } else if (Files.size(jar) <= PackageRows.MAX_PACKAGE_BYTES) {
@@ -101,6 +107,18 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
             throw new InvalidPackageException(InvalidPackageException.Code.TOO_LARGE,
                     "not every node of the cloud is known to support packages of more than "
                             + (PackageRows.MAX_PACKAGE_BYTES >> 20) + " MiB; upgrade and start all nodes first");
+        }
+    }
+
+    /** An older node would not read its roles, or would unpack it without its links and modes. */
+    private static void refuseNewKind(Path jar, PackageDescription description) throws IOException, InvalidPackageException {
+        boolean served = description.manifest().roles().stream().map(role -> role.options().web())
+                .anyMatch(web -> web.runsWar() || web.servesSite());
+        Optional<String> kind = served || RolePackage.isFolder(jar) ? Optional.of("folders, WARs and static sites")
+                : RoleQuantities.of(description.serviceConf()).newForm().map(form -> "'" + form + "'");
+        if (kind.isPresent()) {
+            throw new InvalidPackageException(InvalidPackageException.Code.OUT_OF_RANGE, "not every node of the cloud is known to "
+                    + "support " + kind.get() + " (format level " + FormatLevel.APPLICATIONS + "); finish the upgrade first");
         }
     }
 
@@ -138,10 +156,13 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         return retrying(downloads, () -> {
             Path file = Files.createTempFile(scratch, "download-", ".jar");
             try {
+                Optional<Instant> stored;
                 try (OutputStream out = Files.newOutputStream(file)) {
-                    if (!rows.read(digest, out)) {
-                        blobs.read(digest, out);
-                    }
+                    stored = rows.read(digest, out) ? Optional.empty() : Optional.of(blobs.read(digest, out));
+                }
+                // The files of a folder get this time, which is the same on all nodes.
+                if (stored.isPresent()) {
+                    Files.setLastModifiedTime(file, FileTime.from(stored.get()));
                 }
                 return use.apply(file);
             } finally {

@@ -12,8 +12,13 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
+import io.lazuli.host.packages.RolePackage;
+import io.lazuli.host.packages.RoleQuantities;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.packing.Packed;
+import io.lazuli.packing.Packer;
+import io.lazuli.packing.PackingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -21,9 +26,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /** What the API does with packages, which it names by their digest. */
@@ -31,10 +39,13 @@ public record PackageRoutes(PackageSource packages, FabricService fabric) {
 
     /** A platform thread for each upload, of which the server admits few: it computes for long. */
     private static final Executor HASHING = task -> Thread.ofPlatform().name("package-digest").daemon().start(task);
+    /** The list of a folder's files is in the heap while it is packed, so the uploads of a process take turns. */
+    private static final Semaphore PACKING = new Semaphore(1, true);
 
     public void addTo(Routes routes) {
         FabricErrors.addTo(routes);
         routes.serve(PackageApi.STORE, (request, call) -> store(digest(request.digest()), call));
+        routes.serve(PackageApi.MAKE, (request, call) -> call.upload(file -> make(file, call)));
         routes.serve(PackageApi.FIND, (request, call) -> find(digest(request.digest()), call));
         routes.serve(PackageApi.NAME, (request, call) -> usable(request.digest(), fabric.on(call))
                 .thenCompose(fabric.updates()::nameOf).thenApply(PackageApi.PackageName::new));
@@ -50,10 +61,51 @@ public record PackageRoutes(PackageSource packages, FabricService fabric) {
 
     private CompletionStage<PackageApi.Stored> store(String digest, Call call) {
         return call.upload(file -> CompletableFuture.runAsync(() -> verify(file, digest), HASHING)
-                .thenCompose(whole -> explained(packages.store(file), "stored"))
-                .thenCompose(stored -> call.caller().mayInCloud(Permission.OPERATE) ? CompletableFuture.completedStage(null)
-                        : fabric.on(call).noteUpload(digest))
-                .thenApply(noted -> new PackageApi.Stored(digest)));
+                .thenCompose(whole -> store(file, call)));
+    }
+
+    private CompletionStage<PackageApi.Stored> store(Path file, Call call) {
+        return explained(packages.store(file), "stored")
+                .thenCompose(digest -> call.caller().mayInCloud(Permission.OPERATE) ? CompletableFuture.completedStage(digest)
+                        : fabric.on(call).noteUpload(digest).thenApply(noted -> digest))
+                .thenApplyAsync(digest -> new PackageApi.Stored(digest, warnings(file)), HASHING);
+    }
+
+    private static List<String> warnings(Path file) {
+        try {
+            return RoleQuantities.of(RolePackage.describe(file).serviceConf()).warnings();
+        } catch (IOException | InvalidPackageException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    private CompletionStage<PackageApi.Made> make(Path upload, Call call) {
+        return explained(CompletableFuture.supplyAsync(() -> pack(upload), HASHING), "made").thenCompose(packed ->
+                store(packed.file(), call).whenCompleteAsync((stored, failure) -> delete(packed), HASHING)
+                        .thenApply(stored -> new PackageApi.Made(
+                                stored.digest(), packed.sentences(), Objects.requireNonNullElse(stored.warnings(), List.of()))));
+    }
+
+    /** Beside the upload, where the next start removes what a crash has left. */
+    private static Packed pack(Path upload) {
+        PACKING.acquireUninterruptibly();
+        try {
+            return Packer.pack(upload, upload.getParent());
+        } catch (PackingException e) {
+            throw new CompletionException(RolePackage.refusal(e));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            PACKING.release();
+        }
+    }
+
+    private static void delete(Packed packed) {
+        try {
+            packed.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A package that is found stays for the grace time, so that the client can rely on the answer. */

@@ -2,6 +2,11 @@ package io.lazuli.host.packages;
 
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.config.TextEncoding;
+import io.lazuli.packing.JavaArchive;
+import io.lazuli.packing.PackedZip;
+import io.lazuli.packing.PackingException;
+import io.lazuli.packing.PackingLimits;
+import io.lazuli.packing.Tree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,11 +32,14 @@ final class PackageArchive implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final ZipFile zip;
+    private final Path file;
     private final long maxUnpackedBytes;
+    private Optional<Tree> folder = Optional.empty();
 
-    private PackageArchive(ZipFile zip, long bytes) {
+    private PackageArchive(ZipFile zip, Path file, long bytes) {
         this.zip = zip;
-        this.maxUnpackedBytes = Math.max(PackageLimits.MAX_UNPACKED_BYTES, PackageLimits.MAX_UNPACKED_RATIO * bytes);
+        this.file = file;
+        this.maxUnpackedBytes = PackingLimits.maxUnpackedBytes(bytes);
     }
 
     static PackageArchive open(Path file) throws IOException, InvalidPackageException {
@@ -42,7 +50,7 @@ final class PackageArchive implements AutoCloseable {
         }
         CentralDirectory.check(CentralDirectory.sizeBytes(file));
         try {
-            return new PackageArchive(new ZipFile(file.toFile()), bytes);
+            return new PackageArchive(new ZipFile(file.toFile()), file, bytes);
         } catch (ZipException e) {
             throw new InvalidPackageException(Code.NOT_A_JAR, "the package is not a jar file: " + e.getMessage());
         }
@@ -76,6 +84,27 @@ final class PackageArchive implements AutoCloseable {
         }
     }
 
+    /** The checked items of a package that was made of a folder. From then on the other methods follow its links. */
+    Optional<Tree> readFolder() throws IOException, PackingException {
+        if (folder.isEmpty() && PackedZip.isPacked(zip)) {
+            folder = Optional.of(PackedZip.read(zip, file));
+        }
+        return folder;
+    }
+
+    /** Only the package of a folder has files that are not. */
+    boolean isExecutable(String name) {
+        return folder.map(tree -> tree.isExecutable(name)).orElse(true);
+    }
+
+    Optional<String> mainClass() throws IOException {
+        return JavaArchive.mainClass(zip);
+    }
+
+    boolean isWar() {
+        return JavaArchive.isWar(zip);
+    }
+
     /** The text of an entry, empty if there is none. */
     Optional<String> text(String name) throws IOException, InvalidPackageException {
         Optional<byte[]> bytes = head(name, PackageLimits.MAX_SERVICE_CONF_BYTES + 1);
@@ -87,7 +116,7 @@ final class PackageArchive implements AutoCloseable {
 
     /** The first bytes of a file, empty if there is none. */
     Optional<byte[]> head(String name, int maxBytes) throws IOException {
-        ZipEntry entry = zip.getEntry(name);
+        ZipEntry entry = zip.getEntry(folder.flatMap(tree -> tree.resolve(name)).orElse(name));
         if (entry == null || entry.isDirectory()) {
             return Optional.empty();
         }

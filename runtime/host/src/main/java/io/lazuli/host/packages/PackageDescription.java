@@ -8,8 +8,13 @@ import java.util.Optional;
  *
  * @param defaultClass of roles that name no code
  * @param executable whether such roles run the package itself
+ * @param war whether such web roles run it in the servlet container
  */
-public record PackageDescription(String serviceConf, Optional<String> defaultClass, boolean executable) {
+public record PackageDescription(String serviceConf, Optional<String> defaultClass, boolean executable, boolean war) {
+
+    public PackageDescription(String serviceConf, Optional<String> defaultClass, boolean executable) {
+        this(serviceConf, defaultClass, executable, false);
+    }
 
     public PackageManifest manifest() throws InvalidPackageException {
         return manifest(Map.of());
@@ -17,6 +22,6 @@ public record PackageDescription(String serviceConf, Optional<String> defaultCla
 
     /** @param keys set by hand, by role and then by {@linkplain RoleKeys key} */
     public PackageManifest manifest(Map<String, Map<String, String>> keys) throws InvalidPackageException {
-        return ServiceConf.parse(serviceConf, new ServiceConf.DefaultCode(defaultClass, executable), keys);
+        return ServiceConf.parse(serviceConf, new ServiceConf.DefaultCode(defaultClass, executable, war), keys);
     }
 }

@@ -1,15 +1,14 @@
 package io.lazuli.host.packages;
 
+import io.lazuli.packing.PackingLimits;
+
 /** What a role package may be at most. Beyond a limit it is refused when it is deployed, with the limit in the message. */
 public final class PackageLimits {
 
-    public static final long MAX_PACKAGE_BYTES = 1L << 30;
-    /** All entries together, unpacked; or {@link #MAX_UNPACKED_RATIO} times the package, if that is more. */
-    public static final long MAX_UNPACKED_BYTES = 1L << 30;
-    public static final int MAX_UNPACKED_RATIO = 5;
+    public static final long MAX_PACKAGE_BYTES = PackingLimits.MAX_PACKAGE_BYTES;
     public static final int MAX_ENTRIES = 500_000;
     /** The archive's list of its entries, which is in the heap while the package is open. */
-    public static final int MAX_DIRECTORY_BYTES = 64 << 20;
+    public static final int MAX_DIRECTORY_BYTES = PackingLimits.MAX_DIRECTORY_BYTES;
     public static final int MAX_LIBRARIES = 500;
     public static final int MAX_SERVICE_CONF_BYTES = 256 << 10;
     public static final int MAX_ROLES = 100;

@@ -6,6 +6,12 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.packing.JavaArchive;
+import io.lazuli.packing.NodeProject;
+import io.lazuli.packing.PackedZip;
+import io.lazuli.packing.PackingException;
+import io.lazuli.packing.RoleFinder;
+import io.lazuli.packing.Tree;
 import io.lazuli.role.ActorRole;
 import io.lazuli.role.EntityRole;
 import io.lazuli.role.QueueRole;
@@ -25,7 +31,8 @@ import java.util.zip.ZipFile;
 /**
  * Reads and validates a role package: a jar with {@code META-INF/lazuli/service.conf}, the role classes (also offered to
  * the ServiceLoader under {@code META-INF/services/io.lazuli.role.Role}) and any libraries as {@code lib/*.jar}.
- * Programs need no classes, and an executable jar needs no {@code service.conf}.
+ * Programs need no classes, and an executable jar or a WAR needs no {@code service.conf}. The roles of a packed folder
+ * are those that {@link RoleFinder} finds.
  *
  * <p>Validation loads the role classes in a class loader that is thrown away and does not initialise them, so no code of
  * the package runs. It blocks (files), and leaves nothing behind.
@@ -33,9 +40,6 @@ import java.util.zip.ZipFile;
 public final class RolePackage {
 
     static final String SERVICES_PATH = "META-INF/services/" + Role.class.getName();
-
-    /** Where Spring Boot's build plugins may move an application's resources. */
-    private static final String BOOT_CLASSES = "BOOT-INF/classes/";
 
     private RolePackage() {}
 
@@ -52,12 +56,13 @@ public final class RolePackage {
         Path scratch = Files.createTempDirectory(temporaryDirectory, "lazuli-package-");
         try (PackageArchive archive = PackageArchive.open(jar)) {
             archive.check();
-            PackageManifest manifest = describe(archive).manifest();
+            PackageManifest manifest = manifest(archive);
             for (RoleManifest role : manifest.roles()) {
-                if (role.isolation() == Isolation.PROCESS) {
-                    ProgramCommand.check(role, archive);
-                    ProgramVariables.check(role, role.settings());
-                }
+                checkRole(role, archive, jar);
+            }
+            if (archive.readFolder().isPresent()) {
+                NodeProject.checkModules(archive.readFolder().get(), manifest.roles().stream()
+                        .map(role -> role.options().command()).toList());
             }
             List<Path> libraries = archive.unpackLibraries(scratch);
             long directoryBytes = CentralDirectory.sizeBytes(jar);
@@ -68,28 +73,70 @@ public final class RolePackage {
             }
             checkClasses(manifest, offeredClasses(archive.text(SERVICES_PATH)), new RoleJars(jar, libraries));
             return manifest;
+        } catch (PackingException e) {
+            throw refusal(e);
         } finally {
             DurableFiles.deleteTree(scratch);
         }
     }
 
-    /** Of a package that {@link #read} has accepted. Reads only a few entries. */
-    public static PackageDescription describe(Path jar) throws IOException, InvalidPackageException {
-        try (PackageArchive archive = PackageArchive.open(jar)) {
-            return describe(archive);
+    /** A message names the file that the user has written. */
+    private static PackageManifest manifest(PackageArchive archive) throws IOException, InvalidPackageException, PackingException {
+        PackageDescription description = describe(archive);
+        try {
+            return description.manifest();
+        } catch (InvalidPackageException e) {
+            Optional<Tree> folder = archive.readFolder();
+            throw folder.isEmpty() ? e : new InvalidPackageException(
+                    e.code(), e.getMessage().replace(ServiceConf.PATH, RoleFinder.find(folder.get()).origin()));
         }
     }
 
-    private static PackageDescription describe(PackageArchive archive) throws IOException, InvalidPackageException {
-        List<String> offered = offeredClasses(archive.text(SERVICES_PATH));
-        boolean executable = ExecutableJar.mainClass(archive).isPresent() && offered.isEmpty();
-        return new PackageDescription(
-                serviceConf(archive, executable), offered.size() == 1 ? Optional.of(offered.getFirst()) : Optional.empty(), executable);
+    private static void checkRole(RoleManifest role, PackageArchive archive, Path jar) throws IOException, InvalidPackageException {
+        WarCheck.check(role, jar);
+        SiteCheck.check(role, jar);
+        if (role.isolation() == Isolation.PROCESS) {
+            if (!role.options().web().runsWar()) {
+                ProgramCommand.check(role, archive);
+            }
+            ProgramVariables.check(role, role.settings());
+        }
     }
 
-    /** The package's own, or what stands for it in an executable jar. */
+    public static InvalidPackageException refusal(PackingException cause) {
+        return new InvalidPackageException(cause.isTooLarge() ? Code.TOO_LARGE : Code.NO_SERVICE_CONF, cause.getMessage());
+    }
+
+    /** Whether the package was made of a folder. */
+    public static boolean isFolder(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return PackedZip.isPacked(zip);
+        }
+    }
+
+    /** Of a package that {@link #read} has accepted. Reads only the list of entries and a few of them. */
+    public static PackageDescription describe(Path jar) throws IOException, InvalidPackageException {
+        try (PackageArchive archive = PackageArchive.open(jar)) {
+            return describe(archive);
+        } catch (PackingException e) {
+            throw refusal(e);
+        }
+    }
+
+    private static PackageDescription describe(PackageArchive archive)
+            throws IOException, InvalidPackageException, PackingException {
+        Optional<Tree> folder = archive.readFolder();
+        List<String> offered = offeredClasses(archive.text(SERVICES_PATH));
+        boolean executable = archive.mainClass().isPresent() && offered.isEmpty();
+        boolean war = !executable && offered.isEmpty() && archive.isWar();
+        return new PackageDescription(
+                folder.isPresent() ? RoleFinder.find(folder.get()).serviceConf() : serviceConf(archive, executable),
+                offered.size() == 1 ? Optional.of(offered.getFirst()) : Optional.empty(), executable, war);
+    }
+
+    /** The package's own, or what stands for it in an executable jar or a WAR. */
     private static String serviceConf(PackageArchive archive, boolean executable) throws IOException, InvalidPackageException {
-        for (String path : List.of(ServiceConf.PATH, BOOT_CLASSES + ServiceConf.PATH)) {
+        for (String path : List.of(ServiceConf.PATH, JavaArchive.BOOT_SERVICE_CONF)) {
             Optional<String> text = archive.text(path);
             if (text.isPresent()) {
                 return text.get();
@@ -98,15 +145,15 @@ public final class RolePackage {
         if (executable) {
             return "roles." + WebRoleInfo.MAIN_ROLE + ".kind = web";
         }
-        if (archive.find(name -> name.startsWith("WEB-INF/")).isPresent()) {
-            throw new InvalidPackageException(Code.NO_SERVICE_CONF,
-                    "the package is a WAR, which needs a servlet container; build an executable jar with an embedded server");
+        if (archive.isWar()) {
+            return archive.text(JavaArchive.WAR_SERVICE_CONF).orElse(RoleFinder.WAR_ROLES);
         }
         String advice = archive.find(name -> ("/" + name).toLowerCase(Locale.ROOT).endsWith("/service.conf"))
                 .map(misplaced -> "it has '" + misplaced + "', but the path must be exactly the former, from the archive's top")
                 .orElse("add one, or deploy an executable jar (one with a Main-Class) that listens on $PORT");
         throw new InvalidPackageException(Code.NO_SERVICE_CONF,
-                "the package has no " + ServiceConf.PATH + ", which defines its roles; " + advice);
+                "the package has no " + ServiceConf.PATH + ", which defines its roles; " + advice
+                        + "; 'lazuli deploy' and the console also take the archive of a folder");
     }
 
     private static void checkClasses(PackageManifest manifest, List<String> offered, RoleJars jars)
@@ -116,7 +163,7 @@ public final class RolePackage {
                 load(loader, name, SERVICES_PATH);
             }
             for (RoleManifest role : manifest.roles()) {
-                if (role.isolation() != Isolation.PROCESS) {
+                if (role.isolation() != Isolation.PROCESS && !role.options().web().servesSite()) {
                     checkRoleClass(role, load(loader, role.roleClass(), "role '" + role.name() + "'"));
                 }
             }

@@ -14,10 +14,12 @@ import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.host.WebOptions;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
@@ -64,8 +66,22 @@ final class ServiceConf {
      *
      * @param onlyRoleClass the one that the package offers to the ServiceLoader
      * @param ownJar whether the package is an executable jar that offers no class
+     * @param ownWar whether it is a WAR that offers no class and does not run itself
      */
-    record DefaultCode(Optional<String> onlyRoleClass, boolean ownJar) {}
+    record DefaultCode(Optional<String> onlyRoleClass, boolean ownJar, boolean ownWar) {
+
+        DefaultCode(Optional<String> onlyRoleClass, boolean ownJar) {
+            this(onlyRoleClass, ownJar, false);
+        }
+
+        /** A web role of a WAR that names no code runs that WAR. */
+        private ConfigValue appliedTo(ConfigValue role) {
+            return ownWar && role instanceof ConfigObject keys && keys.containsKey("kind")
+                    && "web".equalsIgnoreCase(String.valueOf(keys.get("kind").unwrapped()))
+                    && Stream.of("class", "command", WebConf.WAR, WebConf.SITE).noneMatch(keys::containsKey)
+                    ? keys.withValue(WebConf.WAR, ConfigValueFactory.fromAnyRef(WebOptions.WHOLE_PACKAGE)) : role;
+        }
+    }
 
     static PackageManifest parse(String text, DefaultCode defaultCode) throws InvalidPackageException {
         return parse(text, defaultCode, Map.of());
@@ -130,7 +146,7 @@ final class ServiceConf {
         }
         List<RoleManifest> manifests = new ArrayList<>();
         for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(byName).entrySet()) {
-            manifests.add(role(entry.getKey(), entry.getValue(), defaultCode));
+            manifests.add(role(entry.getKey(), defaultCode.appliedTo(entry.getValue()), defaultCode));
         }
         return new PackageManifest(JobConf.withMigrations(new SettingsReader(root.toConfig()), manifests), name(root));
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.packages.InvalidPackageException.Code;
+import io.lazuli.packing.PackingLimits;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -167,7 +168,7 @@ class RolePackageTest {
         try (OutputStream file = Files.newOutputStream(bomb); ZipOutputStream out = new ZipOutputStream(file)) {
             out.setLevel(Deflater.BEST_SPEED);
             out.putNextEntry(new ZipEntry("zeros"));
-            for (long written = 0; written <= PackageLimits.MAX_UNPACKED_BYTES; written += zeros.length) {
+            for (long written = 0; written <= PackingLimits.maxUnpackedBytes(0); written += zeros.length) {
                 out.write(zeros);
             }
             out.closeEntry();

@@ -124,7 +124,7 @@ class WebAndProgramPackageTest {
 
     @ParameterizedTest
     @CsvSource({
-        "WEB-INF/web.xml, is a WAR", "a/A.class, deploy an executable jar", "service.conf, from the archive's top",
+        "a/A.class, deploy an executable jar", "service.conf, from the archive's top",
         "hello/META-INF/lazuli/service.conf, it has 'hello/META-INF", "META-INF/MANIFEST.MF, does not contain its Main-Class"})
     void anArchiveThatIsNoPackageIsToldWhatToDo(String entry, String said) {
         assertRefused(said, new RoleJarBuilder().entry(entry, "Main-Class: a.Main\n".getBytes(UTF_8)));

@@ -1,0 +1,111 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.cli.project.ProjectName;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
+import io.lazuli.packing.Packed;
+import io.lazuli.packing.Packer;
+import io.lazuli.packing.PackingException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The package of what a command names: a file, a sample or a folder. @param source as it is on the disk */
+record LocalPackage(Path source, Packed packed) implements AutoCloseable {
+
+    private static final List<String> SAMPLE_ENDINGS = List.of(".jar", ".war");
+
+    /** Tells what it has found, unless the source is a package already. */
+    static LocalPackage open(String named, Console console) {
+        Path source = locate(named, console);
+        try {
+            if (Files.isDirectory(source)) {
+                console.progress("packing " + named);
+            }
+            Packed packed = Packer.pack(source, Path.of(System.getProperty("java.io.tmpdir")));
+            if (packed.made()) {
+                packed.file().toFile().deleteOnExit();
+                packed.sentences().forEach(console::note);
+            }
+            if (packed.leftOutEnv()) {
+                console.note("--env-file FILE gives the roles the variables of such a file as settings.");
+            }
+            return new LocalPackage(source, packed);
+        } catch (PackingException e) {
+            throw new CliException(named + ": " + e.getMessage());
+        } catch (AccessDeniedException e) {
+            throw new CliException("no permission for " + e.getFile()
+                    + (Files.isDirectory(source) ? "; change that, or name it in .lazuliignore" : ""));
+        } catch (NoSuchFileException e) {
+            throw new CliException(e.getFile() + " has gone while " + named + " was packed; try again");
+        } catch (IOException e) {
+            throw new CliException("cannot pack " + named + ": " + e.getMessage());
+        }
+    }
+
+    private static Path locate(String named, Console console) {
+        Path path = Path.of(named);
+        if (Files.isRegularFile(path)) {
+            return path;
+        }
+        Path samples = Path.of(System.getProperty("lazuli.home", "."), "samples");
+        Optional<Path> sample = SAMPLE_ENDINGS.stream().filter(any -> named.matches("[a-z0-9-]+"))
+                .map(ending -> samples.resolve(named + ending)).filter(Files::isRegularFile).findFirst();
+        boolean folder = !named.isEmpty() && Files.isDirectory(path);
+        if (sample.isPresent() && folder) {
+            console.note("'" + named + "' is the sample; write ./" + named + " for the folder.");
+        }
+        return sample.or(() -> Optional.of(path).filter(any -> folder)).orElseThrow(() -> new CliException(
+                "there is no file and no sample '" + named + "'; samples: " + sampleNames(samples)));
+    }
+
+    private static String sampleNames(Path samples) {
+        try (Stream<Path> files = Files.list(samples)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> SAMPLE_ENDINGS.stream().anyMatch(name::endsWith))
+                    .map(name -> name.substring(0, name.lastIndexOf('.'))).distinct().sorted().collect(Collectors.joining(", "));
+        } catch (IOException e) {
+            return "none";
+        }
+    }
+
+    Path file() {
+        return packed.file();
+    }
+
+    /** For messages. */
+    String label() {
+        return Objects.toString(source.toAbsolutePath().normalize().getFileName(), "/");
+    }
+
+    /** Of a deployment. That of a file is without what looks like a version. */
+    String defaultName() {
+        return ProjectName.ofDeployment(Files.isDirectory(source) ? label() : ownName().replaceFirst("-[0-9][0-9a-z.-]*$", ""));
+    }
+
+    /** Whether files of other applications may well have the same default name. */
+    boolean isNameGuessed() {
+        return !Files.isDirectory(source) && !defaultName().equals(ownName());
+    }
+
+    private String ownName() {
+        return label().replaceFirst("(?i)\\.(jar|zip|war|tgz|tar|tar\\.gz)$", "").toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public void close() {
+        try {
+            packed.close();
+        } catch (IOException e) {
+            throw new CliException("cannot remove " + packed.file() + ": " + e.getMessage());
+        }
+    }
+}
