@@ -90,9 +90,11 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     private CompletionStage<Accepted> create(String name, String digest, Change change) {
-        return prepare(DeploymentState.absent(name), Cause.DEPLOY, digest, Overrides.NONE, change)
-                .thenCompose(checked -> actors.create(name, checked, change.requestId(), () -> keep(digest)))
-                .thenApply(state -> new Accepted(Effect.CREATED, 1));
+        DeploymentState absent = DeploymentState.absent(name);
+        return prepare(absent, Cause.DEPLOY, digest, Overrides.NONE, change)
+                .thenCompose(checked -> preflight(absent, Cause.DEPLOY, checked)
+                        .thenCompose(warnings -> actors.create(name, checked, change.requestId(), () -> keep(digest))
+                                .thenApply(state -> new Accepted(Effect.CREATED, 1, warnings))));
     }
 
     @Override
@@ -260,16 +262,28 @@ final class ClusterUpdateService implements UpdateService {
     /** @param basis from the current overrides to those that the change starts with */
     private CompletionStage<Accepted> start(
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change) {
-        String name = state.name();
         return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
-                        .thenCompose(level -> claimRoutes(state, checked, cause == Cause.STAGE))
-                        // Keeping is a write, which a full disk refuses. The way back must stay open then.
-                        .thenCompose(claimed ->
-                                state.packagesNeeded().contains(digest) ? CompletableFuture.completedStage(null) : keep(digest))
-                        .thenApply(kept -> checked.spec()))
-                .thenCompose(target -> ask(name, new DeploymentRequest.StartUpdate(
-                        change.requestId(), state.revision(), cause, target, current, change.policy()), change)));
+                        .thenCompose(level -> preflight(state, cause, checked))
+                        .thenCompose(warnings -> begin(state, cause, checked, current, change)
+                                .thenApply(accepted -> new Accepted(accepted.effect(), accepted.version(), warnings)))));
+    }
+
+    private CompletionStage<Accepted> begin(
+            DeploymentState state, Cause cause, DeployablePackage checked, Overrides current, Change change) {
+        return claimRoutes(state, checked, cause == Cause.STAGE)
+                // Keeping is a write, which a full disk refuses. The way back must stay open then.
+                .thenCompose(claimed -> state.packagesNeeded().contains(checked.digest())
+                        ? CompletableFuture.completedStage(null) : keep(checked.digest()))
+                .thenCompose(kept -> ask(state.name(), new DeploymentRequest.StartUpdate(
+                        change.requestId(), state.revision(), cause, checked.spec(), current, change.policy()), change));
+    }
+
+    /** A rollback is never held up. */
+    private CompletionStage<List<String>> preflight(DeploymentState state, Cause cause, DeployablePackage checked) {
+        Optional<VersionSpec> running = state.phase() == Phase.ACTIVE ? Optional.of(state.current().spec()) : Optional.empty();
+        return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(List.of())
+                : actors.preflight().check(checked.spec(), running, () -> actors.hasSandbox(state));
     }
 
     private CompletionStage<?> claimRoutes(DeploymentState state, DeployablePackage checked, boolean staging) {

@@ -21,6 +21,7 @@ import io.lazuli.fabric.deployment.Terms;
 import io.lazuli.fabric.job.JobReply;
 import io.lazuli.fabric.job.JobRequest;
 import io.lazuli.fabric.project.ProjectBook;
+import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.FormatLevel;
 import java.util.Optional;
@@ -76,6 +77,16 @@ final class FabricActors {
     String projectOf(DeploymentState state) {
         return state.phase() == DeploymentState.Phase.ABSENT ? requester.admittedIn().orElse(requester.project())
                 : state.tenancy().project();
+    }
+
+    /** Whether the code of that project runs in sandboxes. */
+    CompletionStage<Boolean> hasSandbox(DeploymentState state) {
+        return state.phase() != DeploymentState.Phase.ABSENT ? CompletableFuture.completedStage(state.tenancy().sandbox())
+                : projects.read().thenApply(table -> table.find(projectOf(state)).filter(ProjectEntry::sandbox).isPresent());
+    }
+
+    Preflight preflight() {
+        return new Preflight(asking.system(), level);
     }
 
     /** Does the work unless no deployment can have the name. */

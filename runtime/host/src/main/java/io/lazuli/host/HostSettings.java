@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public record HostSettings(
         int maxInstances, long reportDelayMillis, RestartSettings restart, long interruptAfterMillis, long logMaxBytes,
         RoleHostSettings roleHost, QueueSettings queue, PortSettings ports, HealthSettings health, long packageSweepIntervalMillis,
-        long diskCheckIntervalMillis, RoleEnvironment environment, SandboxSettings sandbox) {
+        long diskCheckIntervalMillis, RoleEnvironment environment, SandboxSettings sandbox, boolean overlays) {
 
     private static final long SECOND = 1_000;
     private static final long MINUTE = 60 * SECOND;
@@ -61,7 +61,8 @@ public record HostSettings(
                 reader.millisIn("package-sweep-interval", 10, 24 * HOUR),
                 reader.millisIn("disk-check-interval", 10, MINUTE),
                 new RoleEnvironment(reader.strings("environment.inherit"), reader.strings("environment.withhold"), trust),
-                SandboxSettings.of(config));
+                SandboxSettings.of(config),
+                reader.bool("overlays"));
     }
 
     private static PortSettings ports(SettingsReader reader) {

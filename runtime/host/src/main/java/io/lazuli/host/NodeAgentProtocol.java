@@ -13,7 +13,7 @@ public final class NodeAgentProtocol {
     public static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "node-agent");
 
     public sealed interface Command extends WireMessage
-            permits Assign, Report, ReadLog, Suspend, TrySandbox, Purge, JobProtocol.Request, LocalCommand {}
+            permits Assign, Report, ReadLog, Suspend, TrySandbox, Purge, JobProtocol.Request, ProgramSearch.Request, LocalCommand {}
 
     /**
      * The whole list of what this node shall run from now on: what is missing is started, what is not listed is stopped.

@@ -1,6 +1,7 @@
 package io.lazuli.cli.deployment;
 
 import io.lazuli.api.fabric.Accepted;
+import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.Deployed;
 import io.lazuli.api.fabric.PackageApi;
 import io.lazuli.cli.admin.AdminClient;
@@ -24,6 +25,10 @@ final class SettingWarnings {
 
     /** An executable jar has no place to declare the variables of its environment. */
     private static final Pattern VARIABLE = Pattern.compile("[A-Z][A-Z0-9_]*");
+
+    /** The cloud reads these itself, and says if they do not apply. */
+    private static final Pattern OF_JAVA = Pattern.compile("(JAVA|CATALINA)_OPTS|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS");
+    private static final Pattern LIKE_A_ROLE_KEY = Pattern.compile("[a-z]+(-[a-z]+)*");
 
     private SettingWarnings() {}
 
@@ -50,12 +55,24 @@ final class SettingWarnings {
         }
         roles.put(Overrides.ALL_ROLES, roles.values().stream().flatMap(List::stream).distinct().sorted().toList());
         for (Key key : keys.stream().distinct().filter(key -> roles.containsKey(key.role())).toList()) {
-            of(key, roles.get(key.role())).ifPresent(warning -> console.note("lazuli: warning: " + warning));
+            of(key, roles.get(key.role())).ifPresent(warning -> console.note("lazuli: warning: " + warning + hint(admin, key)));
+        }
+    }
+
+    /** For a setting that is named like a key of {@code service.conf}. */
+    private static String hint(AdminClient admin, Key key) {
+        try {
+            boolean isKey = LIKE_A_ROLE_KEY.matcher(key.name()).matches() && !PROPERTIES.containsKey(key.name())
+                    && admin.call(ConfigApi.KEYS).keys().contains(key.name());
+            return !isKey ? "" : "; to change the role's key of that name, use '--key "
+                    + (key.role().equals(Overrides.ALL_ROLES) ? "ROLE" : key.role()) + "." + key.name() + "=VALUE'";
+        } catch (AdminException | CliException earlierVersion) {
+            return "";
         }
     }
 
     private static Optional<String> of(Key key, List<String> declared) {
-        if (declared.contains(key.name())) {
+        if (declared.contains(key.name()) || OF_JAVA.matcher(key.name()).matches()) {
             return Optional.empty();
         }
         boolean ofAll = key.role().equals(Overrides.ALL_ROLES);

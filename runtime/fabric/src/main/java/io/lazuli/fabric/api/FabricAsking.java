@@ -29,6 +29,10 @@ public final class FabricAsking {
         this.requestTimeout = requestTimeout;
     }
 
+    public ActorSystem<?> system() {
+        return system;
+    }
+
     /** The end of a request's time, which all of its questions share. */
     public long deadlineNanos() {
         return System.nanoTime() + requestTimeout.toNanos();

@@ -9,6 +9,7 @@ import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeReport;
+import io.lazuli.host.ProgramSearch;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
@@ -61,6 +62,12 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1334, SecretRef.class)
                 .message(1335, NodeAgentProtocol.TrySandbox.class)
                 .message(1336, NodeAgentProtocol.Purge.class)
-                .message(1337, WebOptions.class);
+                .message(1337, WebOptions.class)
+                .message(1380, ProgramSearch.Program.class)
+                .message(1381, ProgramSearch.Need.class)
+                .message(1382, ProgramSearch.ReadNeeds.class)
+                .message(1383, ProgramSearch.Needs.class)
+                .message(1384, ProgramSearch.FindMissing.class)
+                .message(1385, ProgramSearch.Missing.class);
     }
 }

@@ -15,6 +15,7 @@ import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageFetcher;
+import io.lazuli.host.ProgramSearch;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.RunListener;
@@ -27,6 +28,7 @@ import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.disk.DiskHolds;
 import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.instance.Grants;
+import io.lazuli.host.instance.RoleHostNames;
 import io.lazuli.host.instance.RoleInstance;
 import io.lazuli.host.job.NodeJobs;
 import io.lazuli.host.link.LinkServer;
@@ -37,6 +39,8 @@ import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.place.NameFiles;
 import io.lazuli.host.place.Places;
 import io.lazuli.host.process.RoleHost;
+import io.lazuli.host.program.ProgramFiles;
+import io.lazuli.host.program.ProgramFinder;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.host.sandbox.Sandboxes;
@@ -141,6 +145,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final InstanceLogs logs;
     private final NameFiles files;
     private final Sandboxes sandboxes;
+    private final ProgramFinder programFinder;
     private final NodeWarnings warnings;
     private final PeerBoard peers = new PeerBoard();
     private final RoleInstance.Surroundings instanceSurroundings;
@@ -188,7 +193,9 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.warnings = disk.warnings();
         warnings.clear(SANDBOX_WARNING);
         this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places,
-                storage, runs, new Grants(supplies, sandboxes, files, blocking));
+                storage, runs, new Grants(supplies, sandboxes, files, blocking),
+                new RoleHostNames(context.getSystem().settings().config()), new ProgramFiles(packages.trees(), settings.overlays()));
+        this.programFinder = new ProgramFinder(node, packages, sandboxes, settings.environment(), blocking);
         this.roleHosts = new RoleHosts(
                 context, new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work")));
         this.jobs = new NodeJobs(context, node, instanceSurroundings, dataDirectory, blocking);
@@ -228,6 +235,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 .onMessage(SandboxTried.class, this::onSandboxTried)
                 .onMessage(SandboxChanged.class, this::onSandboxChanged)
                 .onMessage(JobProtocol.Request.class, jobs::forward)
+                .onMessage(ProgramSearch.Request.class, this::onProgramSearch)
                 .onMessage(HandOver.class, this::onHandOver)
                 .onMessage(NodeAgentProtocol.Suspend.class, this::onSuspend)
                 .onMessage(Timeout.class, this::onTimeout)
@@ -253,6 +261,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             timers.cancel(Timeout.CONTROLLER);
             if (assign.catalog().isNewerThan(catalog)) {
                 catalog = assign.catalog();
+                instanceSurroundings.hostNames().learn(catalog);
                 services.learn(catalog.callableRoles(), (digest, name) -> instanceSurroundings.packages().open(digest)
                         .thenApplyAsync(jars -> RoleClassLoader.finds(jars, name), blocking));
                 changed();
@@ -307,6 +316,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private Behavior<Command> onTrySandbox(NodeAgentProtocol.TrySandbox request) {
         getContext().pipeToSelf(sandboxes.tryOne(), (problem, failure) ->
                 new SandboxTried(failure == null ? problem : Errors.describe(Failures.cause(failure)), request.replyTo()));
+        return this;
+    }
+
+    private Behavior<Command> onProgramSearch(ProgramSearch.Request request) {
+        programFinder.answer(request);
         return this;
     }
 

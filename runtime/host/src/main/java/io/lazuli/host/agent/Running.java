@@ -18,7 +18,7 @@ record Running(InstanceSpec spec, ActorRef<RoleInstance.Command> instance, Insta
     }
 
     WebInstance published(String host) {
-        return new WebInstance(spec.key(), host, status.port(), shown().state(), status.lastError(), spec.roleGeneration());
+        return new WebInstance(spec, host, status.port(), shown().state(), status.lastError());
     }
 
     AssignmentPlan.Held held() {

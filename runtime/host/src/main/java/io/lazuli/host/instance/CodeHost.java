@@ -6,6 +6,7 @@ import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.process.RoleHost;
+import io.lazuli.host.program.ProgramFiles;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -16,8 +17,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 public interface CodeHost {
 
     /** For a program. The events come from other threads. */
-    static CodeHost ofProgram(InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, Consumer<CodeEvent> events) {
-        return new ProgramCodeHost(logs, storage, environment, events);
+    static CodeHost ofProgram(
+            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, Consumer<CodeEvent> events) {
+        return new ProgramCodeHost(logs, storage, environment, files, events);
     }
 
     /** For a class in that role host. */

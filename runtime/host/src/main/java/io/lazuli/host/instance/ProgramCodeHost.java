@@ -5,6 +5,7 @@ import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.ProgramRun;
 import java.util.function.Consumer;
 
@@ -14,20 +15,23 @@ final class ProgramCodeHost implements CodeHost {
     private final InstanceLogs logs;
     private final StorageAccess storage;
     private final RoleEnvironment environment;
+    private final ProgramFiles files;
     private final Consumer<CodeEvent> events;
     private ProgramRun running;
 
     /** @param events is called from other threads */
-    ProgramCodeHost(InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, Consumer<CodeEvent> events) {
+    ProgramCodeHost(
+            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, Consumer<CodeEvent> events) {
         this.logs = logs;
         this.storage = storage;
         this.environment = environment;
+        this.files = files;
         this.events = events;
     }
 
     @Override
     public void start(CodeSpec code) {
-        running = ProgramRun.start(code, logs, storage, environment, events);
+        running = ProgramRun.start(code, logs, storage, environment, files, events);
     }
 
     @Override

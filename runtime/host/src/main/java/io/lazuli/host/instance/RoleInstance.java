@@ -22,6 +22,7 @@ import io.lazuli.host.packages.PackageCache;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.place.Places;
 import io.lazuli.host.process.RoleHost;
+import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import java.time.Duration;
@@ -94,15 +95,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     /** What the instances of a node have in common. */
     public record Surroundings(
             HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, Places places,
-            StorageAccess storage, RunListener runs, Grants grants, RoleHostNames hostNames) {
-
-        public Surroundings(
-                HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, Places places,
-                StorageAccess storage, RunListener runs, Grants grants) {
-            this(settings, packages, runner, logs, clock, places, storage, runs, grants,
-                    new RoleHostNames(com.typesafe.config.ConfigFactory.empty()));
-        }
-    }
+            StorageAccess storage, RunListener runs, Grants grants, RoleHostNames hostNames, ProgramFiles programFiles) {}
 
     private static final DispatcherSelector ROLE_DISPATCHER = DispatcherSelector.fromConfig("lazuli.host.role-dispatcher");
     private static final long NO_PID = 0;
@@ -165,7 +158,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         return create(spec, surroundings, agent, context -> {
             ActorRef<Command> self = context.getSelf();
             return new ProgramCodeHost(surroundings.logs(), surroundings.storage(), surroundings.settings().environment(),
-                    event -> self.tell(new CodeHeard(event)));
+                    surroundings.programFiles(), event -> self.tell(new CodeHeard(event)));
         });
     }
 

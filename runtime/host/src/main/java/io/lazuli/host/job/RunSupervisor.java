@@ -182,7 +182,8 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         InstanceLogs logs = node.logs().of(key, spec.generation());
         ActorRef<CodeEvent> events = getContext().messageAdapter(CodeEvent.class, Heard::new);
         if (spec.isolation() == Isolation.PROCESS) {
-            return CodeHost.ofProgram(logs, node.shared().storage(), node.shared().settings().environment(), events::tell);
+            return CodeHost.ofProgram(logs, node.shared().storage(), node.shared().settings().environment(),
+                    node.shared().programFiles(), events::tell);
         }
         RoleHost.Surroundings surroundings = new RoleHost.Surroundings(
                 node.shared().settings(), node.shared().storage(), logs, node.logs().directory(key, spec.generation()),

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class PackageCache {
 
-    private static final String TEMPORARY_SUFFIX = ".tmp";
+    static final String TEMPORARY_SUFFIX = ".tmp";
     private static final String JAR_SUFFIX = ".jar";
     private static final String LIBRARIES_SUFFIX = ".lib";
 
@@ -38,6 +38,7 @@ public final class PackageCache {
     private final PackageFetcher source;
     private final Executor blocking;
     private final Map<String, CompletableFuture<RoleJars>> ready = new ConcurrentHashMap<>();
+    private final PackageTrees trees = new PackageTrees();
 
     /** @param blocking runs file work, one package at a time per thread */
     public PackageCache(Path directory, PackageFetcher source, Executor blocking) {
@@ -68,6 +69,11 @@ public final class PackageCache {
             }
         });
         return opening;
+    }
+
+    /** They go with their packages. */
+    public PackageTrees trees() {
+        return trees;
     }
 
     /**
@@ -103,8 +109,9 @@ public final class PackageCache {
                 if (used.get().contains(key) || (opened != null && !opened.isDone())) {
                     return opened;
                 }
+                trees.forget(directory.resolve(key + JAR_SUFFIX));
                 try {
-                    for (String suffix : List.of(JAR_SUFFIX, LIBRARIES_SUFFIX)) {
+                    for (String suffix : List.of(JAR_SUFFIX, LIBRARIES_SUFFIX, PackageTrees.SUFFIX)) {
                         Path file = directory.resolve(key + suffix);
                         if (Files.exists(file)) {
                             takenAway.add(Files.move(file, temporary(key), StandardCopyOption.ATOMIC_MOVE));
@@ -167,7 +174,7 @@ public final class PackageCache {
         try {
             Files.createLink(to, from);
         } catch (UnsupportedOperationException | FileSystemException e) {
-            Files.copy(from, to);
+            Files.copy(from, to, StandardCopyOption.COPY_ATTRIBUTES);
         }
     }
 

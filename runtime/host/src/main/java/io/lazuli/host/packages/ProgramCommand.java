@@ -1,5 +1,7 @@
 package io.lazuli.host.packages;
 
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.WebOptions;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.config.TextEncoding;
@@ -24,6 +26,9 @@ public final class ProgramCommand {
     /** Of a role with a WAR. The node that starts it adds the arguments, because they depend on its installation. */
     static final List<String> SERVLET_CONTAINER = List.of("java");
 
+    /** Where npm puts the programs of a package's dependencies. It is on the {@code PATH} of a package that has it. */
+    public static final String TOOLS = "node_modules/.bin";
+
     private static final String KEY = "command";
     private static final Set<String> SHELLS = Set.of("sh", "bash", "/bin/sh", "/bin/bash");
     private static final int MAX_FIRST_LINE_BYTES = 1_024;
@@ -38,6 +43,11 @@ public final class ProgramCommand {
     /** Whether it is {@link #OWN_JAR}, with any options and arguments. */
     public static boolean runsOwnJar(List<String> command) {
         return isJava(command) && Collections.indexOfSubList(command, OWN_JAR.subList(1, OWN_JAR.size())) > 0;
+    }
+
+    /** Whether the package is unpacked for it. A jar or a WAR that is the whole package is not. */
+    public static boolean needsFiles(RoleOptions options) {
+        return !runsOwnJar(options.command()) && !options.web().war().equals(WebOptions.WHOLE_PACKAGE);
     }
 
     /** One of these keys that the command refers to. A secret setting must not get onto a command line that way. */
@@ -80,6 +90,9 @@ public final class ProgramCommand {
                 throw refused(role, program, "which is no file of the package");
             }
         }
+        if (program.contains("/") && firstLine(program, archive).isPresent() && !archive.isExecutable(entryOf(program))) {
+            throw refused(role, program, "which is not executable; run 'chmod +x' on it, or name its interpreter before it");
+        }
         boolean byShell = SHELLS.contains(program) && command.size() > 1;
         String script = byShell ? command.get(1) : program;
         String line = firstLine(script, archive).orElse("");
@@ -100,7 +113,11 @@ public final class ProgramCommand {
     }
 
     private static Optional<byte[]> head(String path, PackageArchive archive) throws IOException {
-        return archive.head(path.startsWith("./") ? path.substring(2) : path, MAX_FIRST_LINE_BYTES);
+        return archive.head(entryOf(path), MAX_FIRST_LINE_BYTES);
+    }
+
+    private static String entryOf(String path) {
+        return path.startsWith("./") ? path.substring(2) : path;
     }
 
     private static InvalidPackageException refused(RoleManifest role, String file, String why) {

@@ -9,9 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds programs in the package and on the machine; blocks. */
 final class Executables {
@@ -27,10 +29,10 @@ final class Executables {
      * @return a path that holds in the working directory
      * @throws FileNotFoundException with a sentence for the user
      */
-    static String locate(String program, Path workDirectory, String searchPath, Predicate<Path> visible) throws IOException {
-        String path = program.contains("/") ? program : search(program, workDirectory, ".:" + searchPath).orElseThrow(
+    static String locate(String program, RunFiles files, String searchPath, Predicate<Path> visible) throws IOException {
+        String path = program.contains("/") ? program : search(program, files::find, ".:" + searchPath).orElseThrow(
                 () -> new FileNotFoundException("'" + program + "' was not found in the package or on the PATH of this node"));
-        Path file = PackageFiles.resolve(workDirectory, path);
+        Path file = files.find(path);
         if (!visible.test(file)) {
             throw new FileNotFoundException("'" + program + "' was not found in its sandbox");
         }
@@ -41,8 +43,7 @@ final class Executables {
         if (Files.isReadable(file)) {
             try (InputStream in = Files.newInputStream(file)) {
                 Matcher shebang = SHEBANG.matcher(new String(in.readNBytes(MAX_SHEBANG_BYTES), StandardCharsets.UTF_8));
-                if (shebang.lookingAt() && !visible.and(Executables::isExecutable)
-                        .test(PackageFiles.resolve(workDirectory, shebang.group(1)))) {
+                if (shebang.lookingAt() && !visible.and(Executables::isExecutable).test(files.find(shebang.group(1)))) {
                     throw new FileNotFoundException(
                             "the interpreter " + shebang.group(1) + " of '" + program + "' was not found on this node");
                 }
@@ -51,10 +52,21 @@ final class Executables {
         return path;
     }
 
+    /** Whether the machine has a program. @param program a name or an absolute path */
+    static boolean exists(String program, String searchPath, Predicate<Path> visible) {
+        Stream<String> paths = program.startsWith("/") ? Stream.of(program)
+                : Arrays.stream(searchPath.split(":")).filter(one -> one.startsWith("/")).map(one -> one + "/" + program);
+        return paths.map(path -> PackageFiles.resolve(Path.of("/"), path)).anyMatch(visible.and(Executables::isExecutable));
+    }
+
     static Optional<String> search(String name, Path workDirectory, String searchPath) {
+        return search(name, path -> PackageFiles.resolve(workDirectory, path), searchPath);
+    }
+
+    private static Optional<String> search(String name, Function<String, Path> files, String searchPath) {
         return Arrays.stream(searchPath.split(":")).filter(directory -> !directory.isEmpty())
                 .map(directory -> directory + "/" + name)
-                .filter(path -> isExecutable(PackageFiles.resolve(workDirectory, path))).findFirst();
+                .filter(path -> isExecutable(files.apply(path))).findFirst();
     }
 
     private static boolean isExecutable(Path file) {

@@ -3,6 +3,7 @@ package io.lazuli.host.program;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.packages.JavaOptions;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.ProgramVariables;
 import io.lazuli.net.client.TrustFiles;
@@ -14,8 +15,13 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 
-/** What a program is started with. Touches no files. @param environment all of it */
-record Launch(String program, List<String> arguments, Map<String, String> environment) {
+/**
+ * What a program is started with. Touches no files.
+ *
+ * @param environment all of it
+ * @param secretOptions of {@code java}, which reads them from a pipe where {@link #SECRET_OPTIONS} stands among its arguments
+ */
+record Launch(String program, List<String> arguments, Map<String, String> environment, List<String> secretOptions) {
 
     /** In the working directory, so that what a JVM leaves there is deleted with it. */
     static final String JAVA_TEMPORARY_DIRECTORY = ".tmp";
@@ -23,8 +29,14 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
 
     private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
     private static final String UTF_8_LOCALE = System.getProperty("os.name").startsWith("Mac") ? "en_US.UTF-8" : "C.UTF-8";
+    private static final String SECRET_OPTIONS = "@/dev/fd/3";
 
-    static Launch of(CodeSpec code, String connectionString, Map<String, String> inherited) {
+    Launch(String program, List<String> arguments, Map<String, String> environment) {
+        this(program, arguments, environment, List.of());
+    }
+
+    /** @param ofContainer the arguments that make {@code java} run a WAR; empty for other roles */
+    static Launch of(CodeSpec code, String connectionString, Map<String, String> inherited, List<String> ofContainer) {
         ProgramCommand.referenceTo(code.options().command(), code.grant().secrets().keySet()).ifPresent(key -> {
             throw new StartFailure(StartFailure.Kind.LASTING, "$(" + key + ") would put a secret on its command line;"
                     + " let it read the variable " + key);
@@ -35,10 +47,16 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         environment.putAll(reserved(code, connectionString));
         List<String> command = code.options().command();
         List<String> arguments = new ArrayList<>(command.stream().skip(1).map(word -> expand(word, environment)).toList());
+        arguments.addAll(ofContainer);
         arguments.addAll(code.arguments());
         if (!ProgramCommand.isJava(command)) {
             return new Launch(expand(command.getFirst(), environment), arguments, environment);
         }
+        List<String> variables = JavaOptions.variablesOf(code.options());
+        List<String> options = variables.stream().map(name -> environment.getOrDefault(name, ""))
+                .flatMap(text -> JavaOptions.applying(text, code.memoryMib()).stream()).toList();
+        boolean hidden = !options.isEmpty() && variables.stream().anyMatch(code.grant().secrets()::containsKey);
+        arguments.addAll(0, hidden ? List.of(SECRET_OPTIONS) : options);
         // A JVM reports this variable in the role's log. Its own option needs no such line.
         boolean secret = code.grant().secrets().containsKey(TrustFiles.JAVA_VARIABLE);
         TrustFiles.javaOptionIn(secret ? "" : environment.getOrDefault(TrustFiles.JAVA_VARIABLE, "")).ifPresent(option -> {
@@ -48,13 +66,25 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         arguments.addAll(0, List.of(
                 "-Xmx" + code.memoryMib() + "m", "-XX:+ExitOnOutOfMemoryError",
                 "-Djava.io.tmpdir=" + code.place().workDirectory().toAbsolutePath().resolve(JAVA_TEMPORARY_DIRECTORY)));
-        return new Launch(JAVA_HOME.resolve("bin/java").toString(), arguments, environment);
+        return new Launch(JAVA_HOME.resolve("bin/java").toString(), arguments, environment, hidden ? options : List.of());
+    }
+
+    /** @param first whether its programs hide those of the same name elsewhere */
+    Launch withOnPath(Path directory, boolean first) {
+        Map<String, String> variables = new TreeMap<>(environment);
+        variables.merge("PATH", directory.toString(), (path, added) -> first ? added + ":" + path : path + ":" + added);
+        return new Launch(program, arguments, variables, secretOptions);
+    }
+
+    /** The {@code PATH} of a program that has no setting of that name. */
+    static String searchPath(Map<String, String> inherited) {
+        return JAVA_HOME.resolve("bin") + ":" + inherited.getOrDefault("PATH", DEFAULT_PATH);
     }
 
     /** What settings may replace. */
     private static Map<String, String> defaults(Map<String, String> inherited) {
         Map<String, String> variables = new TreeMap<>(inherited);
-        variables.put("PATH", JAVA_HOME.resolve("bin") + ":" + inherited.getOrDefault("PATH", DEFAULT_PATH));
+        variables.put("PATH", searchPath(inherited));
         variables.put("JAVA_HOME", JAVA_HOME.toString());
         variables.putIfAbsent("LANG", UTF_8_LOCALE);
         variables.putIfAbsent("PYTHONUNBUFFERED", "1");
@@ -69,7 +99,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
                 ProgramVariables.ROLES_URL, code.place().rolesUrl().toString(),
                 ProgramVariables.PACKAGE, code.jars().jar().toAbsolutePath().toString(),
                 ProgramVariables.MEMORY_MIB, Integer.toString(code.memoryMib())));
-        if (!ProgramCommand.runsOwnJar(code.options().command())) {
+        if (ProgramCommand.needsFiles(code.options())) {
             variables.put(ProgramVariables.PACKAGE_DIR, code.place().workDirectory().toAbsolutePath().toString());
         }
         if (code.kind() == RoleKind.WEB) {
@@ -102,6 +132,11 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
             byEnv.add(variable.getKey() + "=${" + carrier + "}");
             byShell.add(quote(variable.getKey()) + "=\"$" + carrier + "\"");
         }
+        if (!secretOptions.isEmpty()) {
+            script.append("exec 3<<'END'\n");
+            secretOptions.forEach(option -> script.append(quoteForJava(option)).append('\n'));
+            script.append("END\n");
+        }
         script.append("set -- " + quote(executable));
         arguments.forEach(argument -> script.append(" " + quote(argument)));
         return script + "\nif [ \"$(V=1 env -S '-i a.b=${V}' 2>/dev/null)\" = a.b=1 ]; then\n"
@@ -112,6 +147,11 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
 
     private static String quote(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    /** As one line of an argument file. */
+    private static String quoteForJava(String option) {
+        return '"' + option.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r") + '"';
     }
 
     /** Without the secrets. */

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A program with the processes that it starts. They end with this JVM at the latest. For one thread; blocks. */
 final class ProcessGroup implements AutoCloseable {
@@ -29,12 +30,14 @@ final class ProcessGroup implements AutoCloseable {
 
     /** Its leader is a shell that waits for {@link #run}. */
     ProcessGroup(Machine machine, Path workDirectory) throws IOException {
-        this(machine, workDirectory, Optional.empty());
+        this(machine, workDirectory, Optional.empty(), Optional.empty());
     }
 
-    ProcessGroup(Machine machine, Path workDirectory, Optional<Sandbox> sandbox) throws IOException {
+    ProcessGroup(Machine machine, Path workDirectory, Optional<Sandbox> sandbox, Optional<Overlay> overlay) throws IOException {
         ProcessBuilder shell = sandbox.isEmpty() ? machine.shell("-s").directory(workDirectory.toFile())
                 : sandbox.get().builder(workDirectory, List.of("/bin/sh", "-s")).redirectErrorStream(true);
+        // It is mounted outside of the sandbox, which so needs no capability and does not see the layers.
+        overlay.ifPresent(mounted -> shell.command(Stream.concat(mounted.prefix().stream(), shell.command().stream()).toList()));
         List<Process> pipeline = ProcessBuilder.startPipeline(List.of(shell, machine.shell("-c", IGNORE_SIGNALS + "exec cat")));
         this.machine = machine;
         this.leader = pipeline.getFirst();
@@ -49,7 +52,7 @@ final class ProcessGroup implements AutoCloseable {
             send(shell, "echo\n");
             int first = output().read();
             if (first != '\n') {
-                throw new IOException(sandbox.isEmpty() || first < 0 ? "/bin/sh and cat do not start in sessions of their own"
+                throw new IOException(first < 0 ? "/bin/sh and cat do not start in sessions of their own"
                         : (char) first + complaint(shell));
             }
             if (sandbox.isPresent()) {
@@ -61,7 +64,7 @@ final class ProcessGroup implements AutoCloseable {
         }
     }
 
-    /** The rest of what bubblewrap says when it cannot make the sandbox. */
+    /** The rest of what is said when the overlay or the sandbox cannot be made. */
     private String complaint(OutputStream shell) throws IOException {
         shell.close();
         return new String(output().readNBytes(MAX_COMPLAINT_BYTES), StandardCharsets.UTF_8).strip();

@@ -11,8 +11,9 @@ import io.lazuli.host.code.Errors;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.InvalidPackageException;
-import io.lazuli.host.packages.PackageFiles;
+import io.lazuli.host.packages.JavaOptions;
 import io.lazuli.host.packages.ProgramCommand;
+import io.lazuli.host.packages.ServletContainer;
 import io.lazuli.host.program.ProgramPort.Owner;
 import io.lazuli.host.sandbox.Sandbox;
 import java.io.FileNotFoundException;
@@ -41,6 +42,7 @@ public final class ProgramRun {
     private static final long MAX_CLEAN_UP_MILLIS = 2_000;
 
     private final CodeSpec code;
+    private final ProgramFiles programFiles;
     private final Machine machine;
     private final InstanceLog log;
     private final Consumer<CodeEvent> events;
@@ -50,8 +52,9 @@ public final class ProgramRun {
     private volatile boolean killing;
     private int exitCode = Exits.NO_CODE;
 
-    private ProgramRun(CodeSpec code, Machine machine, InstanceLog log, Consumer<CodeEvent> events) {
+    private ProgramRun(CodeSpec code, ProgramFiles files, Machine machine, InstanceLog log, Consumer<CodeEvent> events) {
         this.code = code;
+        this.programFiles = files;
         this.machine = machine;
         this.log = log;
         this.events = events;
@@ -60,14 +63,15 @@ public final class ProgramRun {
 
     /** Returns at once, as all methods do. */
     public static ProgramRun start(
-            CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, Consumer<CodeEvent> events) {
-        return start(code, logs, storage, environment, events, Machine.THIS);
+            CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
+            Consumer<CodeEvent> events) {
+        return start(code, logs, storage, environment, files, events, Machine.THIS);
     }
 
     static ProgramRun start(
-            CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, Consumer<CodeEvent> events,
-            Machine machine) {
-        ProgramRun run = new ProgramRun(code, machine, logs.of(code.key()).masking(code.grant().mask()), events);
+            CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
+            Consumer<CodeEvent> events, Machine machine) {
+        ProgramRun run = new ProgramRun(code, files, machine, logs.of(code.key()).masking(code.grant().mask()), events);
         // Not virtual: a thread that waits for a pipe keeps its carrier.
         Thread.ofPlatform().daemon().name("program " + code.key())
                 .start(() -> run.live(code.grant().storage().orElse(storage), environment));
@@ -88,12 +92,12 @@ public final class ProgramRun {
 
     private void live(StorageAccess storage, RoleEnvironment environment) {
         String reason = "the node failed while it ran the program";
-        try (log; Sandbox sandbox = code.openSandbox()) {
-            String script = prepare(storage, environment, Optional.ofNullable(sandbox));
+        try (log; RunFiles files = provideFiles(); Sandbox sandbox = code.openSandbox()) {
+            String script = prepare(storage, environment, files, Optional.ofNullable(sandbox));
             if (code.kind() == RoleKind.WEB && port.isTaken()) {
                 reason = takenByStranger();
             } else if (!stopping) {
-                reason = execute(script, Optional.ofNullable(sandbox));
+                reason = execute(script, files, Optional.ofNullable(sandbox));
             }
         } catch (FileNotFoundException | InvalidPackageException | StartFailure e) {
             reason = "the program cannot start: " + e.getMessage();
@@ -108,31 +112,51 @@ public final class ProgramRun {
         }
     }
 
-    /** Fills the working directory. @return the script that starts the program there */
-    private String prepare(StorageAccess storage, RoleEnvironment environment, Optional<Sandbox> sandbox)
-            throws IOException, InvalidPackageException {
+    private RunFiles provideFiles() throws IOException, InvalidPackageException, InterruptedException {
+        Path directory = code.place().makeWorkDirectory().toAbsolutePath();
+        return ProgramCommand.needsFiles(code.options())
+                ? programFiles.provide(code, directory, machine, () -> stopping) : RunFiles.none(directory);
+    }
+
+    /** @return the script that starts the program in its working directory */
+    private String prepare(StorageAccess storage, RoleEnvironment environment, RunFiles files, Optional<Sandbox> sandbox)
+            throws IOException {
+        Optional<ServletContainer> container =
+                code.options().web().runsWar() ? Optional.of(ServletContainer.of(code)) : Optional.empty();
         Launch launch = Launch.of(code, storage.connectionString(), sandbox.isPresent()
-                ? sandbox.get().environment(environment, System.getenv()) : environment.ofProgram(System.getenv()));
-        Path directory = code.place().makeWorkDirectory();
+                ? sandbox.get().environment(environment, System.getenv()) : environment.ofProgram(System.getenv()),
+                container.map(ServletContainer::arguments).orElse(List.of()));
         if (sandbox.isPresent()) {
-            sandbox.get().write(directory);
+            sandbox.get().write(files.directory());
             sandbox.get().read(code.jars().jar());
+            if (container.isPresent()) {
+                sandbox.get().read(container.get().libraries());
+            }
         }
         if (ProgramCommand.isJava(code.options().command())) {
-            Files.createDirectory(directory.resolve(Launch.JAVA_TEMPORARY_DIRECTORY));
+            Files.createDirectories(files.directory().resolve(Launch.JAVA_TEMPORARY_DIRECTORY));
         }
-        if (!ProgramCommand.runsOwnJar(code.options().command())) {
-            PackageFiles.unpack(code.jars().jar(), directory, () -> stopping);
+        if (Files.isDirectory(files.find(ProgramCommand.TOOLS))) {
+            // Packages other than folders have always got the machine's program of that name.
+            launch = launch.withOnPath(files.directory().resolve(ProgramCommand.TOOLS), files.folder());
         }
-        String executable = Executables.locate(launch.program(), directory, launch.environment().get("PATH"),
-                file -> sandbox.isEmpty() || sandbox.get().shows(file));
+        // A deploy cannot read secrets, and so has not warned of these.
+        JavaOptions.warnings(code.key().role(), code.options(), code.memoryMib(), code.grant().secrets())
+                .forEach(warning -> log.write("WARNING", warning));
+        String executable = Executables.locate(launch.program(), files, launch.environment().get("PATH"),
+                file -> sandbox.isEmpty() || file.startsWith(files.content()) || sandbox.get().shows(file));
         return launch.script(executable, !code.grant().secrets().isEmpty());
     }
 
     /** @return why it has ended, unless it was asked to */
-    private String execute(String script, Optional<Sandbox> sandbox) throws IOException, InterruptedException {
-        try (ProcessGroup group = new ProcessGroup(machine, code.place().workDirectory(), sandbox)) {
-            group.run(script);
+    private String execute(String script, RunFiles files, Optional<Sandbox> sandbox) throws IOException, InterruptedException {
+        try (ProcessGroup group = new ProcessGroup(machine, files.directory(), sandbox, files.overlay())) {
+            try {
+                group.run(script);
+            } catch (IOException e) {
+                files.overlay().ifPresent(any -> programFiles.doubtOverlays());
+                throw e;
+            }
             Process leader = group.leader();
             var unused = leader.onExit().thenRun(news::release);
             ProgramOutput output = new ProgramOutput();

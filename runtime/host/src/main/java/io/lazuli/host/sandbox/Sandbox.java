@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -89,11 +90,16 @@ public final class Sandbox implements AutoCloseable {
         Map<String, String> variables = rules.ofProgram(ofNode);
         variables.put("HOME", TMP.toString());
         variables.put("TMPDIR", TMP.toString());
-        variables.put("PATH", Arrays.stream((variables.getOrDefault("PATH", "") + ":" + PATH).split(":"))
-                .filter(directory -> directory.startsWith("/") && shows(Path.of(directory))).distinct()
-                .collect(Collectors.joining(":")));
+        variables.put("PATH", searchPath(variables, this::shows));
         variables.putIfAbsent("LANG", "C.UTF-8");
         return variables;
+    }
+
+    /** The directories of the node's {@code PATH} and of the usual one that a sandbox shows. */
+    public static String searchPath(Map<String, String> inherited, Predicate<Path> shown) {
+        return Arrays.stream((inherited.getOrDefault("PATH", "") + ":" + PATH).split(":"))
+                .filter(directory -> directory.startsWith("/") && shown.test(Path.of(directory))).distinct()
+                .collect(Collectors.joining(":"));
     }
 
     /** What is left inside lives on after the command has ended, until the builder's process group is killed. */

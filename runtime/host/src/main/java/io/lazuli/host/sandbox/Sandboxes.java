@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -86,6 +87,11 @@ public final class Sandboxes {
             throw new IllegalStateException("no trial has succeeded");
         }
         return new Sandbox(bubblewrap, view(), data.resolve("host/instances"), key);
+    }
+
+    /** Which files of the machine a sandbox would have. Blocks, and so does the result. */
+    public Predicate<Path> shownFiles() throws IOException {
+        return view()::shows;
     }
 
     private synchronized void note(String found) {

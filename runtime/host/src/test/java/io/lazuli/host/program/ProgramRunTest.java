@@ -14,6 +14,7 @@ import io.lazuli.host.code.CodePlace;
 import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.link.LinkAddress;
 import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.packages.PackageTrees;
 import io.lazuli.host.packages.RoleJars;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -221,7 +222,7 @@ class ProgramRunTest {
                 new CodePlace(Programs.HOST, port, Files.createDirectory(directory.resolve("work")), URI.create("/roles/"),
                         LinkAddress.NONE));
         run = ProgramRun.start(code, logs(), Programs.STORAGE, new RoleEnvironment(List.of(), List.of()),
-                events.getRef()::tell, machine);
+                new ProgramFiles(new PackageTrees(), true), events.getRef()::tell, machine);
     }
 
     private ProcessHandle awaitProcess() {

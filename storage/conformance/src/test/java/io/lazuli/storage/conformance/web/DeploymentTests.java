@@ -90,9 +90,9 @@ abstract class DeploymentTests extends ConsoleTests {
     }
 
     private void seeTheDiffOfABadUpdateAndItsFailure() throws IOException {
-        choose("greeter.zip", zip("no-such-program"));
+        choose("greeter.zip", zip("false"));
         dialogButton("Deploy").click();
-        assertThat(row("voice.command")).containsText("no-such-program");
+        assertThat(row("voice.command")).containsText("false");
         assertThat(dialog()).containsText("Set by hand, and kept: voice.instances, voice.settings.GREETING");
         assertEquals(2, api("GET", "/deployments/" + NAME + "/history", null).path("versions").size());
         dialog().getByText("Pace of the update").click();
