@@ -10,6 +10,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.Overrides;
@@ -18,6 +19,7 @@ import io.lazuli.fabric.api.RestoreService;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.Tenure;
+import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
@@ -243,6 +245,21 @@ final class ClusterFabricService implements FabricService {
     @Override
     public CompletionStage<Void> restart(InstanceKey instance) {
         return change(instance.deployment(), new DeploymentRequest.RestartInstance(instance.role(), instance.index()));
+    }
+
+    @Override
+    public CompletionStage<Integer> restartRoles(String name, String role, String requestId, UpdatePolicy policy) {
+        String marked = HistoryEntry.FOR_RESTART + requestId;
+        return answering(name, () -> actors.reached(FormatLevel.APPLICATIONS, "rolling restarts")
+                .thenCompose(level -> actors.change(name, new DeploymentRequest.StartRestart(marked, role, policy)))
+                .thenApply(state -> state.versions().entryOf(marked).orElseThrow().version()));
+    }
+
+    @Override
+    public CompletionStage<Boolean> hasStoredState(String name) {
+        // The entity refuses a name that has gone to another project.
+        return tenure(name).thenCompose(tenure -> FabricAsking.answering(() -> storedState.holdings(name)))
+                .thenApply(StoredState.Holdings::any);
     }
 
     @Override

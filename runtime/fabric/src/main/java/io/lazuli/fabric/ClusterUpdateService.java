@@ -126,7 +126,7 @@ final class ClusterUpdateService implements UpdateService {
                 return cancel(state, change);
             }
             HistoryEntry earlier = state.versions().history().reversed().stream().filter(HistoryEntry::wasLive)
-                    .filter(entry -> version == 0 ? entry.version() != state.versions().number() : entry.version() == version)
+                    .filter(entry -> entry.version() == (version == 0 ? state.versions().previous() : version))
                     .findFirst().orElseThrow(() -> new FabricException(FabricErrorCode.VERSION_NOT_FOUND, "'" + name + "' has no "
                             + (version == 0 ? "earlier version" : "version " + version) + " that was live; 'lazuli history "
                             + name + "' lists the versions"));

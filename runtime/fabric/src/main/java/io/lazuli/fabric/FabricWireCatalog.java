@@ -123,6 +123,8 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1482, Controller.ListHoldings.class)
                 .message(1483, ControllerReply.Holdings.class)
                 .message(1484, Holding.class)
+                .message(1497, DeploymentRequest.StartRestart.class)
+                .message(1498, DeploymentRequest.NoteFirstStart.class)
                 .message(1499, Holding.Standing.class);
     }
 }

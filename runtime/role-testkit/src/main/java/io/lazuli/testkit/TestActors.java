@@ -12,6 +12,7 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.event.LoggingAdapter;
+import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.duration.FiniteDuration;
 
@@ -42,6 +43,8 @@ final class TestActors {
     TestActors(TestClock clock, Config more) {
         this.clock = clock;
         Config config = more.withFallback(ConfigFactory.parseString(SETTINGS)).withFallback(ConfigFactory.defaultReference());
+        // Pekko's threads would log while one of them initializes SLF4J, which warns of that.
+        LoggerFactory.getILoggerFactory();
         STARTING.set(clock);
         try {
             system = ActorSystem.create(Behaviors.empty(), "roles", BootstrapSetup.create(config.resolve())

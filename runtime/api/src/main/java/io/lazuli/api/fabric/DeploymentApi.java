@@ -47,6 +47,12 @@ public final class DeploymentApi {
     public static final Endpoint<OfInstance, Empty> RESTART = Endpoint.post(
             "/deployments/{name}/instances/{role}/{index}/restart", Permission.OPERATE, OfInstance.class, Empty.class,
             "Restarts an instance").answering(202).on(Target.DEPLOYMENT);
+    public static final Endpoint<RestartRoles, Accepted> RESTART_ROLES = Endpoint.post(
+            "/deployments/{name}/restart", Permission.OPERATE, RestartRoles.class, Accepted.class,
+            "Replaces instances step by step, as an update does").answering(202).on(Target.DEPLOYMENT);
+    public static final Endpoint<OfDeployment, State> STATE = Endpoint.get(
+            "/deployments/{name}/state", Permission.READ, OfDeployment.class, State.class,
+            "Tells whether its actors, entities or workflows have stored anything").on(Target.DEPLOYMENT);
     public static final Endpoint<ReadLog, Log> LOG = Endpoint.get(
             "/deployments/{name}/logs", Permission.READ, ReadLog.class, Log.class,
             "Reads a part of an instance's log").revealing(Reveals.DATA).on(Target.DEPLOYMENT);
@@ -103,6 +109,17 @@ public final class DeploymentApi {
     public record OfInstance(
             @InPath @Named(Name.DEPLOYMENT) String name, @InPath @Named(Name.ROLE) String role, @InPath @Range int index) {}
 
+    public record RestartRoles(
+            @InPath @Named(Name.DEPLOYMENT) String name,
+            @InQuery("All if it is not given") @Named(Name.ROLE) String role,
+            @InQuery("Makes it safe to repeat the request: 1 to 64 letters, digits, _ and -") String requestId,
+            @InQuery(value = "Waits after so many update domains; 0 for never", fallback = "0") @Range(max = 5)
+            Integer pauseAfter,
+            @InQuery("For so long a new instance must be Ready") @Range(max = 3_600) Integer minReadySeconds,
+            @InQuery("So long its code may take to become Ready") @Range(max = 3_600) Integer healthTimeoutSeconds) {}
+
+    public record State(boolean stored) {}
+
     public record ReadLog(
             @InPath @Named(Name.DEPLOYMENT) String name,
             @InQuery(value = "role/index", fallback = "") String instance,
@@ -138,6 +155,9 @@ public final class DeploymentApi {
     public record Instance(
             @Omittable Integer version, String deployment, String role, int index, @Nullable String node, @Nullable Long pid,
             String state, int restartCount, long sinceMillis, String lastError) {
+
+        /** How {@code lastError} begins after a run that did not become Ready in time. */
+        public static final String START_TIMEOUT_EXCEEDED = "exceeded 'start-timeout'";
 
         /** {@code role/index}, which names it within its deployment. */
         public String shortName() {

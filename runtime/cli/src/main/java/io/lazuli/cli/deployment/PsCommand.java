@@ -28,8 +28,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "ps", description = "Lists role instances with their state, node, restarts and last error.")
 public final class PsCommand extends CloudCommand {
 
-    private static final int SHOWN_ERROR_LENGTH = 80;
-
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only this deployment.")
     private String name;
 
@@ -113,11 +111,9 @@ public final class PsCommand extends CloudCommand {
         return table.toString();
     }
 
-    /** Shortened if a log tells more; an instance without a node has none. */
+    /** Whole, because its end names the cause. Nodes keep it short. */
     private static String lastError(Instance instance) {
         String error = instance.lastError();
-        String line = error.equals("null") ? "" : error.lines().findFirst().orElse("");
-        return instance.node() == null || line.length() <= SHOWN_ERROR_LENGTH
-                ? line : line.substring(0, SHOWN_ERROR_LENGTH - 1) + "…";
+        return error.equals("null") ? "" : error.lines().findFirst().orElse("");
     }
 }

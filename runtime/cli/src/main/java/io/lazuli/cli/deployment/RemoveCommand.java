@@ -1,5 +1,7 @@
 package io.lazuli.cli.deployment;
 
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
@@ -8,7 +10,11 @@ import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Keyboard;
 import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -39,6 +45,9 @@ public final class RemoveCommand extends CloudCommand {
             + "This works on a deployment that was removed before, too.")
     private boolean purge;
 
+    @Option(names = {"-y", "--yes"}, description = "Do not ask before state is deleted. Only a terminal is asked.")
+    private boolean yes;
+
     @Override
     public Integer call() {
         if (keepState && deleteState) {
@@ -48,6 +57,9 @@ public final class RemoveCommand extends CloudCommand {
             throw new CliException("give either --keep-state or --purge");
         }
         AdminClient admin = admin();
+        if (!keepState && !yes) {
+            Keyboard.find().ifPresent(keyboard -> confirm(admin, keyboard));
+        }
         String disposal = purge ? "purge" : keepState ? "keep" : deleteState ? "delete-all" : "delete";
         String fate = admin.call(DeploymentApi.REMOVE, new DeploymentApi.Remove(name, disposal)).state();
         long deadline = System.nanoTime() + STOP_TIMEOUT_MILLIS * 1_000_000;
@@ -68,6 +80,45 @@ public final class RemoveCommand extends CloudCommand {
             case null, default -> "";
         });
         return 0;
+    }
+
+    private void confirm(AdminClient admin, Keyboard keyboard) {
+        List<Deployment.Role> roles = found(admin, DeploymentApi.SHOW).map(Deployment::roles).orElse(List.of());
+        // A cloud of an earlier release does not tell.
+        Optional<Boolean> stored = found(admin, DeploymentApi.STATE).map(DeploymentApi.State::stored);
+        List<String> losses = losses(roles, stored);
+        if (!losses.isEmpty() && !keyboard.confirms("This deletes for good:\n  " + String.join("\n  ", losses)
+                + "\n--keep-state would keep that for the next deployment of this name.\nRemove " + name + "?")) {
+            throw new CliException(name + " was not removed");
+        }
+    }
+
+    /** Entities and workflows count even if they have stored nothing yet, because they may at any moment. */
+    private static List<String> losses(List<Deployment.Role> roles, Optional<Boolean> stored) {
+        List<String> losses = new ArrayList<>();
+        for (Deployment.Role role : roles) {
+            String of = " of the role '" + role.name() + "'";
+            if (role.kind().equals("entity")) {
+                losses.add("the state and the reminders of all entities" + of);
+            } else if (role.kind().equals("workflow")) {
+                losses.add("all workflows" + of + ", also those that run");
+            } else if (role.kind().equals("actor") && stored.orElse(true)) {
+                losses.add("the stored events of the actors" + of);
+            }
+        }
+        return losses.isEmpty() && stored.orElse(false)
+                ? List.of("what actors, entities and workflows have stored under this name") : losses;
+    }
+
+    private <R> Optional<R> found(AdminClient admin, Endpoint<OfDeployment, R> endpoint) {
+        try {
+            return Optional.of(admin.call(endpoint, new OfDeployment(name)));
+        } catch (AdminException e) {
+            if (e.status() != NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     private boolean isThere(AdminClient admin) {

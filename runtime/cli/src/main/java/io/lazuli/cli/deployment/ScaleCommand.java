@@ -4,8 +4,11 @@ import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.NumberOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,9 +25,9 @@ public final class ScaleCommand extends CloudCommand {
     @Option(names = "--no-wait", description = "Return when the new numbers are stored.")
     private boolean noWait;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "90",
-            description = "How long to wait for the instances (default: ${DEFAULT-VALUE}).")
-    private int timeoutSeconds;
+    @Option(names = "--timeout", paramLabel = "SECONDS", converter = NumberOptions.Seconds.class,
+            description = InstanceWatch.TIMEOUT_HELP)
+    private Integer timeoutSeconds;
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -34,14 +37,15 @@ public final class ScaleCommand extends CloudCommand {
         Map<String, Integer> wanted = Counts.parse(counts);
         AdminClient admin = admin();
         admin.call(DeploymentApi.SCALE, new DeploymentApi.Scale(name, new DeploymentApi.Counts(wanted)));
-        boolean ready = noWait || InstanceWatch.awaitReady(admin, console(), name, timeoutSeconds * 1000L);
+        Optional<CliException> failure = noWait ? Optional.empty()
+                : InstanceWatch.await(admin, console(), name, timeoutSeconds, StartJudge.Policy.DEFAULT);
         if (json) {
             printJson(admin.ask(DeploymentApi.SHOW, new OfDeployment(name)));
         } else {
             console().print(PsCommand.table(InstanceWatch.instances(admin, name)));
         }
-        if (!ready) {
-            throw InstanceWatch.notReady(name, timeoutSeconds);
+        if (failure.isPresent()) {
+            throw failure.get();
         }
         return 0;
     }

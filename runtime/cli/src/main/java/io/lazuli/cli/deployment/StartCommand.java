@@ -5,7 +5,10 @@ import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.NumberOptions;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,8 +23,9 @@ public final class StartCommand extends CloudCommand {
     @Option(names = "--no-wait", description = "Do not wait until the instances are ready.")
     private boolean noWait;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait for each (default: ${DEFAULT-VALUE}).")
-    private int timeoutSeconds = 300;
+    @Option(names = "--timeout", paramLabel = "SECONDS", converter = NumberOptions.Seconds.class,
+            description = InstanceWatch.TIMEOUT_HELP)
+    private Integer timeoutSeconds;
 
     /** All are started before any is waited for, because one may need another. */
     @Override
@@ -33,8 +37,10 @@ public final class StartCommand extends CloudCommand {
             console().print("Started " + name + ".");
         }
         for (String name : noWait ? List.<String>of() : names) {
-            if (!InstanceWatch.awaitReady(admin, console(), name, timeoutSeconds * 1000L)) {
-                throw InstanceWatch.notReady(name, timeoutSeconds);
+            Optional<CliException> failure =
+                    InstanceWatch.await(admin, console(), name, timeoutSeconds, StartJudge.Policy.DEFAULT);
+            if (failure.isPresent()) {
+                throw failure.get();
             }
             UpdateWatch.printUrls(console(), admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
         }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 public final class StopCommand extends CloudCommand {
 
     /** More than a role may take to stop. */
-    private static final long STOP_TIMEOUT_MILLIS = 120_000;
+    private static final int STOP_TIMEOUT_SECONDS = 120;
 
     @Parameters(paramLabel = "NAME", arity = "1..*", description = "A deployment.")
     private List<String> names;
@@ -31,7 +31,8 @@ public final class StopCommand extends CloudCommand {
         names.forEach(name -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
         names.forEach(name -> admin.call(DeploymentApi.STOP, new OfDeployment(name)));
         for (String name : names) {
-            if (!noWait && !InstanceWatch.awaitReady(admin, console(), name, STOP_TIMEOUT_MILLIS)) {
+            if (!noWait && InstanceWatch.await(admin, console(), name, STOP_TIMEOUT_SECONDS, StartJudge.Policy.DEFAULT)
+                    .isPresent()) {
                 throw new CliException("the instances of " + name + " are still stopping; 'lazuli ps " + name + "' shows them");
             }
             console().print(StartCommand.textOfStopped(admin.call(DeploymentApi.SHOW, new OfDeployment(name))));

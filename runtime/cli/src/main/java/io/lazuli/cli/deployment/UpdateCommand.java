@@ -12,22 +12,23 @@ import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.cli.terminal.NumberOptions;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** A command that changes the version of a deployment, and follows the update. The update does not depend on it. */
 abstract class UpdateCommand extends CloudCommand {
 
-    private static final int DEFAULT_TIMEOUT_SECONDS = 90;
-
     @Option(names = "--no-wait", description = "Return when the change is stored, before its instances are ready.")
     private boolean noWait;
 
-    @Option(names = "--timeout", paramLabel = "SECONDS", description = "How long to wait (default: until the end of an update, "
-            + DEFAULT_TIMEOUT_SECONDS + " for a first deploy). An update goes on afterwards.")
+    @Option(names = "--timeout", paramLabel = "SECONDS", converter = NumberOptions.Seconds.class,
+            description = "How long to wait at most (default: until the outcome is known). An update goes on afterwards.")
     private Integer timeoutSeconds;
 
     /** For {@code lazuli dev}, whose user mends a first version that fails instead of waiting for it. */
@@ -37,12 +38,17 @@ abstract class UpdateCommand extends CloudCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    @Spec
+    private CommandSpec spec;
+
     /** Sends a change that can be repeated. */
     final <Q extends Record> int update(String name, Endpoint<Q, Accepted> endpoint, Q change) {
         AdminClient admin = admin();
         // Fails at once if there is no cloud.
         admin.call(UpdateApi.HISTORY, new OfDeployment(name));
-        return follow(admin, name, patiently(() -> admin.call(endpoint, change)));
+        Accepted accepted = patiently(() -> admin.call(endpoint, change));
+        SettingWarnings.print(console(), accepted);
+        return follow(admin, name, accepted);
     }
 
     /** @param accepted the cloud's answer to the change */
@@ -52,8 +58,9 @@ abstract class UpdateCommand extends CloudCommand {
         String effect = accepted.effect();
         if (effect.equals("unchanged")) {
             told.print("Nothing changes: " + name + " runs this already, as version " + version + ".");
-            if (!isReadyInTime(admin, name)) {
-                throw InstanceWatch.notReady(name, readySeconds());
+            Optional<CliException> failure = awaitInstances(admin, name);
+            if (failure.isPresent()) {
+                throw failure.get();
             }
         } else if (noWait) {
             told.print("Accepted. 'lazuli history " + name + "' shows how far version " + version + " is.");
@@ -68,11 +75,13 @@ abstract class UpdateCommand extends CloudCommand {
 
     /** Shows a deployment that has just been created. */
     final int awaitCreated(AdminClient admin, String name) {
-        boolean ready = isReadyInTime(admin, name);
+        Optional<CliException> failure = awaitInstances(admin, name);
         console().clearProgress();
         Reply<Deployment> deployed = admin.ask(DeploymentApi.SHOW, new OfDeployment(name));
         if (json) {
             printJson(deployed);
+        } else if (failure.isPresent()) {
+            console().print(name + " is not ready. The cloud keeps trying until you deploy it again or remove it.");
         } else {
             List<Instance> instances = InstanceWatch.instances(admin, name);
             console().print("Deployed " + name + ".");
@@ -84,17 +93,15 @@ abstract class UpdateCommand extends CloudCommand {
             }
             UpdateWatch.printUrls(console(), deployed.value());
         }
-        if (!ready) {
-            throw InstanceWatch.notReady(name, readySeconds());
+        if (failure.isPresent()) {
+            throw failure.get();
         }
         return 0;
     }
 
-    private boolean isReadyInTime(AdminClient admin, String name) {
-        return noWait || InstanceWatch.awaitReady(admin, console(), name, readySeconds() * 1000L, failFast);
-    }
-
-    private int readySeconds() {
-        return Objects.requireNonNullElse(timeoutSeconds, DEFAULT_TIMEOUT_SECONDS);
+    private Optional<CliException> awaitInstances(AdminClient admin, String name) {
+        Integer minReadySeconds = spec.commandLine().getParseResult().matchedOptionValue(PolicyOptions.MIN_READY, null);
+        return noWait ? Optional.empty() : InstanceWatch.await(admin, console(), name, timeoutSeconds,
+                new StartJudge.Policy(minReadySeconds == null ? null : minReadySeconds * 1_000L, failFast));
     }
 }

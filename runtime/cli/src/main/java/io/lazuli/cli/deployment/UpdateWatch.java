@@ -4,11 +4,13 @@ import static io.lazuli.cli.admin.Patience.patiently;
 
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.DeploymentApi.Instance;
 import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.History;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.job.JobClient;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import java.util.HashSet;
@@ -18,12 +20,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Shows each step of an update, until it ends or pauses. */
 public final class UpdateWatch {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final int SHOWN_DIGEST_CHARS = 12;
+    /** How the error of a version begins: with an instance or with a run. */
+    private static final Pattern CULPRIT = Pattern.compile("([a-z0-9-]+/\\d+) |job (\\S+/\\d+) ");
 
     private final AdminClient admin;
     private final Console console;
@@ -33,6 +39,10 @@ public final class UpdateWatch {
     private final Set<String> told = new HashSet<>();
     /** The first step that has not been shown; negative before the first look. */
     private int nextStep = -1;
+    /** Of the instance that was last seen failing. Its log cannot be read any more once the update has removed it. */
+    private Optional<LastLines> earlierLines = Optional.empty();
+    private List<Object> earlierFailure = List.of();
+    private boolean linesAreShown;
 
     public UpdateWatch(AdminClient admin, Console console, String name, int version) {
         this.admin = admin;
@@ -64,6 +74,9 @@ public final class UpdateWatch {
             UpdateApi.Version entry = history.versions().stream().filter(one -> one.version() == version).findFirst()
                     .orElseThrow(() -> new CliException(name + " has no version " + version + " any more"));
             UpdateApi.Progress update = history.update();
+            if (!cancelling && !entry.error().isEmpty()) {
+                showLastLines(entry.error());
+            }
             if (update == null || update.version() != version) {
                 conclude(history, entry, cancelling);
                 return;
@@ -100,6 +113,7 @@ public final class UpdateWatch {
                 tell(switch (cause) {
                     case "swap" -> "the web roles now serve";
                     case "stage" -> "staging";
+                    case "restart" -> "restarting as";
                     default -> "updating to";
                 } + " version " + version + " (package " + shortDigest(entry.packageDigest()) + ")");
                 for (nextStep = nextStep < 0 ? step : nextStep; nextStep <= step && nextStep < steps.size(); nextStep++) {
@@ -120,8 +134,28 @@ public final class UpdateWatch {
         patiently(() -> admin.call(DeploymentApi.INSTANCES, new ListInstances(name, staged))).instances().stream()
                 .filter(instance -> !Set.of("Ready", "Stopping").contains(instance.state()))
                 .filter(instance -> !instance.lastError().isEmpty())
-                .findFirst().ifPresentOrElse(instance -> console.progress(instance.shortName() + " is "
-                        + instance.state() + ": " + instance.lastError()), console::clearProgress);
+                .findFirst().ifPresentOrElse(this::showTrouble, console::clearProgress);
+    }
+
+    private void showTrouble(Instance instance) {
+        console.progress(instance.shortName() + " is " + instance.state() + ": " + instance.lastError());
+        List<Object> failure = List.of(instance.shortName(), instance.restartCount(), instance.lastError());
+        if (!linesAreShown && instance.node() != null && !failure.equals(earlierFailure)) {
+            earlierFailure = failure;
+            earlierLines = Optional.of(LastLines.ofInstance(admin, name, instance.shortName(), instance.lastError()));
+        }
+    }
+
+    /** At once, because the old version writes to the same log when it is put back. */
+    private void showLastLines(String error) {
+        Matcher culprit = CULPRIT.matcher(error);
+        if (!linesAreShown && culprit.lookingAt()) {
+            LastLines now = culprit.group(1) != null ? LastLines.ofInstance(admin, name, culprit.group(1), error)
+                    : LastLines.ofRun(new JobClient(admin, console), culprit.group(2));
+            earlierLines.filter(earlier -> now.lines().isEmpty() && earlier.source().equals(now.source())).orElse(now)
+                    .print(console);
+        }
+        linesAreShown = true;
     }
 
     private void conclude(History history, UpdateApi.Version entry, boolean cancelling) {

@@ -1,5 +1,6 @@
 package io.lazuli.cli.instance;
 
+import io.lazuli.cli.deployment.RestartCommand;
 import java.util.List;
 
 /** The commands that work on the instances of a deployment. */

@@ -1,5 +1,6 @@
 package io.lazuli.cli.instance;
 
+import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
@@ -7,9 +8,13 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.DurationText;
+import io.lazuli.cli.terminal.TimeText;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -19,11 +24,17 @@ public final class LogsCommand extends CloudCommand {
 
     private static final long FOLLOW_INTERVAL_NANOS = 500_000_000;
 
-    @Parameters(paramLabel = "NAME[/ROLE/INDEX]", description = "A deployment, or one of its instances.")
+    @Parameters(paramLabel = InstanceAddress.LABEL, description = "A deployment, one of its roles, or one instance.")
     private String name;
 
     @Option(names = {"-f", "--follow"}, description = "Keep running and print new lines.")
     private boolean follow;
+
+    @Option(names = {"-n", "--tail"}, paramLabel = "N", description = "Begin with the last N lines of each instance.")
+    private Integer lastLines;
+
+    @Option(names = "--since", paramLabel = "TIME", description = "From this time on: 10m, 2h, 2030-01-31 or '2030-01-31 14:00'.")
+    private String since;
 
     @Option(names = "--requests", description = "Print the requests to its web roles instead: time, method, path, status, "
             + "duration, instance, request id.")
@@ -31,20 +42,20 @@ public final class LogsCommand extends CloudCommand {
 
     @Override
     public Integer call() {
+        InstanceAddress address = InstanceAddress.parse(name);
+        LogWindow window = window();
         AdminClient admin = admin();
-        boolean one = name.contains("/");
-        InstanceAddress address = one ? InstanceAddress.parse(name) : new InstanceAddress(name, "", 0);
-        admin.call(DeploymentApi.SHOW, new OfDeployment(address.deployment()));
-        Optional<String> instance = one ? Optional.of(address.role() + "/" + address.index()) : Optional.empty();
-        RequestLogPrinter requestLog = new RequestLogPrinter(admin, console(), address.deployment(), instance);
+        requireRole(admin.call(DeploymentApi.SHOW, new OfDeployment(address.deployment())), address);
+        RequestLogPrinter requestLog = new RequestLogPrinter(admin, console(), address, window);
         InstanceLogPrinter logs = new InstanceLogPrinter(admin, console(), address.deployment());
         while (true) {
             try {
                 if (requests) {
                     requestLog.printNew();
                 } else {
-                    List<String> instances = instance.map(List::of).orElseGet(logs::instances);
-                    instances.forEach(each -> logs.printNew(each, instances.size() > 1 ? each + " | " : ""));
+                    List<String> instances = address.index() != null ? List.of(address.role() + "/" + address.index())
+                            : logs.instances().stream().filter(address::covers).toList();
+                    instances.forEach(each -> logs.printNew(each, instances.size() > 1 ? each + " | " : "", window));
                 }
             } catch (AdminException | CliException e) {
                 if (!follow) {
@@ -57,6 +68,28 @@ public final class LogsCommand extends CloudCommand {
             }
             LockSupport.parkNanos(FOLLOW_INTERVAL_NANOS);
             Processes.pause();
+        }
+    }
+
+    private LogWindow window() {
+        if (lastLines != null && lastLines < 0) {
+            throw new CliException("-n must be a number of lines, 0 or more");
+        }
+        return new LogWindow(lastLines, since == null ? Instant.MIN : DurationText.parse(since).map(Instant.now()::minus)
+                .orElseGet(() -> TimeText.earliestOf("--since", since, ZoneId.systemDefault())));
+    }
+
+    /** The cloud itself answers for a single instance, which may be one that only stops. */
+    private static void requireRole(Deployment deployment, InstanceAddress address) {
+        if (address.role() == null || address.index() != null) {
+            return;
+        }
+        Deployment.Role role = deployment.roles().stream().filter(one -> one.name().equals(address.role())).findFirst()
+                .orElseThrow(() -> new CliException(deployment.name() + " has no role '" + address.role() + "'; it has "
+                        + deployment.roles().stream().map(Deployment.Role::name).collect(Collectors.joining(", "))));
+        if (role.kind().equals("job")) {
+            throw new CliException("'" + role.name() + "' is a job; 'lazuli jobs logs " + deployment.name() + "/" + role.name()
+                    + "' prints the log of its newest run");
         }
     }
 }

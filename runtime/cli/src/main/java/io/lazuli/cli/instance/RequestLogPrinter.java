@@ -6,8 +6,8 @@ import io.lazuli.cli.terminal.Console;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Prints the requests that the gateways have logged for a deployment, each one once. */
 final class RequestLogPrinter {
@@ -18,32 +18,33 @@ final class RequestLogPrinter {
 
     private final AdminClient admin;
     private final Console console;
-    private final String deployment;
-    private final Optional<String> instance;
+    private final InstanceAddress address;
+    private final LogWindow window;
+    private boolean first = true;
     private String marker = "";
 
-    /** @param instance {@code role/index}; empty for all */
-    RequestLogPrinter(AdminClient admin, Console console, String deployment, Optional<String> instance) {
+    RequestLogPrinter(AdminClient admin, Console console, InstanceAddress address, LogWindow window) {
         this.admin = admin;
         this.console = console;
-        this.deployment = deployment;
-        this.instance = instance;
+        this.address = address;
+        this.window = window;
     }
 
     /** The newest ones at the first call. */
     void printNew() {
         GatewayApi.Requests page =
-                admin.call(GatewayApi.REQUESTS, new GatewayApi.ListRequests(deployment, MAX_PER_GATEWAY, marker));
+                admin.call(GatewayApi.REQUESTS, new GatewayApi.ListRequests(address.deployment(), MAX_PER_GATEWAY, marker));
         marker = page.nextMarker();
-        for (GatewayApi.Request request : page.requests()) {
-            String servedBy = request.instance();
-            if (instance.orElse(servedBy).equals(servedBy)) {
-                console.print(String.format(Locale.ROOT, "%s  %-6s %-24s %3d %9.1f ms  %-8s %s",
-                        TIME.format(Instant.ofEpochMilli(request.atMillis())), request.method(),
-                        request.path(), request.status(),
-                        request.durationMicros() / 1_000.0, servedBy.isEmpty() ? "-" : servedBy,
-                        request.requestId()));
-            }
+        List<GatewayApi.Request> wanted = page.requests().stream()
+                .filter(request -> address.covers(request.instance().isEmpty() ? request.role() + "/" : request.instance()))
+                .filter(request -> !Instant.ofEpochMilli(request.atMillis()).isBefore(window.since())).toList();
+        int skipped = first && window.lastLines() != null ? Math.max(0, wanted.size() - window.lastLines()) : 0;
+        first = false;
+        for (GatewayApi.Request request : wanted.subList(skipped, wanted.size())) {
+            console.print(String.format(Locale.ROOT, "%s  %-6s %-24s %3d %9.1f ms  %-8s %s",
+                    TIME.format(Instant.ofEpochMilli(request.atMillis())), request.method(), request.path(), request.status(),
+                    request.durationMicros() / 1_000.0, request.instance().isEmpty() ? "-" : request.instance(),
+                    request.requestId()));
         }
         int silent = page.silentGateways();
         if (silent > 0) {

@@ -135,6 +135,14 @@ public final class JobClient {
         }
     }
 
+    /** @param run {@code deployment/role/number} */
+    public String endOfLog(String run, int maxChars) {
+        StringBuilder end = new StringBuilder();
+        follow(RunAddress.parse(run), text -> end.append(text).delete(0, Math.max(0, end.length() - maxChars)), () -> {},
+                any -> true);
+        return end.toString();
+    }
+
     private Run read(RunAddress address, long offset) {
         return patiently(() -> admin.call(
                 JobApi.READ, new JobApi.ReadRun(address.deployment(), address.role(), address.number(), offset)));

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 
 /** Starts a run, and stands for it: has its output and its exit code, and stops it when it is ended. */
 @Command(name = RunCommand.NAME, showEndOfOptionsDelimiterInUsageHelp = true, description = {
-    "Runs a job or a worker's code once, shows its output and ends with its exit code.", "Ctrl-C stops the run."})
+    "Runs a job or a worker's code once, shows its output and ends with its exit code.",
+    "For a role of another kind, the arguments are a command to run with its package and settings.", "Ctrl-C stops the run."})
 public final class RunCommand extends CloudCommand {
 
     public static final String NAME = "run";

@@ -7,6 +7,7 @@ public enum ProjectKind {
     WORKER,
     QUEUE,
     WEB,
+    JOB,
     ACTOR,
     ENTITY,
     WORKFLOW;

@@ -2,6 +2,7 @@ package io.lazuli.cli.project;
 
 import io.lazuli.cli.terminal.CliException;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 
 /** Writes a new project. It gets a copy of the distribution's Maven repository, so it builds on machines without Lazuli. */
 public final class ProjectWriter {
+    static final URI DEFAULT_GATEWAY = URI.create("http://localhost:10088");
+
     private final Path distribution;
     private final Path jdk;
 
@@ -24,14 +27,21 @@ public final class ProjectWriter {
         this.jdk = jdk;
     }
 
-    /** Replaces no file. Returns commands that try the deployed role. */
+    /** For a cloud with the default ports. */
     public String write(Path project, ProjectKind kind) {
+        return write(project, kind, DEFAULT_GATEWAY);
+    }
+
+    /** Replaces no file. Returns commands that try the deployed role at that gateway. */
+    String write(Path project, ProjectKind kind, URI gateway) {
         String name = ProjectName.of(project);
         try {
             requireEmpty(project);
             Map<String, byte[]> files = repository();
             Templates templates = new Templates(kind, Map.of(
                     "name", name,
+                    "site", gateway.getScheme() + "://" + name + ".localhost"
+                            + (gateway.getPort() < 0 ? "" : ":" + gateway.getPort()),
                     "kind", kind.toString(),
                     "package", ProjectName.javaPackage(name),
                     "jdk", jdk.toString().replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"),

@@ -4,12 +4,13 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.secret.SecretApi;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.InputText;
+import io.lazuli.cli.terminal.Keyboard;
 import io.lazuli.kernel.config.TextEncoding;
-import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The value of a secret, from a file, a pipe or the keyboard. No error quotes it. */
 final class SecretInput {
@@ -22,24 +23,14 @@ final class SecretInput {
     /** @param file null or {@code -} for standard input */
     static String read(Path file, String name, boolean keepsLineEnd) {
         boolean piped = file == null || file.toString().equals("-");
-        Console keyboard = piped ? System.console() : null;
-        if (keyboard != null && isTerminal(keyboard)) {
-            char[] typed = keyboard.readPassword("Value of %s (one line; it is not shown): ", name);
-            return checked(typed == null ? "" : new String(typed));
+        Optional<Keyboard> keyboard = piped ? Keyboard.find() : Optional.empty();
+        if (keyboard.isPresent()) {
+            return checked(keyboard.get().readHidden("Value of " + name + " (one line; it is not shown): "));
         }
         try (InputStream in = piped ? System.in : Files.newInputStream(file)) {
             return valueOf(in.readNBytes(MAX_BYTES + 1), keepsLineEnd);
         } catch (IOException e) {
             throw new CliException(piped ? "standard input cannot be read" : file + " does not exist or cannot be read");
-        }
-    }
-
-    /** Java 22 to 24 have a console also if the input is a pipe. Java 21 lacks the method that tells. */
-    private static boolean isTerminal(Console keyboard) {
-        try {
-            return (Boolean) Console.class.getMethod("isTerminal").invoke(keyboard);
-        } catch (ReflectiveOperationException absent) {
-            return true;
         }
     }
 

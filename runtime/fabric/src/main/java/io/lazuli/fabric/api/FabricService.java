@@ -104,6 +104,16 @@ public interface FabricService {
     /** Replaces an instance by a new one; one that is Failed for having ended nodes or filled a disk may run again. */
     CompletionStage<Void> restart(InstanceKey instance);
 
+    /**
+     * Replaces the instances of a role step by step, as an update does. Completes with the number of that update's version.
+     *
+     * @param role empty for all roles
+     */
+    CompletionStage<Integer> restartRoles(String name, String role, String requestId, UpdatePolicy policy);
+
+    /** Whether a removal would find anything that the actors, entities or workflows of this name have stored. */
+    CompletionStage<Boolean> hasStoredState(String name);
+
     /** Notes that an instance has ended its node; one that has ended two runs nowhere until it is restarted. */
     CompletionStage<Void> noteExit(ExitCall call);
 

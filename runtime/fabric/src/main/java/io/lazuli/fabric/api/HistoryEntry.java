@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param requestIds of the request that made it, and of one that cancelled it
  * @param atMillis when it was asked for, epoch milliseconds
- * @param error why it failed; empty otherwise
+ * @param error why it failed; empty otherwise. A first version that has not come up has one, although it is live
  */
 public record HistoryEntry(
         int version, Cause cause, String packageDigest, Overrides overrides, List<String> requestIds, long atMillis,
@@ -15,6 +15,8 @@ public record HistoryEntry(
 
     /** Begins the request id of an update that a new version of a secret has caused. No client can send such an id. */
     public static final String FOR_SECRETS = "secrets:";
+    /** Begins the request id of a rolling restart. No client can send such an id either. */
+    public static final String FOR_RESTART = "restart:";
 
     /** The command that made a version. */
     public enum Cause { DEPLOY, SET, ROLLBACK, STAGE, SWAP }
@@ -34,6 +36,11 @@ public record HistoryEntry(
     /** Whether the cloud has made it, for new versions of secrets. Its cause is {@link Cause#SET}. */
     public boolean followsSecrets() {
         return requestIds.stream().anyMatch(id -> id.startsWith(FOR_SECRETS));
+    }
+
+    /** Whether it differs from the version before it only by new instances. Its cause is {@link Cause#SET}. */
+    public boolean isRestart() {
+        return requestIds.stream().anyMatch(id -> id.startsWith(FOR_RESTART));
     }
 
     public HistoryEntry withOverrides(Overrides others) {

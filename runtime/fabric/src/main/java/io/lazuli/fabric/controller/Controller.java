@@ -21,6 +21,7 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
 import java.time.Duration;
@@ -200,7 +201,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         this.clock = clock;
         this.reader = new DeploymentReader(context, timers, settings, deployments);
         this.jobs = new JobBooks(context, settings, clock, context.messageAdapter(JobBooks.Notice.class, JobsHeard::new));
-        this.updates = new UpdateDriver(fleet, reader, clock, context.getSystem().settings().config());
+        this.updates = new UpdateDriver(
+                fleet, reader, clock, context.getSystem().settings().config(), FormatLevels.of(context.getSystem()));
         this.agents = new Agents(context, settings.askTimeout(), fleet, context.messageAdapter(NodeReport.class, Reported::new));
         this.directory = context.spawn(Directory.create(clock), "directory");
         context.watch(directory);
@@ -444,6 +446,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             jobs.close();
         } else {
             agents.assign(names.epoch(), plan);
+            updates.noteFirstStarts();
             jobs.update(fleet.forJobs(names.epoch(), agents.byNode()), names.all().stream().map(fleet::deployment).toList());
         }
         fleet.deploymentsBeingRemoved().stream().filter(jobs::isCleared).forEach(this::confirmRemovalIfStopped);

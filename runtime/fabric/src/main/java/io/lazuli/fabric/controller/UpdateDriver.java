@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,14 +23,16 @@ final class UpdateDriver {
     private final Fleet fleet;
     private final DeploymentReader reader;
     private final Clock clock;
+    private final FormatLevel level;
     private final long startTimeoutMillis;
     private final Map<String, UpdateJudge> judges = new HashMap<>();
     private final Set<String> asked = new HashSet<>();
 
-    UpdateDriver(Fleet fleet, DeploymentReader reader, Clock clock, Config config) {
+    UpdateDriver(Fleet fleet, DeploymentReader reader, Clock clock, Config config, FormatLevel level) {
         this.fleet = fleet;
         this.reader = reader;
         this.clock = clock;
+        this.level = level;
         this.startTimeoutMillis = config.getDuration("lazuli.host.health.start-timeout").toMillis();
     }
 
@@ -44,6 +47,15 @@ final class UpdateDriver {
             request.ifPresent(decided -> ask(state.name(), decided));
         }
         return !updating.isEmpty();
+    }
+
+    /** To be called when nodes have reported, and now and then. */
+    void noteFirstStarts() {
+        if (level.hasReached(FormatLevel.APPLICATIONS)) {
+            FirstStartJudge judge = new FirstStartJudge(startTimeoutMillis);
+            fleet.deployments().forEach(state ->
+                    judge.judge(state, fleet::sighting, clock.epochMillis()).ifPresent(note -> ask(state.name(), note)));
+        }
     }
 
     /** Drops the request while another one is under way. */

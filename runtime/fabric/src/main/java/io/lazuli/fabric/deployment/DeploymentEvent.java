@@ -83,6 +83,9 @@ public sealed interface DeploymentEvent extends DurableRecord {
 
     record StagedDiscarded() implements UpdateEvent {}
 
+    /** See {@link DeploymentRequest.NoteFirstStart}. From the format level {@code APPLICATIONS} on. */
+    record FirstStartNoted(String error) implements UpdateEvent {}
+
     record RemovalRequested(long atMillis, Disposal disposal) implements DeploymentEvent {
         public RemovalRequested(long atMillis) {
             this(atMillis, Disposal.KEEP);

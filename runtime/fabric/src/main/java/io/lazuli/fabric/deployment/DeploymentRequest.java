@@ -54,6 +54,20 @@ public sealed interface DeploymentRequest extends WireMessage {
 
     record DiscardStaged() implements UpdateRequest {}
 
+    /**
+     * Replaces instances by an update to the same version. This and the next from the format level {@code APPLICATIONS} on.
+     *
+     * @param role empty for all roles
+     */
+    record StartRestart(String requestId, String role, UpdatePolicy policy) implements UpdateRequest {}
+
+    /**
+     * The controller's word on a first version, which no update has judged.
+     *
+     * @param error why it has not come up; empty if it has come up after all
+     */
+    record NoteFirstStart(long revision, String error) implements UpdateRequest {}
+
     /** Creates it stopped. This and the next from the format level {@code BACKUPS} on. */
     record Restore(
             String requestId, List<RoleSpec> roles, long createdAtMillis, List<HistoryEntry> history,

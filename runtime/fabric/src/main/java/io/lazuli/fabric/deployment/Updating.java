@@ -5,6 +5,7 @@ import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.HistoryEntry.Outcome;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.deployment.DeploymentEvent.FirstStartNoted;
 import io.lazuli.fabric.deployment.DeploymentEvent.NewEventTypeNoted;
 import io.lazuli.fabric.deployment.DeploymentEvent.StagedDiscarded;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateEnded;
@@ -13,6 +14,8 @@ import io.lazuli.fabric.deployment.DeploymentEvent.UpdateMoved;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateReversed;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
 import io.lazuli.fabric.deployment.DeploymentState.Decision;
+import io.lazuli.host.RoleKind;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -53,6 +56,10 @@ final class Updating {
             case DeploymentRequest.CancelUpdate cancel -> once(cancel.requestId(), () -> updateTo(cancel.version())
                     .map(update -> reverse(update, "", cancel.requestId())).orElseGet(this::changedMeanwhile));
             case DeploymentRequest.NoteNewEventType note -> note(note);
+            case DeploymentRequest.StartRestart restart -> once(restart.requestId(), () -> restart(restart, nowMillis));
+            case DeploymentRequest.NoteFirstStart note -> versions.unjudgedFirst()
+                    .filter(first -> note.revision() == state.revision() && !first.error().equals(note.error()))
+                    .map(first -> Decision.persist(new FirstStartNoted(note.error()))).orElseGet(Decision::nothing);
             case DeploymentRequest.DiscardStaged discard -> versions.update().map(this::busy)
                     .orElseGet(() -> versions.staged().isEmpty() ? Decision.nothing() : Decision.persist(new StagedDiscarded()));
         };
@@ -102,7 +109,7 @@ final class Updating {
         if (!staging && current.spec().equals(start.target())) {
             return Decision.nothing();
         }
-        Optional<Version> underTest = versions.staged().filter(staged -> versions.history().getLast().cause() == Cause.STAGE);
+        Optional<Version> underTest = underTest();
         if (!staging && underTest.isPresent()) {
             return conflict("version " + underTest.get().number() + " of '" + name + "' is staged and would lack this change; "
                     + "run 'lazuli swap " + name + "' or 'lazuli swap " + name + " --discard' first");
@@ -115,6 +122,40 @@ final class Updating {
         }
         return Decision.persist(new UpdateStarted(
                 start.requestId(), needsMigration(update) ? update : rollout(update).begun(), current.overrides(), nowMillis));
+    }
+
+    private Optional<Version> underTest() {
+        return versions.staged().filter(staged -> versions.history().getLast().cause() == Cause.STAGE);
+    }
+
+    private Decision restart(DeploymentRequest.StartRestart restart, long nowMillis) {
+        Version current = state.current();
+        if (versions.update().isPresent()) {
+            return busy(versions.update().get());
+        }
+        if (state.stopped()) {
+            return conflict("'" + name + "' is stopped; 'lazuli start " + name + "' starts it");
+        }
+        if (underTest().isPresent()) {
+            return conflict("a restart would stop the staged version of '" + name + "'; run 'lazuli swap " + name
+                    + "' or 'lazuli swap " + name + " --discard' first");
+        }
+        if (!restart.role().isEmpty() && current.role(restart.role()).isEmpty()) {
+            return Decision.refuse(
+                    FabricErrorCode.ROLE_NOT_FOUND, "deployment '" + name + "' has no role '" + restart.role() + "'");
+        }
+        List<RoleSpec> untouched = current.roles().stream().filter(role -> role.kind() == RoleKind.JOB || role.instances() == 0
+                || !(restart.role().isEmpty() || restart.role().equals(role.name()))).toList();
+        if (untouched.size() == current.roles().size()) {
+            return Decision.refuse(FabricErrorCode.INSTANCE_NOT_FOUND,
+                    "'" + name + (restart.role().isEmpty() ? "" : "/" + restart.role()) + "' has no instances to restart");
+        }
+        // A role that the predecessor lacks gets a new generation.
+        Version target = new Version(current.number(), current.packageDigest(), untouched, current.overrides(),
+                current.firstGeneration(), current.generations(), current.endedNodes())
+                .successor(versions.nextNumber(), current.spec(), false, state.revision() + 1);
+        Update update = new Update(Cause.SET, target, restart.policy(), UpdateStage.ROLLING, 0, "", false);
+        return Decision.persist(new UpdateStarted(restart.requestId(), rollout(update).begun(), current.overrides(), nowMillis));
     }
 
     private boolean needsMigration(Update update) {
@@ -198,6 +239,7 @@ final class Updating {
                 yield e.step().map(step -> moved(noted, UpdateStage.REVERTING, step)).orElseGet(() -> undone(noted));
             }
             case UpdateEnded e -> update().stage() == UpdateStage.REVERTING ? undone(versions) : succeeded();
+            case FirstStartNoted e -> state.next(state.current(), versions.withFirstError(e.error()));
             case StagedDiscarded e -> state.next(state.current(), versions.with(Optional.empty(), Optional.empty()));
         };
     }

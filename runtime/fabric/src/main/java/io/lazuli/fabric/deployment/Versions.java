@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.Overrides;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -47,6 +48,22 @@ public record Versions(
         return history.stream().filter(entry -> entry.requestIds().contains(requestId)).findFirst();
     }
 
+    /** The entry of version 1, while that is current and no update is under way. */
+    public Optional<HistoryEntry> unjudgedFirst() {
+        return history.stream().filter(entry -> number == 1 && entry.version() == 1 && update.isEmpty()).findFirst();
+    }
+
+    Versions withFirstError(String error) {
+        return new Versions(number, overrides, update, staged,
+                history.stream().map(entry -> entry.version() == 1 ? entry.ended(entry.outcome(), error) : entry).toList());
+    }
+
+    /** The number of the version that was live before the current one; 0 if there is none. A restart does not count. */
+    public int previous() {
+        return history.reversed().stream().filter(HistoryEntry::wasLive).dropWhile(HistoryEntry::isRestart).skip(1)
+                .findFirst().map(HistoryEntry::version).orElse(0);
+    }
+
     int nextNumber() {
         return history.isEmpty() ? 1 : history.getLast().version() + 1;
     }
@@ -65,8 +82,10 @@ public record Versions(
         Version target = next.target();
         List<HistoryEntry> entries = new ArrayList<>(history);
         if (entries.size() >= MAX_HISTORY) {
-            boolean spareLive = entries.stream().filter(HistoryEntry::wasLive).count() <= MIN_LIVE_ENTRIES;
-            entries.remove(entries.stream().filter(entry -> !(spareLive && entry.wasLive())).findFirst().orElseThrow());
+            Predicate<HistoryEntry> wayBack = entry -> entry.wasLive() && !entry.isRestart();
+            boolean spareLive = entries.stream().filter(wayBack).count() <= MIN_LIVE_ENTRIES;
+            entries.remove(entries.stream().filter(entry -> entry.version() != number && !(spareLive && wayBack.test(entry)))
+                    .findFirst().orElseThrow());
         }
         entries.add(new HistoryEntry(target.number(), next.cause(), target.packageDigest(), target.overrides(),
                 List.of(requestId), atMillis, Outcome.RUNNING, ""));

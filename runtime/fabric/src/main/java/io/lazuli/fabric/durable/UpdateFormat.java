@@ -11,6 +11,7 @@ import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.deployment.DeploymentEvent.FirstStartNoted;
 import io.lazuli.fabric.deployment.DeploymentEvent.NewEventTypeNoted;
 import io.lazuli.fabric.deployment.DeploymentEvent.StagedDiscarded;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateEnded;
@@ -45,6 +46,7 @@ final class UpdateFormat {
             case NewEventTypeNoted e -> "update-event-type-noted/1";
             case UpdateHalted e -> "update-halted/1";
             case StagedDiscarded e -> "update-discarded/1";
+            case FirstStartNoted e -> "update-first-start-noted/1";
         };
     }
 
@@ -64,6 +66,7 @@ final class UpdateFormat {
             case NewEventTypeNoted e -> json.put("className", e.className());
             case UpdateHalted e -> json.put("error", e.error());
             case StagedDiscarded e -> { }
+            case FirstStartNoted e -> json.put("error", e.error());
         }
     }
 
@@ -78,6 +81,7 @@ final class UpdateFormat {
             case "update-event-type-noted/1" -> new NewEventTypeNoted(text(json, "className"));
             case "update-halted/1" -> new UpdateHalted(text(json, "error"));
             case "update-discarded/1" -> new StagedDiscarded();
+            case "update-first-start-noted/1" -> new FirstStartNoted(text(json, "error"));
             default -> throw DurableFormat.unknown(manifest);
         };
     }

@@ -10,8 +10,7 @@ import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Stopping;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.job.JobReply.Refused;
-import io.lazuli.host.RoleKind;
-import java.util.Locale;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -44,16 +43,20 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
             return new Refused(FabricErrorCode.ROLE_NOT_FOUND, "deployment '" + view.name() + "' has no role '" + start.role()
                     + "'; it has " + (roles.isEmpty() ? "none before its first version has started" : roles));
         }
-        RunCause cause = new RunCause(Trigger.MANUAL, start.requestId(), start.arguments(), current.number(), nowMillis, 0);
-        return objection(named.get()).<JobReply>map(why -> new Refused(FabricErrorCode.RUN_REFUSED, why))
-                .orElseGet(() -> found(planner.add(named.get().withSecrets(start.secrets()), current.packageDigest(), cause, 1)));
+        boolean ownCode = !OneOffs.takesCommand(named.get());
+        List<String> words = start.arguments();
+        Optional<String> unfit = ownCode ? Optional.empty() : OneOffs.objection(view.name(), named.get(), words);
+        if (unfit.isPresent()) {
+            return new Refused(FabricErrorCode.RUN_REFUSED, unfit.get());
+        }
+        RoleSpec role = ownCode ? named.get() : OneOffs.running(named.get(), words.getFirst());
+        RunCause cause = new RunCause(Trigger.MANUAL, start.requestId(), ownCode ? words : words.stream().skip(1).toList(),
+                current.number(), nowMillis, 0);
+        return objection(role).<JobReply>map(why -> new Refused(FabricErrorCode.RUN_REFUSED, why))
+                .orElseGet(() -> found(planner.add(role.withSecrets(start.secrets()), current.packageDigest(), cause, 1)));
     }
 
     private Optional<String> objection(RoleSpec role) {
-        if (role.kind() != RoleKind.JOB && role.kind() != RoleKind.WORKER) {
-            return Optional.of("role '" + role.name() + "' has kind = " + role.kind().name().toLowerCase(Locale.ROOT)
-                    + ", which never ends; only a job or a worker can be run");
-        }
         if (!view.deployment().missingSettings().isEmpty()) {
             return Optional.of(Stopping.textOfMissing(view.deployment()));
         }
@@ -86,7 +89,7 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
 
     private RunInfo runInfo(JobRun run) {
         return new RunInfo(
-                run.role().name(), run.number(), run.cause(), run.attempt(), run.result(),
+                run.role().name(), run.number(), OneOffs.asAsked(run), run.attempt(), run.result(),
                 run.start().map(start -> start.node().value()), run.start().map(JobRun.Start::atMillis).orElse(0L),
                 run.isActive() ? 0 : run.changedAtMillis(), planner.state().retryOf(run).map(JobRun::number).orElse(0));
     }

@@ -8,18 +8,22 @@ import io.lazuli.api.Name;
 import io.lazuli.api.RequestReader;
 import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
+import io.lazuli.api.fabric.Accepted;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
+import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -46,6 +50,9 @@ public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<
                 (request, call) -> fabric.on(call).scale(request.name(), request.counts().byRole()).thenApply(this::deployment));
         routes.serve(DeploymentApi.RESTART, (request, call) -> fabric.on(call)
                 .restart(new InstanceKey(request.name(), request.role(), request.index())).thenApply(Empty::after));
+        routes.serve(DeploymentApi.RESTART_ROLES, this::restartRoles);
+        routes.serve(DeploymentApi.STATE,
+                (request, call) -> fabric.on(call).hasStoredState(request.name()).thenApply(DeploymentApi.State::new));
         routes.serve(DeploymentApi.LOG, this::log);
         routes.serve(DeploymentApi.INSTANCES, (request, call) -> fabric.on(call)
                 .instances(Optional.ofNullable(request.deployment()))
@@ -64,6 +71,16 @@ public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<
         call.note("state " + request.state());
         return fabric.on(call).remove(request.name(), disposal).thenApply(
                 fate -> new DeploymentApi.Removal(fate == StoredState.Fate.NONE ? null : ApiJson.word(fate).replace('_', '-')));
+    }
+
+    private CompletionStage<Accepted> restartRoles(DeploymentApi.RestartRoles request, Call call) {
+        UpdateService.Change change = ChangeParameters.read(new UpdateApi.Change(request.requestId(), List.of(), List.of(),
+                List.of(), List.of(), request.pauseAfter(), request.minReadySeconds(), request.healthTimeoutSeconds(), List.of(),
+                false));
+        String role = Objects.requireNonNullElse(request.role(), "");
+        call.note(role.isEmpty() ? "all roles" : "role " + role);
+        return fabric.on(call).restartRoles(request.name(), role, change.requestId(), change.policy())
+                .thenApply(version -> new Accepted(ApiJson.word(UpdateService.Effect.UPDATING), version));
     }
 
     private CompletionStage<DeploymentApi.Log> log(DeploymentApi.ReadLog request, Call call) {

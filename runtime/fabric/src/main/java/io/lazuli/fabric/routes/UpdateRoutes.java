@@ -136,9 +136,12 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
     }
 
     private static UpdateApi.Version version(HistoryEntry entry) {
+        String cause = entry.followsSecrets() ? "secret" : entry.isRestart() ? "restart" : ApiJson.word(entry.cause());
+        HistoryEntry.Outcome outcome =
+                entry.wasLive() && !entry.error().isEmpty() ? HistoryEntry.Outcome.FAILED : entry.outcome();
         return new UpdateApi.Version(
-                entry.version(), entry.followsSecrets() ? "secret" : ApiJson.word(entry.cause()), entry.packageDigest(),
-                entry.atMillis(), ApiJson.word(entry.outcome()), Masking.text(entry.error(), entry.overrides()),
+                entry.version(), cause, entry.packageDigest(),
+                entry.atMillis(), ApiJson.word(outcome), Masking.text(entry.error(), entry.overrides()),
                 entry.overrides().values().keySet().stream().sorted().toList());
     }
 
@@ -148,6 +151,6 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
             case CREATED -> 201;
             case UPDATING, CANCELLING -> 202;
         };
-        return new Answer<>(status, new Accepted(ApiJson.word(accepted.effect()), accepted.version()));
+        return new Answer<>(status, new Accepted(ApiJson.word(accepted.effect()), accepted.version(), accepted.warnings()));
     }
 }

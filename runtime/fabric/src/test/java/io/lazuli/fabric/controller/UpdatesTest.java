@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.HistoryEntry.Outcome;
 import io.lazuli.fabric.api.Samples;
@@ -15,6 +16,8 @@ import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.EntityOptions;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -22,6 +25,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
@@ -61,6 +65,63 @@ class UpdatesTest {
     private static RoleSpec withOptions(RoleSpec role, RoleKind kind, int maxUnavailable, int beforeUpdate) {
         return new RoleSpec(role.name(), kind, "", role.isolation(), 128, 0, Map.of(), role.instances(),
                 new RoleOptions(List.of(), "", 0, 0, List.of(), true, maxUnavailable, beforeUpdate, JobOptions.DEFAULT));
+    }
+
+    private String restart(String requestId, String role) {
+        String refusal = cloud.ask(
+                new DeploymentRequest.StartRestart(HistoryEntry.FOR_RESTART + requestId, role, UpdatePolicy.DEFAULT));
+        cloud.settle();
+        return refusal;
+    }
+
+    @Test
+    void aRestartReplacesTheInstancesOfItsRolesOnceAndKeepsThemAvailable() {
+        requireAvailability();
+        Set<CopyId> first = cloud.copies();
+        restart("web", "web");
+        Set<CopyId> second = cloud.copies();
+        assertEquals(7, second.stream().filter(first::contains).count());
+        restart("web", "web");
+        assertEquals(second, cloud.copies());
+        restart("all", "");
+        assertRuns("v1");
+        assertTrue(Collections.disjoint(second, cloud.copies()));
+        assertEquals("deployment 'shop' has no role 'none'", restart("none", "none"));
+    }
+
+    @Test
+    void restartsLeaveTheWayBackOpen() {
+        cloud.start(Cause.DEPLOY, "v2");
+        cloud.settle();
+        for (int round = 0; round < 12; round++) {
+            restart("round-" + round, "web");
+        }
+        assertEquals(14, cloud.state().versions().number());
+        assertEquals(1, cloud.state().versions().previous());
+    }
+
+    @Test
+    void theHistoryKeepsWhyAFirstVersionFailedUnlessItComesUp() {
+        noteFirstStart(InstanceState.CYCLING, 3, 0);
+        noteFirstStart(InstanceState.FAILED, 5, 86_400_000);
+        assertEquals("", cloud.lastEntry().error());
+        noteFirstStart(InstanceState.FAILED, 5, 0);
+        noteFirstStart(InstanceState.READY, 5, FirstStartJudge.MIN_READY_MILLIS - 1);
+        assertEquals("web/0 has failed: no module", cloud.lastEntry().error());
+        noteFirstStart(InstanceState.READY, 5, FirstStartJudge.MIN_READY_MILLIS);
+        assertEquals("", cloud.lastEntry().error());
+
+        noteFirstStart(InstanceState.FAILED, 5, 0);
+        cloud.start(Cause.DEPLOY, "v2");
+        assertRuns("v2");
+        noteFirstStart(InstanceState.READY, 0, FirstStartJudge.MIN_READY_MILLIS);
+        assertEquals("web/0 has failed: no module", cloud.state().versions().history().getFirst().error());
+    }
+
+    private void noteFirstStart(InstanceState state, int failures, long nowMillis) {
+        new FirstStartJudge(300_000).judge(cloud.state(), spec -> new Sighting(Optional.of(Samples.node(1)), true, Optional.of(
+                new InstanceStatus(spec.key(), spec.generation(), state, failures, 0, "no module", 0, 0, failures)), ""),
+                nowMillis).ifPresent(cloud::ask);
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.LoggerFactory;
 
 /** The small local actor system of a role host, started with its first actor role. Safe for use by several threads. */
 final class RoleActors {
@@ -30,6 +31,8 @@ final class RoleActors {
 
     synchronized void spawn(Behavior<RoleActorSupervisor.Command> supervisor) {
         if (system == null) {
+            // Pekko's threads would log while one of them initializes SLF4J, which warns of that.
+            LoggerFactory.getILoggerFactory();
             Config config = ConfigFactory.parseString(SETTINGS + PersistenceScopes.SETTINGS)
                     .withFallback(ConfigFactory.defaultReference(RoleActors.class.getClassLoader())).resolve();
             system = ActorSystem.create(

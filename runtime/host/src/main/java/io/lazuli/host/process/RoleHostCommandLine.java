@@ -37,6 +37,8 @@ final class RoleHostCommandLine {
             List.of("-XX:MaxInlineLevel=6", "-XX:FreqInlineSize=120", "-XX:InlineSmallCode=1000");
     /** Instances have virtual threads; so many of them can compute at the same time without keeping the others from running. */
     private static final int CARRIER_THREADS = 16;
+    /** Without the option, Java 24 and later warn that Scala and Pekko use {@code sun.misc.Unsafe}. Java 22 refuses it. */
+    private static final int FIRST_JAVA_WITH_UNSAFE_OPTION = 23;
 
     /** The JVM option for a {@link RoleHostArchive}, set by the launcher. A JVM ignores an archive that does not fit. */
     private static final String SHARING_PROPERTY = "lazuli.role-host-sharing";
@@ -88,6 +90,9 @@ final class RoleHostCommandLine {
                 "-Dlogback.configurationFile=io/lazuli/host/process/logback-role-host.xml",
                 "-Dstderr.encoding=UTF-8",
                 "-Dfile.encoding=UTF-8"));
+        if (Runtime.version().feature() >= FIRST_JAVA_WITH_UNSAFE_OPTION) {
+            command.add("--sun-misc-unsafe-memory-access=allow");
+        }
         if (kind == RoleKind.ENTITY) {
             command.addAll(LESS_INLINING);
         }

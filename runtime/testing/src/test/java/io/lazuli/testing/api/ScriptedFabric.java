@@ -72,7 +72,7 @@ record ScriptedFabric(Script script) {
             RunResult.of(RunResult.State.PENDING, ""), Optional.empty(), 0, 0, 0);
 
     FabricService fabric() {
-        return script.fake(FabricService.class, Map.of(
+        Map<String, Object> replies = new HashMap<>(Map.of(
                 "updates", updates(), "jobs", jobs(), "deployments", List.of(SHOP, RESTORED), "scale", SHOP,
                 "deploy", (Reply) given -> deployment(given[0]), "deployment", (Reply) given -> deployment(given[0]),
                 "remove", (Reply) given -> choice(StoredState.Fate.class, given[0], StoredState.Fate.NONE),
@@ -84,6 +84,8 @@ record ScriptedFabric(Script script) {
                                 InstancePhase.PENDING, 0, 0, "no room"),
                         new InstanceInfo(WEB_0, Optional.of("node-2"), Optional.of(5L), InstancePhase.CYCLING, 0, 9, "")
                                 .ofVersion(4, true))));
+        replies.putAll(Map.of("restartRoles", 5, "hasStoredState", true));
+        return script.fake(FabricService.class, replies);
     }
 
     private static DeploymentInfo deployment(Object name) {

@@ -1,0 +1,119 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi.Instance;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides from one look after another whether the instances of a deployment have come up. It has no time limit for code that
+ * starts, because the nodes keep each role's {@code start-timeout}. Pure.
+ */
+final class StartJudge {
+
+    /** A worker is Ready before it has done anything. So it has to stay Ready, for as long as in an update. */
+    static final long WORKER_READY_MILLIS = 2_000;
+    /** For code that has crashed before. */
+    static final long READY_AFTER_CRASH_MILLIS = 5_000;
+    /** A node that has just joined has no room until it has reported. */
+    static final long MAX_UNPLACEABLE_MILLIS = 10_000;
+    /** For a node that does not answer, for a package or for a predecessor. An update waits as long. */
+    static final long MAX_UNSTARTED_MILLIS = 900_000;
+
+    /** @param minReadyMillis for all kinds of roles; null for the defaults */
+    record Policy(Long minReadyMillis, boolean firstCrashFails) {
+        static final Policy DEFAULT = new Policy(null, false);
+    }
+
+    sealed interface Verdict {
+        record Up() implements Verdict {}
+
+        /** @param provingMillis if all are Ready, how much longer they have to stay so; else 0 */
+        record Open(long provingMillis) implements Verdict {}
+
+        record Failed(Instance instance, String why) implements Verdict {}
+    }
+
+    /** Since when an instance has had its state. */
+    private record Seen(List<Object> state, long sinceMillis) {}
+
+    private final Policy policy;
+    private final Map<String, Seen> seen = new HashMap<>();
+    /** Workers whose code ran well before the first look. */
+    private final Set<String> provenRoles = new HashSet<>();
+    private boolean firstLook = true;
+
+    StartJudge(Policy policy) {
+        this.policy = policy;
+    }
+
+    /**
+     * @param nowMillis of a monotonic clock
+     * @param epochMillis is compared with the clocks of nodes only for instances that are Ready at the first look
+     */
+    Verdict judge(Deployment deployment, List<Instance> instances, long nowMillis, long epochMillis) {
+        Set<String> workers = deployment.roles().stream().filter(role -> role.kind().equals("worker"))
+                .map(Deployment.Role::name).collect(Collectors.toSet());
+        long provingMillis = 0;
+        boolean allReady = instances.size() == deployment.roles().stream().mapToInt(Deployment.Role::instances).sum();
+        for (Instance instance : instances) {
+            long steadyMillis = steadyMillis(instance, nowMillis, epochMillis);
+            String failure = failure(instance, steadyMillis);
+            if (!failure.isEmpty()) {
+                return new Verdict.Failed(instance, instance.shortName() + " " + failure);
+            }
+            allReady &= isReady(instance);
+            provingMillis = Math.max(provingMillis, minReadyMillis(instance, workers) - steadyMillis);
+        }
+        firstLook = false;
+        return allReady && provingMillis == 0 ? new Verdict.Up() : new Verdict.Open(allReady ? provingMillis : 0);
+    }
+
+    private long steadyMillis(Instance instance, long nowMillis, long epochMillis) {
+        long earlierMillis = firstLook && isReady(instance) ? Math.abs(epochMillis - instance.sinceMillis()) : 0;
+        if (earlierMillis >= READY_AFTER_CRASH_MILLIS) {
+            provenRoles.add(instance.role());
+        }
+        List<Object> state = List.of(instance.state(), instance.sinceMillis(), instance.restartCount(), hasProcess(instance));
+        // A copy that only stops has no version, and may have the name of another one.
+        return nowMillis - seen.merge(instance.shortName() + " " + instance.version(), new Seen(state, nowMillis - earlierMillis),
+                (before, now) -> before.state().equals(state) ? before : now).sinceMillis();
+    }
+
+    private String failure(Instance instance, long steadyMillis) {
+        String error = instance.lastError();
+        return switch (instance.state()) {
+            case "Ready", "Stopping", "Stopped" -> "";
+            case "Failed" -> "has failed: " + error;
+            case "Pending" -> steadyMillis < (error.startsWith("waiting") ? MAX_UNSTARTED_MILLIS : MAX_UNPLACEABLE_MILLIS) ? ""
+                    : "has no node: " + error;
+            case "Unreachable" -> steadyMillis < MAX_UNSTARTED_MILLIS ? "" : "is on " + instance.node() + ", which is silent";
+            default -> {
+                boolean crashed = policy.firstCrashFails() && instance.state().equals("Cycling");
+                if (crashed || error.startsWith(Instance.START_TIMEOUT_EXCEEDED)) {
+                    yield "has failed: " + error;
+                }
+                yield hasProcess(instance) || !instance.state().equals("Starting") || steadyMillis < MAX_UNSTARTED_MILLIS ? ""
+                        : "could not be started within " + MAX_UNSTARTED_MILLIS / 1_000 + " s";
+            }
+        };
+    }
+
+    private long minReadyMillis(Instance instance, Set<String> workers) {
+        long usualMillis = policy.minReadyMillis() != null ? policy.minReadyMillis()
+                : workers.contains(instance.role()) && !provenRoles.contains(instance.role()) ? WORKER_READY_MILLIS : 0;
+        return Math.max(usualMillis, instance.restartCount() > 0 ? READY_AFTER_CRASH_MILLIS : 0);
+    }
+
+    private static boolean isReady(Instance instance) {
+        return instance.state().equals("Ready");
+    }
+
+    private static boolean hasProcess(Instance instance) {
+        return instance.pid() != null && instance.pid() != 0;
+    }
+}

@@ -1,0 +1,40 @@
+package io.lazuli.cli.terminal;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** The person at the terminal. There is none if standard input or standard output is a pipe or a file. */
+public final class Keyboard {
+
+    private final java.io.Console terminal;
+
+    private Keyboard(java.io.Console terminal) {
+        this.terminal = terminal;
+    }
+
+    public static Optional<Keyboard> find() {
+        return Optional.ofNullable(System.console()).filter(Keyboard::isTerminal).map(Keyboard::new);
+    }
+
+    /** Java 22 to 24 have a console also if the input is a pipe. Java 21 lacks the method that tells. */
+    private static boolean isTerminal(java.io.Console candidate) {
+        try {
+            return (Boolean) java.io.Console.class.getMethod("isTerminal").invoke(candidate);
+        } catch (ReflectiveOperationException absent) {
+            return true;
+        }
+    }
+
+    /** Anything but a yes is a no, and so is the end of the input. */
+    public boolean confirms(String question) {
+        String answer = terminal.readLine("%s [y/N] ", Console.plain(question));
+        return answer != null && Set.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
+    }
+
+    /** One line that is not shown. Empty at the end of the input. */
+    public String readHidden(String prompt) {
+        char[] typed = terminal.readPassword("%s", prompt);
+        return typed == null ? "" : new String(typed);
+    }
+}

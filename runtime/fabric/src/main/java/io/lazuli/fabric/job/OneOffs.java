@@ -1,0 +1,57 @@
+package io.lazuli.fabric.job;
+
+import io.lazuli.fabric.api.JobService.RunCause;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.JobOptions;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Runs of any program with the package, settings and sandbox of a role whose own code never ends. The program is stored as
+ * the role's command and the other words as arguments, which nodes pass on as they are. The stored role keeps its kind.
+ */
+final class OneOffs {
+
+    /** What the shell or {@code env} would take for something else, and what a node would expand. */
+    private static final Pattern NO_PROGRAM = Pattern.compile("^\\s*$|^-|[=\\p{Cc}]|\\$\\(");
+    private static final JobOptions SIDE_BY_SIDE = new JobOptions("", JobOptions.DEFAULT.timeZone(), 0, true, 0);
+
+    private OneOffs() {}
+
+    /** The other roles take arguments for their own code. */
+    static boolean takesCommand(RoleSpec role) {
+        return role.kind() != RoleKind.JOB && role.kind() != RoleKind.WORKER;
+    }
+
+    static Optional<String> objection(String deployment, RoleSpec role, List<String> words) {
+        String run = "'lazuli run " + deployment + "/" + role.name() + " -- ";
+        if (words.isEmpty()) {
+            return Optional.of("role '" + role.name() + "' has kind = " + role.kind().name().toLowerCase(Locale.ROOT)
+                    + ", which never ends; " + run + "COMMAND' runs a program with its package and settings");
+        }
+        return NO_PROGRAM.matcher(words.getFirst()).find()
+                ? Optional.of("a command begins with the name of a program; for variables and pipes write " + run + "sh -c TEXT'")
+                : Optional.empty();
+    }
+
+    static RoleSpec running(RoleSpec role, String program) {
+        RoleOptions options = new RoleOptions(
+                List.of(program), "", role.options().startTimeoutMillis(), 0, List.of(), false, 0, 0, SIDE_BY_SIDE);
+        return new RoleSpec(role.name(), role.kind(), "", Isolation.PROCESS, role.memoryMib(), role.stopTimeoutMillis(),
+                role.settings(), 0, options, role.secrets());
+    }
+
+    /** With the program among the arguments. */
+    static RunCause asAsked(JobRun run) {
+        RunCause cause = run.cause();
+        return !takesCommand(run.role()) ? cause : new RunCause(cause.trigger(), cause.requestId(),
+                Stream.concat(run.role().options().command().stream(), cause.arguments().stream()).toList(), cause.version(),
+                cause.dueMillis(), cause.missed());
+    }
+}
