@@ -2,7 +2,7 @@ package io.lazuli.host;
 
 import java.util.Map;
 
-/** Words for the end of a role host or a program. The cause and the key to change come first: {@code ps} shows 80 characters. */
+/** Words for the end of a role host or a program. The cause and the key to change come first. */
 public final class Exits {
 
     /** Under {@code -XX:+ExitOnOutOfMemoryError} HotSpot prints this and what it lacks. */

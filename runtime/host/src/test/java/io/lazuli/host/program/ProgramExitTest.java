@@ -25,7 +25,7 @@ class ProgramExitTest {
     @MethodSource("crashes")
     void theLineThatNamesTheCauseIsKept(String crash) {
         String[] parts = crash.split("\n", 2);
-        for (String output : List.of(parts[1], "Error: survived\n" + parts[1].replace("\n", "\r\n"))) {
+        for (String output : List.of(parts[1], ("Error: survived\n\tat A.b\n" + parts[1]).replace("\n", "\r\n"))) {
             String line = ProgramExit.describe(1, output, 64);
             assertTrue(line.replaceFirst("^[^;]*; (cause|last output): ", "").startsWith(parts[0]), line);
         }
