@@ -5,12 +5,14 @@ import io.lazuli.gateway.http.ConsoleCookie;
 import io.lazuli.gateway.http.HopByHop;
 import io.lazuli.gateway.http.RequestHead;
 import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 
 /** Passes the answer to one request on, in the framing that the client understands. */
@@ -24,6 +26,7 @@ final class AnswerRelay {
     private final ProxyLoop loop;
     private final ClientConnection client;
     private final RequestHead request;
+    private final Expectation expectation;
     private int status;
     private boolean chunked;
     private boolean eventStream;
@@ -32,10 +35,11 @@ final class AnswerRelay {
     private long unreportedBytesOut;
     private boolean reported;
 
-    AnswerRelay(ProxyLoop loop, ClientConnection client, RequestHead request) {
+    AnswerRelay(ProxyLoop loop, ClientConnection client, RequestHead request, Expectation expectation) {
         this.loop = loop;
         this.client = client;
         this.request = request;
+        this.expectation = expectation;
     }
 
     /** @param message from the {@code AnswerDecoder} */
@@ -78,18 +82,33 @@ final class AnswerRelay {
             status = code;
             HopByHop.replace(headers, false, true);
             client.beginTunnel(head);
-        } else if (code != HttpResponseStatus.CONTINUE.code() && !request.http10()) {
+        } else if (code == HttpResponseStatus.CONTINUE.code()) {
+            expectation.instanceContinued();
+            askForBody();
+        } else if (!request.http10()) {
             HopByHop.replace(headers, false, false);
             loop.encoder.answerHead(client.channel(), head);
         }
         return Progress.MORE;
     }
 
+    /** Says 100 to a client that waits for it. */
+    void askForBody() {
+        if (expectation.close()) {
+            loop.encoder.answerHead(client.channel(), new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+        }
+    }
+
     private void passFinalHead(HttpResponse head) {
         HttpHeaders headers = head.headers();
         status = head.status().code();
+        if (status < HttpResponseStatus.MULTIPLE_CHOICES.code()) {
+            // This is no refusal, and the instance may read the body while it answers.
+            askForBody();
+        }
+        expectation.close();
         // An instance that answers early or expects no body may leave it unread, and take it for the next request.
-        boolean reusable = client.requestComplete() && !request.hasUnusualBody();
+        boolean reusable = client.requestComplete() && !request.hasUnusualBody() && !expectation.instanceOwesContinue();
         upstreamIdleNanos = reusable ? HopByHop.idleNanos(head, loop.times.upstreamIdleNanos()) : 0;
         if (headers.contains(HttpHeaderNames.TRANSFER_ENCODING) || status == HttpResponseStatus.NO_CONTENT.code()) {
             headers.remove(HttpHeaderNames.CONTENT_LENGTH);

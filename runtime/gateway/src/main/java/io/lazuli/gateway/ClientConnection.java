@@ -108,14 +108,13 @@ final class ClientConnection extends Connection {
         RouteTable table = loop.shared.table;
         RouteTable.Match match = table.match(request.target().host(), request.target().path());
         boolean secure = TlsChannels.isSecure(channel);
-        Optional<Page> own = secure ? Optional.empty()
-                : loop.shared.pages.ofPlainRequest(request, requiresTls && !forwarded.saysHttps(request.headers()),
-                match != null);
+        boolean https = secure || forwarded.saysHttps(request.headers());
+        Optional<Page> own = secure ? Optional.empty() : loop.shared.pages.ofPlainRequest(request, requiresTls && !https, match);
         if (own.isPresent() || match == null) {
             answer(own.orElseGet(() -> loop.shared.pages.unrouted(request, table)));
         } else {
             forwarded.addTo(request, secure, match.strippedPrefix(), requestId);
-            exchange = new Exchange(loop, this, request, requestId, match);
+            exchange = new Exchange(loop, this, request, requestId, match, https);
             exchange.begin();
         }
     }

@@ -1,25 +1,28 @@
 package io.lazuli.gateway;
 
+import io.lazuli.gateway.http.ForwardedHeaders;
 import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.RequestHead;
+import io.lazuli.gateway.routing.Affinity;
 import io.lazuli.gateway.routing.Attempts;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
 import io.lazuli.host.EntityShortcut;
+import io.lazuli.host.WebInstance;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
-import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /** One request on its way through one or more instances, until its answer has ended. Runs on the client's event loop. */
@@ -40,6 +43,10 @@ final class Exchange {
     private final RequestHead request;
     private final String requestId;
     private final String strippedPrefix;
+    private final String routePrefix;
+    /** Null if the role has none. */
+    private final Affinity affinity;
+    private final Expectation expectation;
     private final long startNanos;
     private final Attempts attempts = new Attempts();
     private final ReplayBuffer replay;
@@ -50,13 +57,17 @@ final class Exchange {
     /** Both are set while CONNECTING and SENT. */
     private Upstream upstream;
     private UpstreamConnection connection;
+    private boolean connectionWasKept;
+    private boolean askedOtherVersion;
     private String lastInstance = "";
     private long bodyBytes;
     private boolean answerWasPaused;
     private long sentNanos;
     private long answeredNanos;
 
-    Exchange(ProxyLoop loop, ClientConnection client, RequestHead request, String requestId, RouteTable.Match match) {
+    /** @param https whether the browser speaks it, perhaps to a proxy */
+    Exchange(ProxyLoop loop, ClientConnection client, RequestHead request, String requestId, RouteTable.Match match,
+            boolean https) {
         this.loop = loop;
         this.client = client;
         this.request = request;
@@ -64,9 +75,13 @@ final class Exchange {
         shared = loop.shared;
         role = match.role();
         strippedPrefix = match.strippedPrefix();
+        routePrefix = match.routePrefix();
+        affinity = role.cookieName().isEmpty() ? null
+                : new Affinity(role, request.headers(), https, ThreadLocalRandom.current()::nextInt);
+        expectation = new Expectation(request, loop.times);
         startNanos = loop.nowNanos();
         replay = new ReplayBuffer(loop.limits, shared.replayBytes);
-        answer = new AnswerRelay(loop, client, request);
+        answer = new AnswerRelay(loop, client, request, expectation);
         observation = shared.observer.begin(role.info().deployment(), request.headers());
     }
 
@@ -112,7 +127,7 @@ final class Exchange {
     }
 
     private void dispatch(long nowNanos) {
-        upstream = attempts.acquire(role, nowNanos);
+        upstream = attempts.acquire(role, affinity, nowNanos);
         if (upstream == null) {
             awaitInstance(nowNanos);
             return;
@@ -120,7 +135,8 @@ final class Exchange {
         enter(State.CONNECTING);
         // Kept connections may have died together with the one that failed.
         connection = attempts.sends() == 0 ? loop.pool.take(upstream, nowNanos) : null;
-        if (connection != null) {
+        connectionWasKept = connection != null;
+        if (connectionWasKept) {
             send();
             return;
         }
@@ -158,6 +174,10 @@ final class Exchange {
 
     private void tryAnother() {
         attempts.failed(upstream, loop.nowNanos());
+        tryAgain();
+    }
+
+    private void tryAgain() {
         leaveUpstream();
         enter(State.CHOOSING);
         dispatchAgain();
@@ -176,7 +196,12 @@ final class Exchange {
         lastInstance = upstream.name();
         client.progressed();
         connection.serve(this, request);
-        loop.encoder.requestHead(connection.channel(), request, request.target().below(strippedPrefix));
+        WebInstance instance = upstream.listed();
+        expectation.sendingTo(instance, role.info().entities(), bodyBytes > 0, sentNanos);
+        if (instance.handler()) {
+            ForwardedHeaders.addForHandler(request, instance, strippedPrefix, routePrefix);
+        }
+        loop.encoder.requestHead(connection.channel(), request, request.target().forInstance(strippedPrefix, instance));
         if (request.bodyBytes() != 0) {
             client.resumeBody();
             forward(replay.content(), client.requestComplete());
@@ -185,8 +210,12 @@ final class Exchange {
                 || attempts.sends() == Attempts.MAX_SENDS) {
             replay.discard();
         }
-        if (request.expectsContinue() && attempts.sends() == 1) {
-            loop.encoder.answerHead(client.channel(), new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+        askForBodyIfDue(sentNanos);
+    }
+
+    private void askForBodyIfDue(long nowNanos) {
+        if (state == State.SENT && expectation.isDue(nowNanos)) {
+            answer.askForBody();
             flushAnswer();
         }
     }
@@ -235,9 +264,12 @@ final class Exchange {
     }
 
     void answerReceived(Object message) {
-        replay.discard();
-        if (!answer.begun()) {
-            answeredNanos = loop.nowNanos();
+        if (message instanceof HttpResponse head) {
+            int status = head.status().code();
+            if (status == HttpResponseStatus.NOT_FOUND.code() && askOtherVersion()) {
+                return;
+            }
+            headReceived(head, status);
         }
         switch (answer.pass(message)) {
             case MORE -> {
@@ -259,6 +291,29 @@ final class Exchange {
         }
     }
 
+    private void headReceived(HttpResponse head, int status) {
+        answeredNanos = loop.nowNanos();
+        // A 100 tells the client nothing that another instance could contradict.
+        if (status != HttpResponseStatus.CONTINUE.code()) {
+            replay.discard();
+        }
+        boolean interim = status < HttpResponseStatus.OK.code() && status != HttpResponseStatus.SWITCHING_PROTOCOLS.code();
+        if (affinity != null && !interim && !askedOtherVersion) {
+            affinity.addTo(head.headers(), upstream);
+        }
+    }
+
+    /** While a static site is updated, a page of one version names files that only the instances of that version have. */
+    private boolean askOtherVersion() {
+        if (!upstream.listed().site() || askedOtherVersion || replay.discarded()
+                || !attempts.turnToOtherVersion(shared.table.role(role.info()), upstream, loop.nowNanos())) {
+            return false;
+        }
+        askedOtherVersion = true;
+        tryAgain();
+        return true;
+    }
+
     void flushAnswer() {
         client.progressed();
         client.channel().flush();
@@ -274,7 +329,12 @@ final class Exchange {
         if (answer.tunnel()) {
             endStream();
         } else if (!replay.discarded() && client.channel().isActive()) {
-            tryAnother();
+            // An instance may have closed a kept connection as idle. That is no reason for a browser to lose its session.
+            if (affinity != null && connectionWasKept) {
+                tryAgain();
+            } else {
+                tryAnother();
+            }
         } else {
             fail(shared.pages.failed(HttpResponseStatus.BAD_GATEWAY, role, "closed the connection without an answer"));
         }
@@ -291,6 +351,7 @@ final class Exchange {
     /** Acts on the time that has passed, and on changes of instances. */
     void review(long nowNanos) {
         answer.reportTraffic(role.info().deployment());
+        askForBodyIfDue(nowNanos);
         long silentNanos = client.silentNanos(nowNanos);
         if (state == State.WAITING) {
             dispatchAgain();
@@ -307,7 +368,7 @@ final class Exchange {
                 && (state == State.CONNECTING || !shared.table.role(role.info()).ready().isEmpty())) {
             tryAnother();
         } else if (state == State.SENT && silentNanos >= loop.times.silenceNanos()) {
-            boolean awaitsBody = !client.requestComplete() && backlogBytes() == 0;
+            boolean awaitsBody = !client.requestComplete() && backlogBytes() == 0 && !expectation.isOpen();
             fail(awaitsBody || client.backlogBytes() > 0 ? Pages.CLIENT_TOO_SLOW : timedOut());
         }
     }

@@ -21,6 +21,7 @@ public record GatewaySettings(
     private static final String ROLE_ENDPOINT = "lazuli.node.role-gateway-endpoint";
     private static final int MAX_DEFAULT_EVENT_LOOPS = 8;
     private static final int MAX_COUNT = 1_000_000;
+    private static final long MAX_CONTINUE_MILLIS = 60_000;
 
     public record Limits(
             int connections, int headBytes, long bodyBytes, long bufferMemoryBytes, int replayBodyBytes, long replayMemoryBytes,
@@ -28,7 +29,8 @@ public record GatewaySettings(
 
     public record Times(
             long instanceWaitNanos, long headNanos, long clientIdleNanos, long connectNanos, long silenceNanos,
-            long streamSilenceNanos, long streamGraceNanos, long upstreamIdleNanos) {}
+            long streamSilenceNanos, long streamGraceNanos, long upstreamIdleNanos, long continueNanos,
+            long handlerContinueNanos) {}
 
     /**
      * How instances are reached where nodes speak TLS.
@@ -66,7 +68,9 @@ public record GatewaySettings(
                         nanos(keys, "silence-timeout"),
                         nanos(keys, "stream-silence-timeout"),
                         nanos(keys, "stream-grace"),
-                        nanos(keys, "upstream-idle-timeout")),
+                        nanos(keys, "upstream-idle-timeout"),
+                        TimeUnit.MILLISECONDS.toNanos(keys.millisIn("continue-timeout", 0, MAX_CONTINUE_MILLIS)),
+                        TimeUnit.MILLISECONDS.toNanos(keys.millisIn("handler-continue-timeout", 0, MAX_CONTINUE_MILLIS))),
                 security, relays, roleHost(config));
     }
 

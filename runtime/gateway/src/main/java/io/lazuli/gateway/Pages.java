@@ -48,9 +48,9 @@ final class Pages {
      * What a request without TLS gets instead of its usual answer, if anything. A challenge that the cloud does not answer goes
      * to the role, which may order certificates itself.
      *
-     * @param routed whether a role takes the request
+     * @param match null if no role takes the request
      */
-    Optional<Page> ofPlainRequest(RequestHead request, boolean requiresTls, boolean routed) {
+    Optional<Page> ofPlainRequest(RequestHead request, boolean requiresTls, RouteTable.Match match) {
         RequestTarget target = request.target();
         String path = target.path();
         String token = path.startsWith(CHALLENGES_PATH) ? path.substring(CHALLENGES_PATH.length()) : "";
@@ -59,10 +59,14 @@ final class Pages {
             return security.certificates().flatMap(certificates -> certificates.answerChallenge(target.host(), token))
                     .map(answer -> new Page(HttpResponseStatus.OK, answer));
         }
-        boolean open = !routed && (path.equals(READY_PATH) || path.equals(RouteTable.IDENTITY_PATH));
+        boolean open = match == null && (path.equals(READY_PATH) || path.equals(RouteTable.IDENTITY_PATH));
+        if (!requiresTls || open) {
+            return Optional.empty();
+        }
+        boolean raw = match != null && match.role().instances().stream().anyMatch(WebInstance::rawTarget);
         // One port speaks both. Only HTTP's own port has a counterpart.
-        return !requiresTls || open ? Optional.empty()
-                : Optional.of(Page.redirect("https://" + target.authority().replaceFirst(":80$", "") + target.below("")));
+        return Optional.of(Page.redirect(
+                "https://" + target.authority().replaceFirst(":80$", "") + (raw ? target.rawBelow("") : target.below(""))));
     }
 
     /** For a request that no role takes. */

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.InstanceState;
+import io.lazuli.host.Route;
 import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
 import java.io.EOFException;
+import java.io.IOException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -200,14 +203,46 @@ class ForwardingTest extends GatewayFixture {
     }
 
     @Test
-    void theGatewayAsksForTheBodyItself() throws Exception {
+    void eachInstanceGetsTheTargetInTheFormOfItsOwnVersion() throws Exception {
         start("");
-        Wire client = client().request("POST /", "Expect: 100-continue", "Content-Length: 2");
-        client.expect(100);
-        client.send("hi");
-        Wire instance = first.accept();
-        assertNull(instance.head().get("Expect"));
-        assertEquals("hi", instance.read(2));
+        String sent = "/a|b/100%?q={a}|[b]";
+        String encoded = "/a%7Cb/100%?q=%7Ba%7D%7C%5Bb%5D";
+        assertEquals(encoded, passed(first.ready(), sent).line().split(" ")[1]);
+        assertEquals(sent, passed(second.ready(Trait.RAW_TARGET), "/.lazuli/roles/shop/web" + sent).line().split(" ")[1]);
+        client().request("GET /a\u0001").expect(400);
+
+        Wire.Head ofHandler = passed(first.ready(Trait.RAW_TARGET, Trait.HANDLER), sent);
+        assertEquals(encoded.replace("100%", "100%25"), ofHandler.line().split(" ")[1]);
+        assertEquals(sent, ofHandler.get("X-Forwarded-Uri"));
+    }
+
+    private Wire.Head passed(WebInstance only, String target) throws IOException {
+        list(only);
+        Wire client = get(target.startsWith("/.lazuli") ? LOOPBACK : "shop.localhost", target);
+        Wire instance = (only.key().index() == 0 ? first : second).accept();
+        Wire.Head head = instance.head();
+        instance.send("HTTP/1.1 204 OK\nConnection: close\n\n");
+        client.expect(204);
+        settle();
+        return head;
+    }
+
+    @Test
+    void aFileThatOneVersionOfASiteLacksIsAskedOfTheOtherOnce() throws Exception {
+        start("");
+        list();
+        List<Route> docs = List.of(Route.parse("/docs"));
+        String missing = "HTTP/1.1 404 Not Found\nContent-Length: 2\nConnection: close\n\nno";
+        for (boolean found : List.of(true, false)) {
+            gateway.update(List.of(new WebRoleInfo("shop", "web", docs, "")), List.of(first.ready(Trait.SITE)));
+            Wire client = client().request("GET /docs/app.js");
+            Wire old = first.accept();
+            assertEquals("/docs", old.head().get(Route.PREFIX_HEADER));
+            list(first.ready(Trait.SITE), second.ready(Trait.SITE, Trait.NEXT_VERSION));
+            old.send(missing);
+            second.asked().send(found ? missing.replace("404 Not Found", "200 OK") : missing);
+            client.expect(found ? 200 : 404);
+        }
     }
 
     @Test

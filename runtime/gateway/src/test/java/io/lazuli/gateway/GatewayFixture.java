@@ -44,6 +44,8 @@ abstract class GatewayFixture {
 
     private final List<AutoCloseable> open = new CopyOnWriteArrayList<>();
 
+    enum Trait { AFFINITY, RAW_TARGET, HANDLER, SITE, NEXT_VERSION }
+
     final class Origin {
 
         private final int index;
@@ -60,6 +62,15 @@ abstract class GatewayFixture {
 
         WebInstance ready() {
             return as(InstanceState.READY);
+        }
+
+        /** A gateway learns the traits of an instance when it is first listed. */
+        WebInstance ready(Trait... traits) {
+            WebInstance plain = ready();
+            List<Trait> has = List.of(traits);
+            return new WebInstance(plain.key(), plain.host(), plain.port(), plain.state(), "",
+                    has.contains(Trait.NEXT_VERSION) ? 1 : 0, has.contains(Trait.AFFINITY), has.contains(Trait.RAW_TARGET),
+                    has.contains(Trait.HANDLER) || has.contains(Trait.SITE), has.contains(Trait.SITE));
         }
 
         Wire accept() throws IOException {

@@ -10,18 +10,19 @@ package io.lazuli.host;
  * @param roleGeneration as in its {@link InstanceSpec}
  * @param cookieAffinity with {@code rawTarget} as in its {@link WebOptions}; the versions of a role may differ in both
  * @param handler whether it runs on the JDK's server, which answers some requests before any code of the role sees them
+ * @param site whether that handler serves a static site
  */
 public record WebInstance(
         InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration,
-        boolean cookieAffinity, boolean rawTarget, boolean handler) {
+        boolean cookieAffinity, boolean rawTarget, boolean handler, boolean site) {
 
     public WebInstance(InstanceSpec spec, String host, int port, InstanceState state, String lastError) {
         this(spec.key(), host, port, state, lastError, spec.roleGeneration(), spec.options().web().cookieAffinity(),
-                spec.options().web().rawTarget(), spec.isolation() != Isolation.PROCESS);
+                spec.options().web().rawTarget(), spec.isolation() != Isolation.PROCESS, spec.options().web().servesSite());
     }
 
     public WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration) {
-        this(key, host, port, state, lastError, roleGeneration, false, false, false);
+        this(key, host, port, state, lastError, roleGeneration, false, false, false, false);
     }
 
     public WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError) {

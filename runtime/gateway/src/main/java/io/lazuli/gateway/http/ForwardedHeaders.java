@@ -1,5 +1,7 @@
 package io.lazuli.gateway.http;
 
+import io.lazuli.host.Route;
+import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.AddressRange;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
@@ -22,6 +24,7 @@ public final class ForwardedHeaders {
     private static final AsciiString PORT = AsciiString.cached("X-Forwarded-Port");
     private static final AsciiString PROTO = AsciiString.cached("X-Forwarded-Proto");
     private static final AsciiString PREFIX = AsciiString.cached("X-Forwarded-Prefix");
+    private static final AsciiString URI = AsciiString.cached("X-Forwarded-Uri");
     /** With underscores too: CGI and WSGI servers give both spellings the same name. */
     private static final Pattern CLAIM = Pattern.compile("(?i)x[-_](forwarded[-_].*|real[-_]ip|request[-_]id)");
     private static final Pattern BY_HTTPS = Pattern.compile("(?i)([^,]*;)?\\s*proto=\"?https");
@@ -77,6 +80,16 @@ public final class ForwardedHeaders {
             headers.add(PREFIX, strippedPrefix);
         }
         headers.set(REQUEST_ID, requestId);
+    }
+
+    /** Adds what the JDK's server cannot tell a handler. The headers may have been sent to another instance before. */
+    public static void addForHandler(RequestHead request, WebInstance handler, String strippedPrefix, String routePrefix) {
+        if (handler.rawTarget()) {
+            request.headers().set(URI, request.target().rawBelow(strippedPrefix));
+        }
+        if (handler.site()) {
+            request.headers().set(Route.PREFIX_HEADER, routePrefix);
+        }
     }
 
     /** An application that prefers {@code Forwarded} must learn of HTTPS also from a proxy that sends the other headers. */

@@ -1,5 +1,8 @@
 package io.lazuli.gateway.http;
 
+import io.lazuli.host.WebInstance;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -18,6 +21,7 @@ public record RequestTarget(String authority, String host, String port, String p
     private static final int MAX_AUTHORITY_CHARS = 260;
     /** Not allowed in a path or query. Browsers send most of them as they are, and strict servers answer 400. */
     private static final String TO_ESCAPE = "\"<>[\\]^`{|}";
+    private static final Pattern NOT_IN_URI = Pattern.compile("%(?!\\p{XDigit}{2})|[#\\P{ASCII}]");
     private static final Pattern ABSOLUTE_FORM = Pattern.compile("(?is)https?://([^/?]+)/?(.*)");
 
     /** @param target of the request line; if it is a whole URL, its authority counts instead of {@code hostHeader} */
@@ -62,9 +66,40 @@ public record RequestTarget(String authority, String host, String port, String p
         return true;
     }
 
-    /** Path and query for an instance, without a prefix that the path is known to have. */
+    /** Path and query as strict servers take them, without a prefix that the path is known to have. */
     public String below(String prefix) {
-        return escaped((path.length() == prefix.length() ? "/" : path.substring(prefix.length())) + query);
+        return escaped(rawBelow(prefix));
+    }
+
+    /** The same as they came. */
+    public String rawBelow(String prefix) {
+        return (path.length() == prefix.length() ? "/" : path.substring(prefix.length())) + query;
+    }
+
+    /** What this instance gets in its request line. */
+    public String forInstance(String prefix, WebInstance instance) {
+        String target = instance.rawTarget() ? rawBelow(prefix) : below(prefix);
+        return instance.handler() && !suitsTheJdk(target) ? mended(target) : target;
+    }
+
+    /** The JDK's server answers any other target with a page of its own, which names no cause. */
+    private static boolean suitsTheJdk(String target) {
+        try {
+            return new URI(target).getRawPath().startsWith("/");
+        } catch (URISyntaxException e) {
+            return false;
+        }
+    }
+
+    /** A percent sign that begins no escape stands for itself, as it does in browsers. */
+    private static String mended(String target) {
+        String valid = NOT_IN_URI.matcher(escaped(target)).replaceAll(found -> escape(found.group().charAt(0)));
+        // Without a host before them, two slashes would begin one.
+        return target.equals("*") ? "/" : target.startsWith("//") ? "http://localhost" + valid : valid;
+    }
+
+    private static String escape(char c) {
+        return "%" + HexFormat.of().withUpperCase().toHexDigits((byte) c);
     }
 
     private static String escaped(String target) {
@@ -72,7 +107,7 @@ public record RequestTarget(String authority, String host, String port, String p
         for (int i = 0; i < TO_ESCAPE.length(); i++) {
             char c = TO_ESCAPE.charAt(i);
             if (target.indexOf(c) >= 0) {
-                result = result.replace(String.valueOf(c), "%" + HexFormat.of().withUpperCase().toHexDigits((byte) c));
+                result = result.replace(String.valueOf(c), escape(c));
             }
         }
         return result;

@@ -18,21 +18,46 @@ public final class Attempts {
     private boolean waiting;
     private long waitingSinceNanos;
 
-    /** Returns an instance that the caller must release, or null if none is to be tried now. */
     public Upstream acquire(ServedRole role, long nowNanos) {
+        return acquire(role, null, nowNanos);
+    }
+
+    /**
+     * Returns an instance that the caller must release, or null if none is to be tried now.
+     *
+     * @param affinity null if the role has none
+     */
+    public Upstream acquire(ServedRole role, Affinity affinity, long nowNanos) {
         boolean backingOff = !failed.isEmpty() && nowNanos - backoffEndNanos < 0;
         if (backingOff && sends == MAX_SENDS - 1) {
             return null;
         }
         Upstream chosen;
         do {
-            chosen = role.leastLoaded(failed, nowNanos);
+            chosen = choose(role, affinity, nowNanos);
             if (chosen == null && !backingOff) {
                 failed.clear();
-                chosen = role.leastLoaded(failed, nowNanos);
+                chosen = choose(role, affinity, nowNanos);
             }
         } while (chosen != null && !chosen.acquire());
         return chosen;
+    }
+
+    private Upstream choose(ServedRole role, Affinity affinity, long nowNanos) {
+        Upstream own = affinity == null ? null : affinity.choose(role, failed);
+        return own != null ? own : role.leastLoaded(failed, nowNanos);
+    }
+
+    /** Passes over the instances of this one's version, if the role has Ready ones of another. Returns whether it has. */
+    public boolean turnToOtherVersion(ServedRole role, Upstream tried, long nowNanos) {
+        List<Upstream> same = role.ready().stream()
+                .filter(each -> each.listed().roleGeneration() == tried.listed().roleGeneration()).toList();
+        boolean hasOther = same.size() < role.ready().size();
+        if (hasOther) {
+            failed.addAll(same);
+            backoffEndNanos = nowNanos;
+        }
+        return hasOther;
     }
 
     public void sent() {

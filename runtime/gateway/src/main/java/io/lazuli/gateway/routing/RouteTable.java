@@ -9,7 +9,6 @@ import io.lazuli.host.WebRoleInfo;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,8 +31,11 @@ public final class RouteTable {
     /** Ends the key of a staged role. */
     private static final String STAGED = "/staged";
 
-    /** @param strippedPrefix the start of the path that the role does not get; mostly empty */
-    public record Match(ServedRole role, String strippedPrefix) {}
+    /**
+     * @param strippedPrefix the start of the path that the role does not get; mostly empty
+     * @param routePrefix of the route that takes the request
+     */
+    public record Match(ServedRole role, String strippedPrefix, String routePrefix) {}
 
     private record Entry(String prefix, Match match) {
 
@@ -96,13 +99,12 @@ public final class RouteTable {
     }
 
     private void handUpstreamsTo(RouteTable next, List<WebInstance> instances, long nowNanos) {
-        Map<Upstream.Id, Upstream.Standing> listed = instances.stream().filter(instance -> instance.port() > 0)
-                .collect(Collectors.toMap(
-                        Upstream.Id::of, instance -> Upstream.Standing.of(instance.state()),
-                        (one, other) -> Collections.min(List.of(one, other))));
-        listed.forEach((id, standing) -> {
-            Upstream upstream = upstreams.containsKey(id) ? upstreams.get(id) : new Upstream(id, nowNanos);
-            upstream.stand(standing, nowNanos);
+        Map<Upstream.Id, WebInstance> listed = instances.stream().filter(instance -> instance.port() > 0)
+                .collect(Collectors.toMap(Upstream.Id::of, instance -> instance,
+                        BinaryOperator.minBy(Comparator.comparing(instance -> Upstream.Standing.of(instance.state())))));
+        listed.forEach((id, instance) -> {
+            Upstream upstream = upstreams.containsKey(id) ? upstreams.get(id) : new Upstream(instance, nowNanos);
+            upstream.stand(Upstream.Standing.of(instance.state()), nowNanos);
             next.upstreams.put(id, upstream);
         });
         upstreams.forEach((id, upstream) -> {
@@ -118,7 +120,7 @@ public final class RouteTable {
     private void addRoutes(ServedRole role) {
         for (Route route : role.info().allRoutes(cloudDomain)) {
             entriesByHost.computeIfAbsent(route.host().toLowerCase(Locale.ROOT), host -> new ArrayList<>())
-                    .add(new Entry(route.pathPrefix(), new Match(role, "")));
+                    .add(new Entry(route.pathPrefix(), new Match(role, "", route.pathPrefix())));
         }
     }
 
@@ -144,7 +146,7 @@ public final class RouteTable {
         }
         String deployment = segments[0].split(RoleNetwork.CALLER_MARK, 2)[0];
         ServedRole role = roles.get(name(deployment, segments[1]) + (stagedCallers.contains(segments[0]) ? STAGED : ""));
-        return role == null ? null : new Match(role, RoleNetwork.ROLES_PATH + name(segments[0], segments[1]));
+        return role == null ? null : new Match(role, RoleNetwork.ROLES_PATH + name(segments[0], segments[1]), Route.ALL_PATHS);
     }
 
     /** Whether the gateway serves its own paths under this host. No route has an IPv6 address. */

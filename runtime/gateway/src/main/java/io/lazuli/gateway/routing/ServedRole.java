@@ -15,10 +15,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param servedAtNanos the last update before which an instance was Ready or Stopping
  * @param crashed whether an instance has ended by itself and is not Ready again
  * @param turn counts choices, so that instances with equal load take turns
+ * @param cookieName of its {@link Affinity}; empty unless one of its instances asks for that
  */
 public record ServedRole(
         WebRoleInfo info, List<WebInstance> instances, List<Upstream> ready, OptionalLong servedAtNanos, boolean crashed,
-        AtomicInteger turn) {
+        AtomicInteger turn, String cookieName) {
 
     /** The longest wait for an instance that has crashed or refuses connections. It may never serve again. */
     static final long FAULT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -26,12 +27,15 @@ public record ServedRole(
     private static final long GAP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     static ServedRole withoutInstances(WebRoleInfo info) {
-        return new ServedRole(info, List.of(), List.of(), OptionalLong.empty(), false, new AtomicInteger());
+        return new ServedRole(info, List.of(), List.of(), OptionalLong.empty(), false, new AtomicInteger(), "");
     }
 
     ServedRole update(WebRoleInfo nextInfo, List<WebInstance> nextInstances, List<Upstream> nextReady, long nowNanos) {
+        // A request that waits for the next instance keeps its affinity.
+        boolean affinity =
+                nextInstances.isEmpty() ? !cookieName.isEmpty() : nextInstances.stream().anyMatch(WebInstance::cookieAffinity);
         return new ServedRole(nextInfo, nextInstances, nextReady, serves() ? OptionalLong.of(nowNanos) : servedAtNanos,
-                nextInstances.stream().anyMatch(this::showsCrash), turn);
+                nextInstances.stream().anyMatch(this::showsCrash), turn, affinity ? Affinity.cookieName(nextInfo) : "");
     }
 
     private boolean showsCrash(WebInstance instance) {

@@ -40,14 +40,18 @@ public final class Upstream {
 
     private final Id id;
     private final String name;
+    private final String tag;
+    private final WebInstance listed;
     private final AtomicInteger requests = new AtomicInteger();
     private volatile Standing standing = Standing.DRAINING;
     private volatile long withdrawnAtNanos;
     private volatile long avoidedUntilNanos;
     private CompletableFuture<Void> idle;
 
-    Upstream(Id id, long nowNanos) {
-        this.id = id;
+    Upstream(WebInstance listed, long nowNanos) {
+        this.listed = listed;
+        id = Id.of(listed);
+        tag = Affinity.tagOf(id.key().toString());
         name = id.key().role() + "/" + id.key().index();
         avoidedUntilNanos = nowNanos;
     }
@@ -59,6 +63,16 @@ public final class Upstream {
     /** Such as {@code web/3}. */
     public String name() {
         return name;
+    }
+
+    /** Stands for its name in a cookie. */
+    String tag() {
+        return tag;
+    }
+
+    /** As it was first listed, for what does not change while it runs. */
+    public WebInstance listed() {
+        return listed;
     }
 
     public Standing standing() {

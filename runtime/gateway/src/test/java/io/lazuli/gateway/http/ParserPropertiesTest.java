@@ -3,6 +3,9 @@ package io.lazuli.gateway.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.AddressRange;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,6 +56,25 @@ class ParserPropertiesTest {
             URI passed = URI.create(RequestTarget.parse(sent, "host").below(""));
             assertEquals(sent.replace("%41", "A"), passed.getPath() + (sent.contains("?") ? "?" + passed.getQuery() : ""));
         }
+    }
+
+    @Test
+    void aHandlerGetsOnlyWhatTheJdkTakesAndARawProgramWhatWasSent() throws Refusal {
+        for (int i = 0; i < CASES; i++) {
+            String sent = "/" + mix("/", "?", "a", "%", "%4", "%41", "#", "|", "[", "\\", ":", "\u00c3", "\u009f", "\u00a0");
+            RequestTarget target = RequestTarget.parse(sent, "host");
+            assertEquals(sent, target.forInstance("", instance(true, false)));
+            String passed = target.forInstance("", instance(random.nextBoolean(), true));
+            assertTrue(URI.create(passed).getPath().startsWith("/"), sent);
+        }
+        assertEquals("/cart/100%25", RequestTarget.parse("/cart/100%", "host").forInstance("", instance(false, true)));
+        assertEquals("/cart/100%25", RequestTarget.parse("/cart/100%25", "host").forInstance("", instance(false, true)));
+        assertEquals("/", RequestTarget.parse("*", "host").forInstance("", instance(false, true)));
+    }
+
+    private static WebInstance instance(boolean rawTarget, boolean handler) {
+        return new WebInstance(
+                new InstanceKey("shop", "web", 0), "node", 1, InstanceState.READY, "", 0, false, rawTarget, handler, false);
     }
 
     @Test

@@ -1,0 +1,107 @@
+package io.lazuli.gateway.routing;
+
+import io.lazuli.host.WebRoleInfo;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the browser of one request with its instance. The cookie holds a hash of the instance's name, which all gateways compute
+ * alike and which outlives an update. It ends with one random byte, which chooses the substitute of a lost instance. So the
+ * parallel requests of one browser move to the same instance, and the browsers of one instance move to many.
+ */
+public final class Affinity {
+
+    private static final String NAME_PREFIX = "lazuli-affinity-";
+    /** Browsers let no plain answer replace a Secure cookie, and one port may speak both. */
+    private static final String SECURE_SUFFIX = "-tls";
+    private static final int TAG_CHARS = 12;
+    private static final Pattern VALUE = Pattern.compile("[0-9a-f]{" + (TAG_CHARS + 2) + "}");
+    private static final Pattern LIFETIME = Pattern.compile("(max-age|s-maxage)=\"?0*[1-9].*");
+    /** Two copies of an instance may be Ready while it moves. */
+    private static final Comparator<Upstream> COPIES =
+            Comparator.comparing((Upstream copy) -> copy.id().host()).thenComparingInt(copy -> copy.id().port());
+
+    private final String name;
+    private final boolean secure;
+    /** Empty if the request has no cookie. */
+    private final String tag;
+    private final String spread;
+    private final boolean presentedUnderName;
+
+    /** @param secure whether the browser speaks HTTPS */
+    public Affinity(ServedRole role, HttpHeaders request, boolean secure, IntSupplier random) {
+        this.secure = secure;
+        name = role.cookieName() + (secure ? SECURE_SUFFIX : "");
+        String own = value(request, name);
+        String presented = own.isEmpty() && secure ? value(request, role.cookieName()) : own;
+        presentedUnderName = !own.isEmpty();
+        tag = presented.isEmpty() ? "" : presented.substring(0, TAG_CHARS);
+        spread = presented.isEmpty() ? HexFormat.of().toHexDigits((byte) random.getAsInt()) : presented.substring(TAG_CHARS);
+    }
+
+    /** Roles share a host by their prefixes, so each has a cookie of its own. */
+    static String cookieName(WebRoleInfo role) {
+        return NAME_PREFIX + tagOf(role.deployment() + "/" + role.role() + (role.staged() ? "/staged" : ""));
+    }
+
+    static String tagOf(String text) {
+        return HexFormat.of().toHexDigits(hash(text), TAG_CHARS);
+    }
+
+    private static long hash(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits();
+    }
+
+    private static String value(HttpHeaders request, String name) {
+        String start = name + "=";
+        return request.getAll(HttpHeaderNames.COOKIE).stream().flatMap(line -> Stream.of(line.split(";", -1))).map(String::strip)
+                .filter(cookie -> cookie.startsWith(start)).map(cookie -> cookie.substring(start.length()))
+                .filter(VALUE.asMatchPredicate()).findFirst().orElse("");
+    }
+
+    /** The browser's instance or its substitute. Null if the browser has none, or none is left. */
+    Upstream choose(ServedRole role, Collection<Upstream> excluded) {
+        if (tag.isEmpty()) {
+            return null;
+        }
+        List<Upstream> usable = role.ready().stream().filter(each -> each.ready() && !excluded.contains(each)).toList();
+        return usable.stream().filter(each -> each.tag().equals(tag)).min(COPIES)
+                .or(() -> usable.stream().min(
+                        Comparator.comparingLong((Upstream each) -> hash(tag + spread + each.tag())).thenComparing(COPIES)))
+                .orElse(null);
+    }
+
+    /**
+     * Adds the cookie to an answer unless the browser has it. A shared cache must not hand the cookie to others. So an answer
+     * that is made for such caches gets none, unless it begins a session, and an answer with the cookie becomes private.
+     */
+    public void addTo(HttpHeaders answer, Upstream answering) {
+        if (presentedUnderName && answering.tag().equals(tag)) {
+            return;
+        }
+        List<String> directives = answer.getAll(HttpHeaderNames.CACHE_CONTROL).stream()
+                .flatMap(line -> Stream.of(line.split(",", -1))).map(each -> each.strip().toLowerCase(Locale.ROOT)).toList();
+        if (!directives.contains("private") && !directives.contains("no-store")) {
+            if (!answer.contains(HttpHeaderNames.SET_COOKIE) && !directives.contains("no-cache")
+                    && directives.stream().anyMatch(LIFETIME.asMatchPredicate())) {
+                return;
+            }
+            answer.set("Cache-Control", Stream.concat(Stream.of("private"), directives.stream().filter(
+                    each -> !each.equals("public") && !each.startsWith("s-maxage"))).collect(Collectors.joining(", ")));
+        }
+        // A sign-in at another site comes back by a POST, which has no cookie with Lax. Browsers take None only with Secure.
+        answer.add("Set-Cookie", name + "=" + answering.tag() + spread + "; Path=/; HttpOnly; "
+                + (secure ? "SameSite=None; Secure" : "SameSite=Lax"));
+    }
+}
