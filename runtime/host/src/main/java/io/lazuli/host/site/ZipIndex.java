@@ -31,6 +31,7 @@ final class ZipIndex {
     private static final int ZIP64_END_OFFSET = 48;
     private static final int ZIP64_EXTRA_ID = 1;
     private static final long IN_ZIP64_EXTRA = 0xFFFFFFFFL;
+    private static final long MAX_NUMBER = Long.MAX_VALUE / 2;
     private static final int FILE_TYPE_MASK = 0xF000;
     private static final int LINK_TYPE = 0xA000;
     private static final int BUFFER_BYTES = 16 << 10;
@@ -119,8 +120,8 @@ final class ZipIndex {
     private static long number(ByteBuffer header, int at, ByteBuffer large) throws ZipException {
         long small = Integer.toUnsignedLong(header.getInt(at));
         long number = small == IN_ZIP64_EXTRA && large.remaining() >= Long.BYTES ? large.getLong() : small;
-        if (number < 0) {
-            throw new ZipException("an entry has a negative size or offset");
+        if (number < 0 || number > MAX_NUMBER) {
+            throw new ZipException("an entry has an impossible size or offset");
         }
         return number;
     }

@@ -12,9 +12,15 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.NodeAgentProtocol.Assign;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.host.Route;
+import io.lazuli.host.WebCatalog;
+import io.lazuli.host.WebOptions;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.RoleJarBuilder;
+import io.lazuli.host.site.StaticSite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -23,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,6 +74,14 @@ class WebAndHealthTest extends AgentFixture {
                     public void handle(com.sun.net.httpserver.HttpExchange e) throws java.io.IOException {
                         e.sendResponseHeaders(200, 1);
                         e.getResponseBody().write('!');
+                    }
+                }""").source("Picky", """
+                public class Picky implements com.sun.net.httpserver.HttpHandler {
+                    public void handle(com.sun.net.httpserver.HttpExchange e) throws java.io.IOException {
+                        var asked = e.getRequestHeaders();
+                        e.getResponseHeaders().set("Location", "https://shop.example.com/health");
+                        e.sendResponseHeaders(!asked.getFirst("Host").equals("shop.example.com") ? 400
+                                : asked.containsKey("X-Forwarded-Proto") ? 200 : 301, -1);
                     }
                 }""").source("Unborn", """
                 public class Unborn extends Plain {
@@ -143,6 +158,26 @@ class WebAndHealthTest extends AgentFixture {
         await(key, status -> status.lastError().endsWith("404"));
         get(site, "/302");
         assertEquals(0, awaitState(key, InstanceState.READY).restartCount());
+    }
+
+    @Test
+    void anApplicationThatChecksTheHostIsReadyOnceItHasItsRoute() {
+        InstanceSpec picky = web(KEY, "Picky", Isolation.NODE, CHECKED);
+        assign(1, picky);
+        String refused = "GET /health answered 400; with Host d.localhost it answered 400";
+        await(KEY, status -> status.lastError().equals(refused));
+        awaitLog(KEY, text -> text.contains("health check: " + refused));
+        WebRoleInfo routed = new WebRoleInfo("d", "web", List.of(Route.parse("shop.example.com")), "");
+        agent.tell(new Assign(1, List.of(picky), List.of(), reports.getRef(), new WebCatalog(1, 1, List.of(routed), Set.of())));
+        assertEquals(0, awaitState(KEY, InstanceState.READY).restartCount());
+        awaitLog(KEY, text -> text.contains("health check passes (Host shop.example.com, as HTTPS)"));
+    }
+
+    @Test
+    void aRoleHostServesASite() throws IOException {
+        assign(1, web(KEY, StaticSite.class.getName(), Isolation.SERVICE,
+                RoleOptions.NONE.withWeb(new WebOptions(0, 0, "", false, false, "", false, ".", "Plain.class"))));
+        assertTrue(get(awaitState(KEY, InstanceState.READY), "/any/page").contains("HttpHandler"));
     }
 
     @Test

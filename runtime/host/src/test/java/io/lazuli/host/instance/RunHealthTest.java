@@ -7,6 +7,7 @@ import io.lazuli.host.Countdown;
 import io.lazuli.host.HostSettings.HealthSettings;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.host.WebOptions;
 import io.lazuli.host.instance.HealthProbe.Result;
 import io.lazuli.host.instance.RunHealth.Verdict;
 import java.util.List;
@@ -58,6 +59,34 @@ class RunHealthTest {
             assertEquals(second < 3 ? AGAIN : new Verdict.Failing("health check: refused"), health.checked(REFUSED).getFirst());
         }
         assertEquals(List.of(new Verdict.Recycle("failed its health check for 30 s: refused")), health.checked(REFUSED));
+    }
+
+    @Test
+    void aLongIntervalDelaysNoStartAndStretchesNoneOfTheNodesTimes() {
+        RunHealth rare = with(0, 300_000);
+        for (int i = 0; i < 20; i++) {
+            assertTrue(((Verdict.Check) rare.checked(REFUSED).getLast()).afterMillis() <= 1_000);
+        }
+        assertEquals(new Verdict.Check(300_000), rare.checked(Result.PASSED).getLast());
+        for (int second = 1; second < 30; second++) {
+            assertEquals(second < 3 ? AGAIN : new Verdict.Failing("health check: refused"), rare.checked(REFUSED).getFirst());
+        }
+        assertEquals(List.of(new Verdict.Recycle("failed its health check for 30 s: refused")), rare.checked(REFUSED));
+    }
+
+    @Test
+    void withALongTimeoutAnInstanceIsStillUnhealthyBeforeItIsRecycled() {
+        RunHealth slow = with(60_000, 0);
+        assertEquals(60_000, slow.checkTimeoutMillis());
+        slow.checked(Result.PASSED);
+        assertEquals(List.of(AGAIN), slow.checked(LATE));
+        assertEquals(new Verdict.Failing("health check: late"), slow.checked(LATE).getFirst());
+        assertEquals(List.of(new Verdict.Recycle("failed its health check for 30 s: late")), slow.checked(LATE));
+    }
+
+    private static RunHealth with(long timeoutMillis, long intervalMillis) {
+        WebOptions web = new WebOptions(timeoutMillis, intervalMillis, "", false, false, "", false, "", "");
+        return new RunHealth(SETTINGS, RoleKind.WEB, RoleOptions.NONE.withWeb(web), 20_000);
     }
 
     @Test

@@ -1,0 +1,31 @@
+package io.lazuli.host.packages;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.host.site.SiteZip;
+import io.lazuli.host.site.StaticSite;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SiteCheckTest {
+
+    @TempDir
+    Path directory;
+
+    private PackageManifest read(String keys) throws Exception {
+        return RolePackage.read(new SiteZip().file(ServiceConf.PATH, "roles.web { kind = web, " + keys + " }")
+                .file("dist/index.html", "").write(directory.resolve("site.zip")), directory);
+    }
+
+    @Test
+    void aSiteIsRefusedUnlessItsFolderAndFallbackExist() throws Exception {
+        assertEquals(StaticSite.class.getName(), read("site = dist, fallback = index.html").roles().getFirst().roleClass());
+        assertTrue(assertThrows(InvalidPackageException.class, () -> read("site = build"))
+                .getMessage().contains("no folder 'build'"));
+        assertTrue(assertThrows(InvalidPackageException.class, () -> read("site = dist, fallback = dist/index.html"))
+                .getMessage().contains("no file 'dist/index.html'"));
+    }
+}
