@@ -137,8 +137,9 @@ public final class ProgramRun {
             Files.createDirectories(files.directory().resolve(Launch.JAVA_TEMPORARY_DIRECTORY));
         }
         if (Files.isDirectory(files.find(ProgramCommand.TOOLS))) {
-            // Packages other than folders have always got the machine's program of that name.
-            launch = launch.withOnPath(files.directory().resolve(ProgramCommand.TOOLS), files.folder());
+            // PATH cannot hold a colon. For packages other than folders the machine's program of the same name goes first.
+            Path top = files.directory().toString().contains(":") ? Path.of(".") : files.directory();
+            launch = launch.withOnPath(top.resolve(ProgramCommand.TOOLS), files.folder());
         }
         // A deploy cannot read secrets, and so has not warned of these.
         JavaOptions.warnings(code.key().role(), code.options(), code.memoryMib(), code.grant().secrets())

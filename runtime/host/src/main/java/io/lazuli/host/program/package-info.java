@@ -14,8 +14,8 @@
  *     other users can read command lines. Each step uses {@code exec}, so the pid and the exit code are the program's own.
  * <li><b>Output passes through {@code cat}.</b> The JDK closes a child's pipes when that child ends. The server below a start
  *     script would then die of SIGPIPE while it shuts down.
- * <li><b>Each run gets its own copy of the package as its working directory.</b> Relative paths work, and no run can change
- *     the files of another. This costs time and disk at each start. A jar that runs itself is not unpacked.
+ * <li><b>Each run has the package's files in its working directory</b> ({@code ProgramFiles}). Relative paths work, and no run
+ *     can change the files of another. A jar that runs itself is not unpacked.
  * <li><b>A web program is Ready when one of its processes owns the listening socket.</b> Otherwise requests could go to a
  *     stranger. Without Linux' {@code /proc} the port must refuse connections before the start and accept them after it.
  * <li><b>A program inherits only a few of the node's variables</b> ({@code RoleEnvironment}). It runs as the node's user.

@@ -53,7 +53,7 @@ class ProgramNeedsTest {
             sh,-c,start                                       % start
             sh,-c,cd server && ./start && node a.js           % node
             sh,-c,pip install b && b && node a.js             % pip b? node
-            sh,-c,a; b | c & d                                % a? b? c? d
+            sh,-c,a; b | c & d                                % a? b? c? d?
             sh,-c,. venv/bin/activate && gunicorn             % sh
             sh,-c,PATH=x gunicorn                             % sh
             sh,-c,a || b                                      % sh
