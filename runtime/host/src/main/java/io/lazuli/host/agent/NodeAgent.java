@@ -194,7 +194,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         warnings.clear(SANDBOX_WARNING);
         this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places,
                 storage, runs, new Grants(supplies, sandboxes, files, blocking),
-                new RoleHostNames(context.getSystem().settings().config()), new ProgramFiles(packages.trees(), settings.overlays()));
+                new RoleHostNames(context.getSystem().settings().config()),
+                new ProgramFiles(packages.trees(), settings.overlays()));
         this.programFinder = new ProgramFinder(node, packages, sandboxes, settings.environment(), blocking);
         this.roleHosts = new RoleHosts(
                 context, new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work")));

@@ -149,7 +149,8 @@ public final class PackageFiles {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : (Iterable<Path>) files.skip(1)::iterator) {
                 stopIf(cancelled);
-                Files.copy(file, to.resolve(from.relativize(file)), LinkOption.NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
+                Files.copy(file, to.resolve(from.relativize(file)),
+                        LinkOption.NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
             }
         }
     }

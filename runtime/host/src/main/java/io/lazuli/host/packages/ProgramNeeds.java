@@ -63,8 +63,8 @@ public final class ProgramNeeds {
         }
         // A zip may name its entries in ways that only unpacking makes equal.
         boolean unsure = program.contains("/") || places.size() > 1
-                || archive.find(name -> name.endsWith("./" + program) || name.endsWith("./" + ProgramCommand.TOOLS + "/" + program))
-                        .isPresent();
+                || archive.find(name -> name.endsWith("./" + program)
+                        || name.endsWith("./" + ProgramCommand.TOOLS + "/" + program)).isPresent();
         return unsure ? Optional.empty() : Optional.of(program);
     }
 

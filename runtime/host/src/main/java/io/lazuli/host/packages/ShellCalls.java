@@ -25,7 +25,8 @@ final class ShellCalls {
     private static final Set<String> OWN_WORDS = Set.of((". alias bg bind break builtin caller case command compgen complete "
             + "continue coproc declare dirs disown do done elif else enable esac eval exit export false fc fg fi for function "
             + "getopts hash help history if jobs kill let local logout mapfile popd pushd read readarray readonly return select "
-            + "shift shopt source suspend test then time times type typeset unalias unset until wait while chdir").split(" ", -1));
+            + "shift shopt source suspend test then time times type typeset unalias unset until wait while chdir")
+            .split(" ", -1));
 
     private ShellCalls() {}
 

@@ -47,7 +47,8 @@ public record ProgramFinder(
         try {
             Predicate<Path> visible = request.sandbox() ? sandboxes.shownFiles() : any -> true;
             Map<String, String> inherited = environment.ofProgram(System.getenv());
-            String usual = Launch.searchPath(request.sandbox() ? Map.of("PATH", Sandbox.searchPath(inherited, visible)) : inherited);
+            String usual = Launch.searchPath(
+                    request.sandbox() ? Map.of("PATH", Sandbox.searchPath(inherited, visible)) : inherited);
             request.replyTo().tell(new ProgramSearch.Missing(node, request.needs().stream().filter(need ->
                     !Executables.exists(need.program(), need.searchPath().isEmpty() ? usual : need.searchPath(), visible))
                     .toList()));
