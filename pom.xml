@@ -22,6 +22,9 @@
     <module>storage/store</module>
     <module>storage/chunk</module>
     <module>storage/journal</module>
+    <module>runtime/servlet</module>
+    <module>runtime/servlet-javax</module>
+    <module>runtime/servlet-jakarta</module>
     <module>runtime/service</module>
     <module>storage/partition</module>
     <module>storage/protocol</module>
@@ -46,6 +49,7 @@
     <module>samples/guestbook</module>
     <module>samples/cart</module>
     <module>samples/order</module>
+    <module>samples/soap</module>
     <module>runtime/node</module>
     <module>runtime/testing</module>
     <module>runtime/dist</module>
@@ -68,6 +72,10 @@
     <!-- The Raft library has classes that only version 3 can run. -->
     <protobuf.version>3.25.5</protobuf.version>
     <vertx.version>5.2.3</vertx.version>
+    <!-- The newest that has annotations, JSP, JSTL and WebSocket for both javax and jakarta. -->
+    <jetty.version>12.1.7</jetty.version>
+    <ecj.version>3.42.0</ecj.version>
+    <metro.version>4.0.3</metro.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jackson.version>2.23.0</jackson.version>
     <typesafe-config.version>1.4.9</typesafe-config.version>
@@ -112,6 +120,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-packing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-servlet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-journal</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-partition</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-protocol</artifactId><version>${project.version}</version></dependency>

@@ -38,7 +38,7 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-monitor</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-storage-service</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-workflow</artifactId></dependency>
-    <!-- Not needed by the node: they make samples and testkit be built before, which are part of the distribution. -->
+    <!-- Not needed by the node: they make samples, testkit and servlet containers be built before, which are part of the distribution. -->
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-word-count</artifactId><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-guestbook</artifactId><scope>provided</scope>
@@ -48,6 +48,15 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-order</artifactId><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-testkit</artifactId><version>${project.version}</version>
+      <type>pom</type><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-soap</artifactId><version>${project.version}</version>
+      <type>pom</type><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-servlet-javax</artifactId><version>${project.version}</version>
+      <type>pom</type><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-servlet-jakarta</artifactId><version>${project.version}</version>
       <type>pom</type><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
@@ -65,7 +74,7 @@
 
   <build>
     <plugins>
-      <!-- The distribution that runtime/bin/lazuli runs: bin/, lib/, samples/, feeder-lib/, conf/, repository/. -->
+      <!-- The distribution that runtime/bin/lazuli runs: bin/, lib/, servlet/, samples/, feeder-lib/, conf/, repository/. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -101,9 +110,24 @@
               <copy file="${root}/samples/guestbook/target/guestbook.jar" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
               <copy file="${root}/samples/cart/target/cart.jar" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
               <copy file="${root}/samples/order/target/order.jar" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
+              <copy file="${root}/samples/soap/target/soap.war" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
+              <delete><fileset dir="${root}/runtime" includes="servlet-*/target/lib/lazuli-*.jar" excludes="**/*-${project.version}.jar"/></delete>
+              <sync todir="${lazuli.distribution}/servlet/javax"><fileset dir="${root}/runtime/servlet-javax/target/lib"/></sync>
+              <sync todir="${lazuli.distribution}/servlet/jakarta"><fileset dir="${root}/runtime/servlet-jakarta/target/lib"/></sync>
               <copy todir="${lazuli.distribution}/feeder-lib" preservelastmodified="true"><fileset dir="${sample}/feeder-lib"/></copy>
               <copy todir="${lazuli.distribution}/conf" preservelastmodified="true"><fileset dir="${root}/conf"/></copy>
-              <copy todir="${lazuli.distribution}" preservelastmodified="true"><fileset dir="${root}" includes="LICENSE,README.md,runtime/docs/*.md,samples/*/README.md"/></copy>
+              <!-- The manual, and all that it links to. -->
+              <copy todir="${lazuli.distribution}" preservelastmodified="true" includeEmptyDirs="false">
+                <fileset dir="${root}">
+                  <include name="LICENSE"/><include name="README.md"/><include name="runtime/docs/*.md"/>
+                  <include name="runtime/*/DESIGN.md"/><include name="storage/*/DESIGN.md"/>
+                  <include name="samples/*/README.md"/><include name="samples/*/pom.xml"/><include name="samples/*/src/**"/>
+                  <include name="runtime/cluster/src/main/resources/lazuli-crowded.conf"/>
+                  <include name="storage/conformance/clients/nginx.conf"/><include name="storage/conformance/clients/jobs.sh"/>
+                  <include name="storage/protocol/src/main/resources/reference.conf"/>
+                  <include name="storage/workflow/src/main/protobuf/lazuli/workflow/stored.proto"/>
+                </fileset>
+              </copy>
               <copy todir="${lazuli.distribution}/bin" preservelastmodified="true"><fileset dir="${root}/runtime/bin"/></copy>
               <chmod file="${lazuli.distribution}/bin/lazuli" perm="755"/>
               <exec executable="sh" failonerror="true">

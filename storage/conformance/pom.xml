@@ -29,8 +29,63 @@
     <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>1.60.0</version><scope>test</scope></dependency>
   </dependencies>
 
+  <properties>
+    <lazuli.war-libraries>${project.build.directory}/war-libraries</lazuli.war-libraries>
+    <spring-javax.version>5.3.39</spring-javax.version>
+    <spring-jakarta.version>6.2.11</spring-jakarta.version>
+    <jersey.version>3.1.11</jersey.version>
+  </properties>
+
   <build>
     <plugins>
+      <!-- What the WARs of the tests bring. These are no dependencies, because they are two versions of the same libraries. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+        <executions><execution>
+          <id>war-libraries</id>
+          <phase>package</phase>
+          <goals><goal>copy</goal></goals>
+          <configuration>
+            <artifactItems>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-aop</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-beans</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-core</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-jcl</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-expression</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-web</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-webmvc</artifactId><version>${spring-javax.version}</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
+              <artifactItem><groupId>javax.servlet</groupId><artifactId>jstl</artifactId><version>1.2</version><outputDirectory>${lazuli.war-libraries}/javax</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-aop</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-beans</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-core</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-jcl</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-expression</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-web</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-webmvc</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>io.micrometer</groupId><artifactId>micrometer-observation</artifactId><version>${micrometer.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>io.micrometer</groupId><artifactId>micrometer-commons</artifactId><version>${micrometer.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.glassfish.jersey.containers</groupId><artifactId>jersey-container-servlet</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.glassfish.jersey.containers</groupId><artifactId>jersey-container-servlet-core</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.glassfish.jersey.core</groupId><artifactId>jersey-common</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.glassfish.jersey.core</groupId><artifactId>jersey-server</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.glassfish.jersey.core</groupId><artifactId>jersey-client</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.glassfish.jersey.inject</groupId><artifactId>jersey-hk2</artifactId><version>${jersey.version}</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.glassfish.hk2</groupId><artifactId>hk2-locator</artifactId><version>3.0.6</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.glassfish.hk2</groupId><artifactId>hk2-api</artifactId><version>3.0.6</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.glassfish.hk2</groupId><artifactId>hk2-utils</artifactId><version>3.0.6</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.glassfish.hk2.external</groupId><artifactId>aopalliance-repackaged</artifactId><version>3.0.6</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.javassist</groupId><artifactId>javassist</artifactId><version>3.30.2-GA</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>jakarta.ws.rs</groupId><artifactId>jakarta.ws.rs-api</artifactId><version>3.1.0</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>jakarta.validation</groupId><artifactId>jakarta.validation-api</artifactId><version>3.0.2</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>jakarta.inject</groupId><artifactId>jakarta.inject-api</artifactId><version>2.0.1</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
+              <artifactItem><groupId>com.sun.xml.ws</groupId><artifactId>jaxws-tools</artifactId><version>${metro.version}</version><outputDirectory>${lazuli.war-libraries}/wsimport</outputDirectory></artifactItem>
+              <artifactItem><groupId>com.sun.xml.bind</groupId><artifactId>jaxb-xjc</artifactId><version>4.0.5</version><outputDirectory>${lazuli.war-libraries}/wsimport</outputDirectory></artifactItem>
+            </artifactItems>
+          </configuration>
+        </execution></executions>
+      </plugin>
       <!-- Tests named *IT start real clouds from the distribution, which is there from the package phase on. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>

@@ -1,0 +1,9 @@
+package io.lazuli.samples.soap;
+
+/** The fault that the WSDL declares. */
+public class TooColdException extends Exception {
+
+    public TooColdException(String message) {
+        super(message);
+    }
+}
