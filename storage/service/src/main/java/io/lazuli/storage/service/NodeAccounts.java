@@ -22,6 +22,8 @@ import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.projects.Departure;
+import io.lazuli.service.projects.DeploymentAccounts;
 import io.lazuli.service.projects.ProjectData;
 import io.lazuli.service.projects.Projects;
 import io.lazuli.storage.model.PartitionKind;
@@ -73,6 +75,11 @@ public final class NodeAccounts implements Service {
                         .flatMap(items -> items.transfer().accountsWithItems(rows).stream()).toList());
         node.backup(ItemKind.ACCOUNT, transfer);
         node.provide(Hooks.FrozenAccounts.class, transfer::accounts);
+
+        DeploymentSessions sessions =
+                new DeploymentSessions(services.blobs(), configured, () -> node.require(DeploymentAccounts.class));
+        node.provide(Hooks.DeploymentData.class, sessions);
+        node.provide(Departure.class, sessions);
 
         LogContainers logs = LogContainers.of(services.blobs(), services.queues(), services.tables());
         node.provide(LogContainers.class, logs);

@@ -1,0 +1,95 @@
+package io.lazuli.storage.conformance.war;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javax.tools.ToolProvider;
+
+/**
+ * A Spring MVC application, compiled from the resources in {@code war/}. {@code GET /} answers its version, and
+ * {@code GET /count} the number of such requests in the session, a space and the id of the instance.
+ */
+public final class ShopWar {
+
+    static final Path DISTRIBUTION = Path.of("../../runtime/node/target/lazuli").toAbsolutePath().normalize();
+    static final Path LIBRARIES = Path.of("target/war-libraries").toAbsolutePath();
+
+    private static final Path SOURCES = Path.of("src/test/resources/war");
+
+    private final Map<String, byte[]> files = new TreeMap<>();
+
+    private ShopWar() {}
+
+    /** @param api {@code javax} for Spring 5.3 and a JSTL of its own, {@code jakarta} for Spring 6 and Jersey */
+    public static ShopWar compile(String api, Path scratch) throws IOException {
+        Path work = Files.createTempDirectory(scratch, api);
+        List<Path> libraries = filesIn(LIBRARIES.resolve(api));
+        List<String> arguments = new ArrayList<>(List.of("--release", "11", "-nowarn", "-Xlint:none", "-proc:none"));
+        arguments.addAll(List.of("-d", work.resolve("classes").toString(), "-cp", classPath(Stream.concat(
+                libraries.stream(), filesIn(DISTRIBUTION.resolve("servlet").resolve(api)).stream()))));
+        List<Path> sources = new ArrayList<>(filesIn(SOURCES.resolve("java")));
+        if (api.equals("jakarta")) {
+            sources.addAll(filesIn(SOURCES.resolve(api)));
+        }
+        for (Path source : sources) {
+            arguments.add(Files.writeString(work.resolve(source.getFileName()),
+                    Files.readString(source).replace("import javax.", "import " + api + ".")).toString());
+        }
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)));
+        ShopWar war = new ShopWar();
+        war.add("WEB-INF/classes/shop/", filesIn(work.resolve("classes/shop")));
+        war.add("WEB-INF/lib/", libraries);
+        war.add("WEB-INF/", List.of(SOURCES.resolve("web.xml"), SOURCES.resolve("page.jsp")));
+        war.files.put("WEB-INF/lib/fragment.jar",
+                zip(Map.of("META-INF/web-fragment.xml", Files.readAllBytes(SOURCES.resolve("web-fragment.xml")))));
+        return war;
+    }
+
+    /** Returns the file. */
+    public Path write(Path file, String version) throws IOException {
+        files.put("WEB-INF/classes/version.txt", version.getBytes(StandardCharsets.UTF_8));
+        Files.createDirectories(file.getParent());
+        return Files.write(file, zip(files));
+    }
+
+    private void add(String folder, List<Path> more) throws IOException {
+        for (Path file : more) {
+            files.put(folder + file.getFileName(), Files.readAllBytes(file));
+        }
+    }
+
+    private static byte[] zip(Map<String, byte[]> entries) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.setLevel(0);
+            for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
+                zip.putNextEntry(new ZipEntry(entry.getKey()));
+                zip.write(entry.getValue());
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    static List<Path> filesIn(Path folder) throws IOException {
+        try (Stream<Path> all = Files.list(folder)) {
+            return all.sorted().toList();
+        }
+    }
+
+    static String classPath(Stream<Path> jars) {
+        return jars.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+}
