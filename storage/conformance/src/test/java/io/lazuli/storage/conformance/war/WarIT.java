@@ -155,10 +155,10 @@ class WarIT {
         assertEquals("1 till/web/0", get("till", "/count", first).body());
         assertEquals("1 till/web/0", get("till", "/count", ended).body());
 
-        assertEquals(0, cloud.run("blob", "ls", "lazuli-sessions-till").status());
+        assertEquals(0, cloud.run("blob", "list", "lazuli-sessions-till").status());
         cloud.command("rm", "till");
-        Await.until("the sessions are deleted", () -> cloud.run("blob", "ls", "lazuli-sessions-till").status() != 0);
-        assertEquals(0, cloud.run("blob", "ls", "lazuli-sessions-javax").status());
+        Await.until("the sessions are deleted", () -> cloud.run("blob", "list", "lazuli-sessions-till").status() != 0);
+        assertEquals(0, cloud.run("blob", "list", "lazuli-sessions-javax").status());
     }
 
     @Test
