@@ -1,6 +1,7 @@
 package io.lazuli.cli.blob;
 
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.security.BlobPaths;
 import io.lazuli.storage.client.BlobCalls;
 
 /** {@code CONTAINER/NAME} as people write it. @param name empty for the container, or the beginning of names if it ends with a slash */
@@ -27,7 +28,7 @@ record BlobAddress(String container, String name) {
 
     /** Behind the account in a URL. */
     String path() {
-        return BlobCalls.path(name.isEmpty() ? container : container + "/" + name);
+        return BlobCalls.path(container) + (name.isEmpty() ? "" : "/" + BlobPaths.encode(name));
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.terminal.Progress;
 import io.lazuli.cli.terminal.Table;
+import io.lazuli.security.BlobPaths;
 import io.lazuli.storage.client.AccountSignature;
 import io.lazuli.storage.client.BlobXml;
 import java.io.IOException;
@@ -412,6 +413,13 @@ public final class BlobCommand implements Runnable {
             boolean ofContainer = blob.name().isEmpty();
             if (hours < 1) {
                 throw new CliException("--hours must be at least 1");
+            }
+            BlobPaths.obstacle(blob.name()).ifPresent(why -> {
+                throw new CliException(why);
+            });
+            if (!ofContainer && blob.isPrefix()) {
+                console().note("This URL is for the one blob named '" + blob.name() + "', not for those below it. "
+                        + "Only the URL of the whole container reaches several blobs.");
             }
             String letters = permissions != null ? permissions : ofContainer ? "rl" : "r";
             if (client.signature().isEmpty()) {

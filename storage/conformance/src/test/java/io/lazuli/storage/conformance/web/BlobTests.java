@@ -202,6 +202,25 @@ abstract class BlobTests extends ConsoleTests {
     }
 
     @Test
+    void theBrowserFollowsALinkToItsBlobWhateverSegmentsTheNameHas() {
+        openNewContainer("odd-segments");
+        List<String> names = List.of("./dotted", "a/../b", "a/..", "/a//b/", "a\\..\\b", "%2E/c");
+        page.evaluate("""
+                async names => {
+                  const { storage } = await import('/console/api.js');
+                  const headers = { 'x-ms-blob-type': 'BlockBlob', 'Content-Type': 'text/plain' };
+                  for (const name of names) {
+                    await storage('devstoreaccount1', 'blob', `odd-segments/${name}`, { method: 'PUT', headers, body: name });
+                  }
+                }
+                """, names);
+        for (String name : names) {
+            Map<String, Object> target = Map.of("container", "odd-segments", "blob", name, "seconds", 3_600);
+            assertEquals(name, page.navigate(api("POST", "/accounts/devstoreaccount1/links", target).get("url").asText()).text());
+        }
+    }
+
+    @Test
     void whatTheAccountKeepsIsPromisedAndBroughtBack() {
         api("PUT", "/accounts/blobkeeper", null);
         api("PUT", "/accounts/blobkeeper/blob-settings?versioning=true&containerRetentionDays=3", null);

@@ -1,13 +1,14 @@
 package io.lazuli.storage.service.routes;
 
+import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
 import io.lazuli.api.Routes;
 import io.lazuli.api.storage.AccountApi;
 import io.lazuli.api.storage.OfAccount;
 import io.lazuli.kernel.Clock;
+import io.lazuli.security.BlobPaths;
 import io.lazuli.security.BlobSas;
 import io.lazuli.security.ConnectionString;
-import io.lazuli.security.PercentCoding;
 import io.lazuli.security.SigningKey;
 import io.lazuli.security.StorageService;
 import io.lazuli.storage.service.manage.AccountOperations;
@@ -17,12 +18,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** What leads users to the storage services themselves: links to blobs that expire, and connection strings. Both use key 1. */
 public record LinkRoutes(AccountOperations accounts, Clock clock) {
-
-    private static final Pattern DOT_SEGMENT = Pattern.compile("(^|/)\\.\\.?(/|$)");
 
     public void addTo(Routes routes) {
         routes.serve(AccountApi.LINK, (request, call) -> new LinkRoutes(AccountRoutes.admitted(accounts, call), clock).link(
@@ -33,8 +31,11 @@ public record LinkRoutes(AccountOperations accounts, Clock clock) {
 
     /** A shared access signature that reads one blob. */
     CompletionStage<AccountApi.Link> link(String account, AccountApi.LinkTarget target, URI blobs) {
+        BlobPaths.obstacle(target.blob()).ifPresent(why -> {
+            throw ApiException.invalid(why);
+        });
         Instant end = Instant.ofEpochMilli(clock.epochMillis()).plusSeconds(target.seconds()).truncatedTo(ChronoUnit.SECONDS);
-        String url = blobs + "/" + target.container() + "/" + path(target.blob());
+        String url = blobs + "/" + target.container() + "/" + BlobPaths.encode(target.blob());
         return accounts.keys(account).thenApply(keys -> {
             BlobSas signature = BlobSas.ofBlob(end.toString(), target.container(), target.blob(), "r");
             String token = signature.token(account, SigningKey.ofBase64(keys.key1()));
@@ -56,11 +57,5 @@ public record LinkRoutes(AccountOperations accounts, Clock clock) {
         AccountApi.Endpoints urls = new AccountApi.Endpoints(
                 url.apply(StorageService.BLOB), url.apply(StorageService.QUEUE), url.apply(StorageService.TABLE));
         return AccountRoutes.admitted(accounts, call).keys(request.account()).thenApply(exists -> urls);
-    }
-
-    /** Slashes stay readable, unless a client would take a part of the name for {@code .} or {@code ..} and drop it. */
-    private static String path(String blob) {
-        String encoded = PercentCoding.encode(blob);
-        return DOT_SEGMENT.matcher(blob).find() ? encoded : encoded.replace("%2F", "/");
     }
 }
