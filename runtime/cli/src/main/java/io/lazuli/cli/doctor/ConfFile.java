@@ -9,6 +9,7 @@ import io.lazuli.cli.local.PortPlan;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.ConfigWarnings;
+import io.lazuli.kernel.config.Quantity;
 import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.config.Secrets;
 import io.lazuli.kernel.config.TextEncoding;
@@ -71,6 +72,7 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
                         .withFallback(defaults);
                 Config config = resolve(
                         ConfigFactory.parseMap(properties).withFallback(file).withFallback(reference), variables, obstacles);
+                config = Quantity.allPlain(config, reference::resolve);
                 requireTypes(config);
                 if (defaults.hasPath(IN_WHOLE_DEFAULTS)) {
                     ConfigWarnings.of(file, config.withOnlyPath("lazuli"), reference.resolve())

@@ -9,6 +9,7 @@ import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.InputText;
+import io.lazuli.cli.terminal.NumberOptions;
 import io.lazuli.cli.terminal.Table;
 import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
@@ -155,6 +156,7 @@ public final class QueueCommand implements Runnable {
         private int count;
 
         @Option(names = "--visibility-timeout", paramLabel = "SECONDS", defaultValue = "30",
+                converter = NumberOptions.Seconds.class,
                 description = "How long the messages are hidden (default: ${DEFAULT-VALUE}).")
         private int visibilityTimeoutSeconds;
 
