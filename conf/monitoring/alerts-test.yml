@@ -283,6 +283,71 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_troubles{kind="job", job="lazuli", deployment="shop", role="mail"}'
+        values: _x10 1+0x40 stale
+    alert_rule_test:
+      - {alertname: LazuliJobFails, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliJobFails
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop", role: "mail"}
+            exp_annotations: {summary: "The scheduled job shop/mail fails. See 'lazuli status'."}
+      - {alertname: LazuliJobFails, eval_time: 52m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_troubles{kind="schedule", job="lazuli", deployment="shop", role="mail"}'
+        values: _x10 1+0x40 stale
+    alert_rule_test:
+      - {alertname: LazuliJobLate, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliJobLate
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop", role: "mail"}
+            exp_annotations: {summary: "The job shop/mail is over an hour behind its schedule. See 'lazuli jobs'."}
+      - {alertname: LazuliJobLate, eval_time: 52m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_troubles{kind="poison", job="lazuli", deployment="shop", role="mail"}'
+        values: _x10 1+0x40 stale
+    alert_rule_test:
+      - {alertname: LazuliPoisonMessages, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliPoisonMessages
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop", role: "mail"}
+            exp_annotations: {summary: "shop/mail has given up messages. See 'lazuli status'."}
+      - {alertname: LazuliPoisonMessages, eval_time: 52m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_stray_poison_messages{job="lazuli", account="shop", queue="mail-poison"}'
+        values: _x10 1+0x40 stale
+    alert_rule_test:
+      - {alertname: LazuliStrayPoisonMessages, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliStrayPoisonMessages
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, account: "shop", queue: "mail-poison"}
+            exp_annotations: {summary: "shop/mail-poison holds messages. See 'lazuli queue poison'."}
+      - {alertname: LazuliStrayPoisonMessages, eval_time: 52m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_troubles{kind="update", job="lazuli", deployment="shop"}'
+        values: _x10 1+0x40 stale
+    alert_rule_test:
+      - {alertname: LazuliUpdateFailed, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliUpdateFailed
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop"}
+            exp_annotations: {summary: "The last update of shop has failed. See 'lazuli history'."}
+      - {alertname: LazuliUpdateFailed, eval_time: 52m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_workflow_oldest_work_age_seconds{job="lazuli", account="shop", hub="orders"}'
         values: 0+0x9 60+60x60
     alert_rule_test:

@@ -184,6 +184,41 @@ groups:
         annotations:
           summary: "A message in {{ $labels.account }}/{{ $labels.queue }} has waited for over 15 minutes."
 
+      - alert: LazuliJobFails
+        expr: max by (job, deployment, role) (lazuli_troubles{kind="job"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The scheduled job {{ $labels.deployment }}/{{ $labels.role }} fails. See 'lazuli status'."
+
+      - alert: LazuliJobLate
+        expr: max by (job, deployment, role) (lazuli_troubles{kind="schedule"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The job {{ $labels.deployment }}/{{ $labels.role }} is over an hour behind its schedule. See 'lazuli jobs'."
+
+      - alert: LazuliPoisonMessages
+        expr: max by (job, deployment, role) (lazuli_troubles{kind="poison"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.deployment }}/{{ $labels.role }} has given up messages. See 'lazuli status'."
+
+      - alert: LazuliStrayPoisonMessages
+        expr: max by (job, account, queue) (lazuli_stray_poison_messages) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.account }}/{{ $labels.queue }} holds messages. See 'lazuli queue poison'."
+
+      - alert: LazuliUpdateFailed
+        expr: max by (job, deployment) (lazuli_troubles{kind="update"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last update of {{ $labels.deployment }} has failed. See 'lazuli history'."
+
       - alert: LazuliWorkflowsWait
         expr: max by (job, account, hub) (lazuli_workflow_oldest_work_age_seconds) > 900
         for: 5m

@@ -21,6 +21,7 @@ import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
 import io.lazuli.fabric.deployment.DeploymentInfos;
@@ -220,6 +221,14 @@ final class ClusterFabricService implements FabricService {
     public CompletionStage<List<DeploymentInfo>> deployments() {
         return FabricAsking.answering(() -> actors.askController(asking.deadlineNanos(), ControllerReply.Deployments.class, Controller.ListDeployments::new)
                 .thenApply(ControllerReply.Deployments::deployments));
+    }
+
+    @Override
+    public CompletionStage<List<Work>> work() {
+        return FabricAsking.answering(() -> actors.reached(FormatLevel.APPLICATIONS, "the review of jobs and queues")
+                .thenCompose(level ->
+                        actors.askController(asking.deadlineNanos(), ControllerReply.WorkListed.class, Controller.ListWork::new))
+                .thenApply(ControllerReply.WorkListed::work));
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.JobService;
+import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.controller.Controller;
+import io.lazuli.fabric.controller.ControllerReply;
 import io.lazuli.fabric.job.JobReply;
 import io.lazuli.fabric.job.JobRequest;
 import io.lazuli.kernel.wire.WireCatalog;
@@ -24,6 +26,12 @@ public final class FabricJobWireCatalog implements WireCatalog {
                 .message(1921, JobService.RunCause.class)
                 .message(1922, JobService.RunInfo.class)
                 .message(1923, JobService.JobInfo.class)
-                .message(1924, JobService.JobList.class);
+                .message(1924, JobService.JobList.class)
+                .message(1930, Controller.ListWork.class)
+                .message(1931, ControllerReply.WorkListed.class)
+                .message(1932, Work.class)
+                .message(1933, Work.Kind.class)
+                .message(1934, Work.Setback.class)
+                .message(1935, Work.Receiver.class);
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.monitor;
 
+import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.monitor.diagnosis.NodeReport;
 import io.lazuli.monitor.diagnosis.Informant;
 import io.lazuli.monitor.diagnosis.Informants;
@@ -9,12 +10,20 @@ import io.lazuli.cluster.PeerPorts;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.monitor.metrics.Monitoring;
 import io.lazuli.monitor.status.StatusRoutes;
+import io.lazuli.monitor.troubles.SharedReading;
+import io.lazuli.monitor.troubles.TroubleRoutes;
+import io.lazuli.monitor.troubles.TroubleSamples;
+import io.lazuli.monitor.troubles.TroubleSurvey;
+import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.projects.Projects;
+import java.util.List;
+import java.util.function.Supplier;
 
-/** Shows the status of the cloud, and answers what {@code lazuli doctor} and the console ask about this node. */
+/** Shows the status and the troubles of the cloud, and answers what {@code lazuli doctor} and the console ask about a node. */
 public final class NodeDiagnosis implements Service {
 
     @Override
@@ -32,9 +41,22 @@ public final class NodeDiagnosis implements Service {
         Informants informants = new Informants(node.system(), id, node.spawn(Informant.create(id, report), "informant"));
         ClusterView view = node.require(ClusterView.class);
         node.provide(Hooks.CloudNodes.class, () -> StatusRoutes.nodesOf(view));
+        TroubleSurvey troubles = troubleSurvey(node);
+        node.metrics("troubles",
+                new TroubleSamples(troubles, node::leadsStore, node.config().getInt("lazuli.metrics.max-names")));
         node.routes(routes -> {
+            new TroubleRoutes(new SharedReading<>(troubles::all, node.blocking(), node.machineClock())).addTo(routes);
             new StatusRoutes(view, informants, node.require(FabricService.class)).addTo(routes);
             new DiagnosisRoutes(informants).addTo(routes);
         });
+    }
+
+    private static TroubleSurvey troubleSurvey(ServiceContext node) {
+        Supplier<HubFacts> hubs = () -> node.all(Hooks.DiagnosisTopic.class).stream()
+                .filter(topic -> topic.name().equals(HubFacts.TOPIC)).findAny().map(topic -> (HubFacts) topic.answer().get())
+                .orElseGet(() -> new HubFacts(0, 0, 0, List.of()));
+        return new TroubleSurvey(node.require(FabricService.class), node.rows(), node.require(Projects.class),
+                node.require(ConfiguredAccounts.class).home().account(),
+                new SharedReading<>(hubs, node.blocking(), node.machineClock()), node.clock());
     }
 }

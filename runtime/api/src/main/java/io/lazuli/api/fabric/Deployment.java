@@ -17,6 +17,15 @@ public record Deployment(
         return project == null ? Resource.DEFAULT_PROJECT : project;
     }
 
-    /** @param urls where clients reach it, its default address first; null if it serves no requests */
-    public record Role(String name, String kind, int instances, int ready, @Omittable List<String> urls) {}
+    /**
+     * @param urls where clients reach it, its default address first; null if it serves no requests
+     * @param runs {@code site}, {@code war} or {@code program}; null for a class of the role API
+     */
+    public record Role(
+            String name, String kind, int instances, int ready, @Omittable List<String> urls, @Omittable String runs) {
+
+        public Role(String name, String kind, int instances, int ready, List<String> urls) {
+            this(name, kind, instances, ready, urls, null);
+        }
+    }
 }

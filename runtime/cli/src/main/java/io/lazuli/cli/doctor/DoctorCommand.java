@@ -12,10 +12,16 @@ public final class DoctorCommand extends ExaminingCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    @Option(names = "--strict", description = "Count failing jobs, queues, updates and instances as warnings, not as notes.")
+    private boolean strict;
+
     @Override
     public Integer call() {
         Examination examination = examination();
-        Diagnosis diagnosis = Judge.judge(examination.facts());
+        Facts facts = examination.facts();
+        Diagnosis diagnosis = Judge.judge(facts);
+        examination.troubles(facts, true).ifPresent(
+                troubles -> WorkRules.judge(troubles, strict ? Finding.Severity.WARNING : Finding.Severity.NOTE, diagnosis));
         if (json) {
             printJson(diagnosis.json(examination::scrub));
         } else {

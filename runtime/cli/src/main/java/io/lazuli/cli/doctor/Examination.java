@@ -8,8 +8,12 @@ import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.certs.CertificateApi.NodeTlsReport;
 import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.monitor.TroubleApi;
+import io.lazuli.api.monitor.TroubleApi.Trouble;
+import io.lazuli.api.monitor.TroubleApi.Troubles;
 import io.lazuli.api.project.ProjectApi;
 import io.lazuli.api.storage.PartitionApi;
+import io.lazuli.api.storage.QueueApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
@@ -22,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +35,8 @@ import java.util.concurrent.TimeUnit;
 final class Examination {
 
     private static final int CLOCK_READINGS = 3;
+    /** So many poison queues are asked for the error of their oldest message. */
+    private static final int MAX_POISON_CAUSES = 10;
 
     private record Told(
             String build, JvmFacts jvm, List<DiskProbe.Disk> disks, Map<String, List<Facts.Room>> room, List<Facts.Peer> peers,
@@ -90,6 +97,40 @@ final class Examination {
                         .flatMap(Optional::stream).toList(),
                 cloud.filter(found -> found.notServing().isEmpty()).map(serving -> hubs(nodes)).orElse(Facts.Hubs.NONE),
                 cloud.filter(found -> found.notServing().isEmpty()).map(serving -> access(nodes)).orElse(Facts.Access.NONE));
+    }
+
+    /**
+     * Empty if the cloud does not serve, or is of a version that does not tell.
+     *
+     * @param causes whether to tell the errors that the code of users has written
+     */
+    Optional<Troubles> troubles(Facts facts, boolean causes) {
+        List<Facts.Node> answered = facts.nodes().stream().filter(Facts.Node::answered).toList();
+        if (facts.cloud().filter(cloud -> cloud.notServing().isEmpty()).isEmpty() || answered.isEmpty()
+                || answered.stream().anyMatch(node -> node.formatLevel() < FormatLevel.APPLICATIONS)) {
+            return Optional.empty();
+        }
+        try {
+            Troubles told = contacts.best().call(TroubleApi.LIST, new TroubleApi.ListTroubles(null));
+            List<Trouble> peeked =
+                    told.troubles().stream().filter(TroubleApi.Kind.POISON::isOf).limit(MAX_POISON_CAUSES).toList();
+            return Optional.of(new Troubles(Contacts.inParallel(told.troubles(), trouble -> !causes ? trouble.withCause("")
+                    : peeked.contains(trouble) ? trouble.withCause(oldestError(trouble)) : trouble), told.more(),
+                    told.unchecked()));
+        } catch (AdminException | CliException untold) {
+            return Optional.of(new Troubles(List.of(), 0, List.of(Contacts.reason(untold))));
+        }
+    }
+
+    /** The list of troubles lacks it, because only an operator may read messages. */
+    private String oldestError(Trouble poison) {
+        try {
+            return contacts.best()
+                    .call(QueueApi.inAccount(QueueApi.PEEK), new QueueApi.Oldest(poison.account(), poison.name(), 1))
+                    .messages().stream().map(QueueApi.Message::error).filter(Objects::nonNull).findFirst().orElse("");
+        } catch (AdminException | CliException untold) {
+            return "its oldest message cannot be read: " + Contacts.reason(untold);
+        }
     }
 
     /** There are no projects and tokens before every node knows them. */

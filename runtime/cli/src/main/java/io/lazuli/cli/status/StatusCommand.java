@@ -1,5 +1,7 @@
 package io.lazuli.cli.status;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.PartitionApi;
@@ -7,7 +9,10 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Table;
+import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +24,9 @@ import picocli.CommandLine.Option;
 /** The cloud's own view, completed by what the data directory knows: nodes that are down, and process ids. */
 @Command(name = "status", description = "Shows the cloud's nodes and the replicas of its data.")
 public final class StatusCommand extends CloudCommand {
+
+    private static final int MAX_TROUBLES_SHOWN = 10;
+    private static final Duration TROUBLES_TIMEOUT = Duration.ofSeconds(5);
 
     @Option(names = "--partitions", description = "Show the ranges of tables instead, with size, load and node.")
     private boolean partitions;
@@ -48,12 +56,44 @@ public final class StatusCommand extends CloudCommand {
             throw new CliException("there is no cloud in " + directory().root() + "; start one with 'lazuli up'");
         }
         Reply<StatusApi.Status> status = LocalStatus.complete(askCloud(!local.isEmpty()), local);
+        Optional<Reply<TroubleApi.Troubles>> troubles = askForTroubles(status.value());
         if (json) {
+            troubles.ifPresent(told -> ((ObjectNode) status.json()).set("troubles", told.json().get("troubles")));
             printJson(status);
         } else {
             printForPeople(status.value());
+            troubles.map(Reply::value).ifPresent(this::printTroubles);
         }
         return 0;
+    }
+
+    /** Empty if there are none. The status is needed most when the cloud is ill, so it never fails for them. */
+    private Optional<Reply<TroubleApi.Troubles>> askForTroubles(StatusApi.Status status) {
+        if (status.groups().isEmpty() || status.groups().stream().anyMatch(group -> group.leader() == null)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(admin().impatient(TROUBLES_TIMEOUT).ask(TroubleApi.LIST, new TroubleApi.ListTroubles(null)))
+                    .filter(told -> !told.value().troubles().isEmpty());
+        } catch (AdminException | CliException untold) {
+            // A node of an earlier release has no such route.
+            if (!(untold instanceof AdminException answer && answer.status() == HttpURLConnection.HTTP_NOT_FOUND)) {
+                console().note("Failing jobs and queues are not shown: " + untold.getMessage());
+            }
+            return Optional.empty();
+        }
+    }
+
+    private void printTroubles(TroubleApi.Troubles told) {
+        console().print("");
+        for (TroubleApi.Trouble trouble : told.troubles().stream().limit(MAX_TROUBLES_SHOWN).toList()) {
+            String cause = trouble.cause().isEmpty() ? "" : ": " + trouble.cause().replaceAll("\\R", " ");
+            console().print(Console.plain("Trouble: " + trouble.problem() + cause + "\n  What to do: " + trouble.remedy()));
+        }
+        int more = told.more() + Math.max(0, told.troubles().size() - MAX_TROUBLES_SHOWN);
+        if (more > 0) {
+            console().print("There are " + more + " more; --json and the console list them.");
+        }
     }
 
     private int showPartitions() {

@@ -95,6 +95,9 @@ public interface FabricService {
 
     CompletionStage<DeploymentInfo> deployment(String name);
 
+    /** Of the deployments that have a setback or a role with a queue. It needs the format level {@code APPLICATIONS}. */
+    CompletionStage<List<Work>> work();
+
     /** Changes the named roles' instance counts, the others stay; fewer ends the instances with the highest indexes. */
     CompletionStage<DeploymentInfo> scale(String name, Map<String, Integer> counts);
 
@@ -165,8 +168,22 @@ public interface FabricService {
         }
     }
 
-    /** @param instances how many there shall be; @param ready how many are; @param routes beside its default names */
-    record RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes) {
+    /**
+     * @param instances how many there shall be
+     * @param ready how many are
+     * @param routes beside its default names
+     * @param runs {@code site}, {@code war} or {@code program}; empty for a class of the role API
+     */
+    record RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs) {
+        public RoleInfo {
+            // A node of an earlier version sends none.
+            runs = runs == null ? "" : runs;
+        }
+
+        public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes) {
+            this(name, kind, instances, ready, routes, "");
+        }
+
         public RoleInfo(String name, RoleKind kind, int instances, int ready) {
             this(name, kind, instances, ready, List.of());
         }

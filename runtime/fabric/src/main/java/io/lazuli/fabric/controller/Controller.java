@@ -105,6 +105,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     public record ListInstances(Optional<String> deployment, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
 
+    /** Answered WorkListed or Refused, from the format level {@code APPLICATIONS} on. */
+    public record ListWork(ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
+
     /** Answered Located or Refused. */
     public record Locate(InstanceKey instance, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
 
@@ -235,6 +238,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
                     stage == Stage.LOADING ? starting() : new ControllerReply.Deployments(fleet.deploymentInfos()));
             case ListInstances list -> list.replyTo().tell(
                     stage == Stage.LOADING ? starting() : new ControllerReply.Instances(fleet.instanceInfos(list.deployment())));
+            case ListWork list -> list.replyTo().tell(stage == Stage.LOADING ? starting()
+                    : jobs.work(names.all().stream().map(fleet::deployment).toList())
+                            .<ControllerReply>map(ControllerReply.WorkListed::new).orElseGet(Controller::starting));
             case Locate locate -> locate.replyTo().tell(stage == Stage.LOADING ? starting() : locate(locate.instance()));
             case AskJobs ask when Owning.isForeign(fleet.deployment(ask.deployment()), ask.admittedIn()) -> ask.replyTo()
                     .tell(new JobReply.Refused(FabricErrorCode.OTHER_PROJECT, Owning.textOfForeign(ask.deployment())));

@@ -6,6 +6,7 @@ import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.host.WebRoleInfo;
 import java.util.Collection;
 import java.util.List;
@@ -20,11 +21,19 @@ public final class DeploymentInfos {
                     .filter(info -> info.key().deployment().equals(state.name()) && info.key().role().equals(role.name()))
                     .filter(info -> info.phase() == InstancePhase.READY && !info.staged())
                     .map(InstanceInfo::key).distinct().count();
-            return new RoleInfo(role.name(), role.kind(), role.instances(), (int) ready, role.options().routes());
+            return new RoleInfo(
+                    role.name(), role.kind(), role.instances(), (int) ready, role.options().routes(), runs(role.options()));
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles,
                 state.stopped(), state.missingSettings(), state.tenancy().project());
+    }
+
+    private static String runs(RoleOptions role) {
+        if (role.web().servesSite()) {
+            return "site";
+        }
+        return role.web().runsWar() ? "war" : role.command().isEmpty() ? "" : "program";
     }
 
     public static DeploymentInfo withNothingReady(DeploymentState state) {

@@ -58,7 +58,8 @@ final class WorkReview {
         Kind kind;
         if (deployment.update().filter(Update::halted).isPresent()) {
             kind = Kind.UPDATE_HALTED;
-        } else if (last.outcome() != HistoryEntry.Outcome.FAILED) {
+        } else if (last.outcome() != HistoryEntry.Outcome.FAILED || last.version() == deployment.versions().number()) {
+            // A version that has failed and is current all the same is as well as its instances are.
             return Optional.empty();
         } else if (deployment.versions().number() == 0) {
             kind = Kind.NEVER_STARTED;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.api.Samples;
+import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.deployment.DeploymentEvent;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
@@ -189,6 +190,57 @@ class JobPlannerTest {
         after(JobPlanner.MIN_KEEP_MILLIS);
         assertEquals(1 + JobPlanner.KEPT_RUNS_PER_ROLE, state.runs().size());
         assertEquals(1, state.runs().getFirst().number());
+    }
+
+    @Test
+    void aScheduledJobFailsFromItsLastAttemptUntilAPlainRunSucceeds() {
+        deploy("@hourly", 1, false);
+        after(HOUR_MILLIS);
+        report(State.FAILED);
+        assertEquals(List.of(), setbacks());
+        after(JobRun.MIN_BACKOFF_MILLIS);
+        report(State.FAILED);
+        assertEquals(List.of(new Work.Setback(Work.Kind.JOB_FAILS, "job", 2, 1, nowMillis, "")), setbacks());
+
+        ask(new JobRequest.StartRun("job", "help", List.of("--help")));
+        after(0);
+        report(State.SUCCEEDED);
+        assertEquals(1, setbacks().size());
+        setStopped(true);
+        assertEquals(List.of(), setbacks());
+        setStopped(false);
+        start("job", "plain");
+        after(0);
+        report(State.SUCCEEDED);
+        assertEquals(List.of(), setbacks());
+    }
+
+    @Test
+    void aRunByHandThatFailsIsNoSetback() {
+        deploy("@hourly", 0, false);
+        start("job", "a");
+        after(0);
+        report(State.FAILED);
+
+        assertEquals(List.of(), setbacks());
+    }
+
+    @Test
+    void aRunThatHangsMakesItsJobLate() {
+        deploy("@hourly", 0, false);
+        after(HOUR_MILLIS);
+        after(HOUR_MILLIS);
+        assertEquals(List.of(), setbacks());
+
+        after(WorkReview.LATE_MILLIS);
+        assertEquals(List.of(new Work.Setback(Work.Kind.JOB_LATE, "job", 1, 1, 2 * HOUR_MILLIS, "its run 1 has not ended")),
+                setbacks());
+        report(State.SUCCEEDED);
+        assertEquals(List.of(), setbacks());
+    }
+
+    private List<Work.Setback> setbacks() {
+        return WorkReview.of(view.deployment(), state, nowMillis).map(Work::setbacks).orElse(List.of());
     }
 
     private void deploy(String schedule, int retries, boolean overlap) {

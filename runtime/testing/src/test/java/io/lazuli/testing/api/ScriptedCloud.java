@@ -31,6 +31,7 @@ import io.lazuli.meter.routes.QuotaRoutes;
 import io.lazuli.monitor.diagnosis.DiagnosisRoutes;
 import io.lazuli.monitor.events.EventRoutes;
 import io.lazuli.monitor.status.StatusRoutes;
+import io.lazuli.monitor.troubles.TroubleRoutes;
 import io.lazuli.security.SigningKey;
 import io.lazuli.security.StorageService;
 import io.lazuli.service.projects.Projects;
@@ -94,6 +95,7 @@ final class ScriptedCloud implements AutoCloseable {
         RouteTable routes = new RouteTable();
         new StatusRoutes(view, monitor.diagnosis(), deployments).addTo(routes);
         new EventRoutes(monitor.events(), script.fake(Projects.class, Map.of())).addTo(routes);
+        new TroubleRoutes(() -> CompletableFuture.completedStage(ScriptedMonitor.TROUBLES)).addTo(routes);
         new DiagnosisRoutes(monitor.diagnosis()).addTo(routes);
         new NodeRoutes(monitor.nodes()).addTo(routes);
         new DrainRoutes(deployments, () -> StatusRoutes.nodesOf(view), deployments::setDrained).addTo(routes);

@@ -1,6 +1,7 @@
 package io.lazuli.testing.api;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.cluster.CloudView;
 import io.lazuli.cluster.CloudView.GroupStatus;
 import io.lazuli.cluster.CloudView.NodeStatus;
@@ -20,6 +21,11 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Two nodes, of which one is too old for a diagnosis, and their events. */
 record ScriptedMonitor(Script script) {
+
+    static final TroubleApi.Troubles TROUBLES = new TroubleApi.Troubles(List.of(
+            new TroubleApi.Trouble("job", "shop", "report", null, null, 3, 5L, "it fails", "boom", "no report", "mend it"),
+            new TroubleApi.Trouble("poison", null, null, "shop", "orders-poison", 1, null, "given up", "", "it lies", "requeue")),
+            0, List.of("some queues were not looked at"));
 
     /** The cloud is ready when it is first asked, then lacks copies, and then serves nothing. */
     CloudView view() {

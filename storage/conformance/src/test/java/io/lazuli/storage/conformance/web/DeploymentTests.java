@@ -36,6 +36,7 @@ abstract class DeploymentTests extends ConsoleTests {
         runAndStopAJob();
         scaleAndChangeASettingWithAPause();
         seeTheDiffOfABadUpdateAndItsFailure();
+        seeTheFailureInTheOverviewUntilAKeyIsSet();
         remove();
     }
 
@@ -102,6 +103,20 @@ abstract class DeploymentTests extends ConsoleTests {
         link("History").click();
         assertThat(row("Version 2")).containsText("Live");
         assertThat(button("Roll back to version 1")).isVisible();
+    }
+
+    private void seeTheFailureInTheOverviewUntilAKeyIsSet() {
+        open("/");
+        assertThat(page.locator(".health")).containsText("The update to version 3 of " + NAME + " has failed");
+        open("/deployments/" + NAME + "?tab=settings");
+        assertThat(page.locator(".page-header")).containsText("Needs attention");
+        button("Set a key").click();
+        dialog().getByLabel("Role").selectOption("report");
+        dialog().getByLabel("Key").selectOption("retries");
+        dialog().getByLabel("Value").fill("2");
+        dialogButton("Apply").click();
+        assertThat(row("report.retries")).containsText("2");
+        assertThat(page.locator(".page-header")).containsText("Running");
     }
 
     private void remove() {

@@ -1,7 +1,7 @@
 /** Changes of a deployment, each with the question that comes before it. They take the `live` of detail.js. */
 import { api, path } from '../../api.js';
 import { confirmDestroy, field, formDialog, h, notice, patch, toast } from '../../ui/index.js';
-import { changeQuery, newRequestId, policy, policyFields } from './changes.js';
+import { changeQuery, newRequestId, policy, policyFields, sendChange } from './changes.js';
 import { instanceName, shortDigest } from './parts.js';
 
 const FATES = {
@@ -15,6 +15,12 @@ const FATES = {
 export function begun(live, message) {
   toast(message, { tone: 'info' });
   live.refresh();
+}
+
+/** Updates the deployment with the package that it has. */
+export async function applyChange(live, pairs) {
+  const { effect, version } = await sendChange('post', `${live.base}/config`, pairs);
+  begun(live, effect === 'unchanged' ? 'Nothing changes.' : `Updating to version ${version}.`);
 }
 
 export async function start(live) {
@@ -84,6 +90,23 @@ export const restart = (live, instance) => confirmDestroy({
     begun(live, `Restarting ${instanceName(instance)}.`);
   },
 });
+
+/** Restarts all instances, or those of one role, by an update. */
+export function restartAll(live) {
+  const requestId = newRequestId();
+  const roles = live.deployment.roles.filter(({ instances }) => instances > 0).map(({ name }) => name);
+  return formDialog({
+    title: `Restart ${live.name}?`, submit: 'Restart',
+    fields: [
+      h('p', 'The instances are replaced step by step, as in an update. They lose what they hold in memory.'),
+      roles.length > 1 && field({ label: 'Role', name: 'role', options: [{ value: '', label: 'All roles' }, ...roles] }),
+    ],
+    async onsubmit({ role }) {
+      await api.post(`${live.base}/restart`, {}, { query: { role, requestId } });
+      begun(live, `Restarting ${role ? `${live.name}/${role}` : live.name}.`);
+    },
+  });
+}
 
 export function rollBack(live, { version, packageDigest }) {
   const requestId = newRequestId();

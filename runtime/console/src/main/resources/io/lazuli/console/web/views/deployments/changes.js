@@ -11,11 +11,11 @@ export const newRequestId = () => [...crypto.getRandomValues(new Uint32Array(4))
 /** A query from pairs, whose names may repeat. Pairs without a value are left out. */
 export const changeQuery = pairs => `?${new URLSearchParams(pairs.filter(([, value]) => value !== undefined && value !== ''))}`;
 
-/** Sends a change by 'post' or 'put'. Settings and references to secrets go in the body, because proxies log addresses. */
+/** Sends a change by 'post' or 'put'. Settings, keys and references to secrets go in the body, because proxies log addresses. */
 export function sendChange(method, apiPath, pairs) {
   const valuesOf = wanted => pairs.filter(([name]) => name === wanted).map(([, value]) => value);
-  return api[method](apiPath + changeQuery(pairs.filter(([name]) => name !== 'set' && name !== 'secret')),
-    { settings: valuesOf('set'), secrets: valuesOf('secret') });
+  return api[method](apiPath + changeQuery(pairs.filter(([name]) => !['set', 'secret', 'key'].includes(name))),
+    { settings: valuesOf('set'), secrets: valuesOf('secret'), keys: valuesOf('key') });
 }
 
 /** A key as the API has it after the role's name. */

@@ -1,7 +1,7 @@
 /**
  * One deployment: its header, its update, and one tab. A tab is `async (view, live) => content`. `live` has the newest
- * `deployment`, `instances`, `staged` (instances) and `history`; `live.watch(draw)` calls `draw` now and after each reading.
- * `live.may(role)` tells whether the caller has that role for it.
+ * `deployment`, `instances`, `staged` (instances), `history` and `troubles`.
+ * `live.watch(draw)` calls `draw` now and after each reading. `live.may(role)` tells whether the caller has that role for it.
  */
 import { DEFAULT_PROJECT, may, projectNames } from '../../access.js';
 import { api, path } from '../../api.js';
@@ -9,7 +9,7 @@ import { navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { acceptDrops, button, errorState, h, notice, pageHeader, patch, tabs, timeAgo, toast } from '../../ui/index.js';
 import { projectLink } from '../projects/parts.js';
-import { remove, start, stop } from './actions.js';
+import { remove, restartAll, start, stop } from './actions.js';
 import { choosePackage, deployFiles } from './deploy.js';
 import { entitiesTab } from './entities.js';
 import { historyTab } from './history.js';
@@ -19,9 +19,11 @@ import { logsTab } from './logs.js';
 import { deploymentBadge, deploymentHref, projectOf, shortDigest, staleNotice } from './parts.js';
 import { requestsTab } from './requests.js';
 import { settingsTab } from './settings.js';
+import { readTroubles, troubleNotice } from './troubles.js';
 import { updatePanel } from './update.js';
 
 const POLL_MILLIS = 2000;
+const MAX_TROUBLES_SHOWN = 10;
 const TABS = [
   { id: 'instances', label: 'Instances', show: instancesTab },
   { id: 'logs', label: 'Logs', show: logsTab },
@@ -43,9 +45,13 @@ export async function showDeployment(view) {
   const allowed = TABS.filter(tab => live.may(tab.grant ?? 'reader'));
   const current = allowed.find(tab => tab.id === view.query.tab) ?? TABS[0];
   const stopped = h('div', { class: 'live-slot' });
+  const failing = h('div', { class: 'stack live-slot' });
   live.watch(() => {
-    const { deployment, instances, history } = live;
-    patch(state, deploymentBadge(deployment, instances, history.update));
+    const { deployment, instances, history, troubles } = live;
+    patch(state, deploymentBadge(deployment, instances, troubles, history.update));
+    // The panel of the update tells of its failure.
+    patch(failing, troubles.filter(({ kind }) => kind !== 'update').slice(0, MAX_TROUBLES_SHOWN)
+      .map(trouble => troubleNotice(trouble, projectOf(deployment))));
     patch(subtitle,
       projectNames().some(project => project !== DEFAULT_PROJECT) && ['Project ', projectLink(projectOf(deployment)), ' · '],
       history.current > 0 && [`Version ${history.current} · package `, shortDigest(deployment.packageDigest), ' · '],
@@ -53,6 +59,8 @@ export async function showDeployment(view) {
     patch(actions, !deployment.removing && live.may('operator') && [
       deployment.stopped ? button('Start', { icon: 'play', onclick: () => start(live) })
         : button('Stop', { icon: 'stop', onclick: () => void stop(live) }),
+      !history.update && instances.length > 0 && !deployment.stopped
+        && button('Restart', { icon: 'refresh', 'aria-label': `Restart ${name}`, onclick: () => void restartAll(live) }),
       live.may('owner') && button('Remove', { icon: 'trash', onclick: () => void remove(live) }),
       button('Update', {
         icon: 'upload', kind: !history.update && !history.staged && 'primary', onclick: () => choosePackage(name),
@@ -66,7 +74,7 @@ export async function showDeployment(view) {
     const offered = allowed.filter(tab => tab === current || !tab.needs || deployment.roles.some(tab.needs));
     patch(sections, tabs(offered, current.id));
   });
-  view.root.append(stale, stopped, updatePanel(live), sections);
+  view.root.append(stale, stopped, updatePanel(live), failing, sections);
   if (live.may('operator')) acceptDrops(view.root, files => deployFiles(files, name));
   const content = await current.show(view, live).catch(error => errorState(error, view.reload));
   view.root.append(...[content].flat());
@@ -87,10 +95,11 @@ async function follow(name, signal, stale) {
   };
 
   async function read() {
-    const [deployment, history, running] =
-      await Promise.all([api.get(base, { signal }), api.get(`${base}/history`, { signal }), instances(false)]);
+    const [deployment, history, running, { troubles }] = await Promise.all([
+      api.get(base, { signal }), api.get(`${base}/history`, { signal }), instances(false),
+      readTroubles({ deployment: name, project: null }, signal)]);
     const staged = history.staged || history.update ? await instances(true) : [];
-    Object.assign(live, { deployment, history, instances: running, staged });
+    Object.assign(live, { deployment, history, instances: running, staged, troubles });
     stale.show();
     watchers.forEach(draw => draw());
   }

@@ -4,7 +4,7 @@ import { capitalized, shortDigest, stateBadge } from './parts.js';
 
 const CAUSES = {
   deploy: 'Deploy', set: 'Change of settings', secret: 'New version of a secret', rollback: 'Rollback', stage: 'Staging',
-  swap: 'Swap',
+  swap: 'Swap', restart: 'Restart',
 };
 
 export async function historyTab(view, live) {

@@ -3,7 +3,7 @@ import { badge, button, card, emptyState, h, notice, patch, plural, sentence, ta
 import { pagedTable } from '../../ui/paged-table.js';
 import { restart, scale } from './actions.js';
 import {
-  address, deploymentHref, entitiesHref, instanceName, isTroubled, projectOf, stateBadge, workflowsHref,
+  address, deploymentHref, entitiesHref, instanceName, isTroubled, projectOf, roleKind, stateBadge, workflowsHref,
 } from './parts.js';
 
 export async function instancesTab(view, live) {
@@ -12,7 +12,7 @@ export async function instancesTab(view, live) {
     label: 'Roles', key: ({ name }) => name, empty: 'No roles yet',
     columns: [
       { title: 'Role', cell: ({ name }) => h('span', { class: 'wrap' }, name) },
-      { title: 'Kind', cell: ({ kind }) => kind },
+      { title: 'Kind', cell: roleKind },
       { title: 'Ready', class: 'nowrap', cell: role => role.kind === 'job' ? '–' : `${role.ready} of ${role.instances}` },
       { title: 'Addresses', cell: ({ urls }) => urls?.length ? h('div', urls.map(url => h('div', address(url)))) : '–' },
       {

@@ -6,6 +6,7 @@ import { pagedTable } from '../../ui/paged-table.js';
 import { projectColumn } from '../projects/parts.js';
 import { choosePackage, deployFiles, packageZone } from './deploy.js';
 import { address, deploymentBadge, deploymentHref, projectOf, readiness, staleNotice } from './parts.js';
+import { readTroubles } from './troubles.js';
 
 const POLL_MILLIS = 3000;
 const MAX_ROLES_SHOWN = 4;
@@ -15,6 +16,7 @@ export async function showList(view) {
   const deploys = mayWithSome('operator', 'project');
   let deployments = [];
   let instances = new Map();
+  let troubles = new Map();
   const list = pagedTable(view, {
     label: 'Deployments', key: ({ name }) => name, empty: emptyState({ icon: 'search', title: 'No deployment matches' }),
     columns: [
@@ -22,7 +24,7 @@ export async function showList(view) {
         title: 'Name', cell: ({ name, roles }) => [h('a', { href: deploymentHref(name), class: 'wrap' }, name), roleNames(roles)],
       },
       ...projectColumn(projectOf),
-      { title: 'State', cell: deployment => deploymentBadge(deployment, instances.get(deployment.name) ?? []) },
+      { title: 'State', cell: one => deploymentBadge(one, instances.get(one.name) ?? [], troubles.get(one.name) ?? []) },
       { title: 'Ready', class: 'nowrap', cell: readyText },
       { title: 'Address', cell: mainAddress },
       { title: 'Created', class: 'nowrap', hideOnPhone: true, cell: ({ createdAtMillis }) => timeAgo(createdAtMillis) },
@@ -51,7 +53,9 @@ export async function showList(view) {
   }
 
   async function read() {
-    ({ deployments } = await api.get('/deployments', { signal }));
+    const [listed, work] = await Promise.all([api.get('/deployments', { signal }), readTroubles({}, signal)]);
+    deployments = listed.deployments;
+    troubles = Map.groupBy(work.troubles, trouble => trouble.deployment);
     const allReady = deployments.map(readiness).every(({ ready, wanted }) => ready >= wanted);
     const found = allReady ? [] : (await api.get('/instances', { signal })).instances;
     instances = Map.groupBy(found, instance => instance.deployment);

@@ -4,6 +4,7 @@ import { href } from '../../links.js';
 import { badge, button, h, icon, notice, patch, sentence } from '../../ui/index.js';
 
 const SHOWN_DIGEST_CHARS = 12;
+const CODE = { site: 'static site', war: 'WAR' };
 const TONES = {
   Ready: 'ok', Succeeded: 'ok', Starting: 'info', Running: 'info', Pending: 'warn', Unhealthy: 'warn', Cycling: 'warn',
   Failed: 'bad', Unreachable: 'bad', Lost: 'bad',
@@ -34,8 +35,11 @@ export const readiness = ({ roles }) => ({
   ready: roles.reduce((sum, role) => sum + role.ready, 0), wanted: roles.reduce((sum, role) => sum + role.instances, 0),
 });
 
-/** The state of a deployment in one word. */
-export function deploymentBadge(deployment, instances, update) {
+/** What a role is for, and what it runs if that is no class of the role API. */
+export const roleKind = ({ kind, runs }) => runs ? `${kind} · ${CODE[runs] ?? runs}` : kind;
+
+/** The state of a deployment in one word. `troubles` are its own. */
+export function deploymentBadge(deployment, instances, troubles, update) {
   const { ready, wanted } = readiness(deployment);
   if (deployment.removing) return badge('Removing', 'warn');
   if (deployment.stopped) return badge('Stopped');
@@ -43,6 +47,7 @@ export function deploymentBadge(deployment, instances, update) {
   if (update?.stage === 'reverting') return badge('Undoing an update', 'warn');
   if (update) return badge('Updating', 'info');
   if (instances.some(isTroubled)) return ready > 0 ? badge('Degraded', 'warn') : badge('Failing', 'bad');
+  if (troubles.length > 0) return badge('Needs attention', 'warn');
   if (ready < wanted) return badge('Starting', 'info');
   return wanted > 0 ? badge('Running', 'ok') : badge('Idle');
 }

@@ -5,8 +5,9 @@ import { detached } from '../../ui/detached.js';
 import { hiddenValue } from '../../ui/hidden-value.js';
 import { badge, button, card, confirmDestroy, field, formDialog, h, icon, loaded, userText } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
-import { begun } from './actions.js';
-import { assignment, newRequestId, policy, policyFields, propertyOf, sendChange, shownValue } from './changes.js';
+import { applyChange } from './actions.js';
+import { assignment, newRequestId, policy, policyFields, propertyOf, shownValue } from './changes.js';
+import { keysCard } from './keys.js';
 import { projectOf } from './parts.js';
 
 const ALL_ROLES = '*';
@@ -18,10 +19,13 @@ const HINTS = {
 };
 
 export async function settingsTab(view, live) {
-  const content = loaded(async () => card({
-    title: 'Settings', subtitle: 'A change is an update. Values set by hand outlive later updates.', flush: true,
-    actions: button('Add a setting', { icon: 'plus', onclick: detached(() => change(live, {})) }),
-  }, settingsTable(view, live, await readSettings(live, view.signal))));
+  const content = loaded(async () => {
+    const { rows, keys } = await readSettings(live, view.signal);
+    return [card({
+      title: 'Settings', subtitle: 'A change is an update. Values set by hand outlive later updates.', flush: true,
+      actions: button('Add a setting', { icon: 'plus', onclick: detached(() => change(live, {})) }),
+    }, settingsTable(view, live, rows)), keysCard(live, keys)];
+  });
   const revision = () => `${live.history.current} ${live.history.update?.version}`;
   let shown = revision();
   live.watch(() => {
@@ -33,11 +37,11 @@ export async function settingsTab(view, live) {
 
 /** The config tells the settings. The diff against the same package tells what else was set by hand, such as the memory. */
 async function readSettings({ base, deployment }, signal) {
-  const [{ settings }, { differences }] = await Promise.all([
+  const [{ settings, keys }, { differences }] = await Promise.all([
     api.get(`${base}/config`, { signal }), api.get(`${base}/diff`, { query: { package: deployment.packageDigest }, signal })]);
   const byHand = new Map(differences.filter(({ overridden }) => overridden).map(({ key, after }) => [key, after ?? '']));
   const missing = deployment.missingSettings ?? [];
-  return deployment.roles.flatMap(({ name: role, kind }) => {
+  const all = deployment.roles.flatMap(({ name: role, kind }) => {
     const own = ['memory', ...kind === 'web' ? ['routes'] : [], ...byHand.has(`${role}.instances`) ? ['instances'] : []];
     const rows = new Map([
       ...own.map(property => [property,
@@ -48,6 +52,7 @@ async function readSettings({ base, deployment }, signal) {
     return [...rows].map(([property, row]) =>
       ({ ...row, role, property, key: `${role}.${property}`, missing: missing.includes(`${role}.${property}`) }));
   });
+  return { rows: all, keys };
 }
 
 const settingsTable = (view, live, rows) => pagedTable(view, {
@@ -86,11 +91,6 @@ function valueCell(live, { role, property, key, value, masked, secret, missing }
   return value === undefined ? h('span', { class: 'muted' }, 'As in the package') : shownValue(value);
 }
 
-async function set(live, pairs) {
-  const { effect, version } = await sendChange('post', `${live.base}/config`, pairs);
-  begun(live, effect === 'unchanged' ? 'Nothing changes.' : `Updating to version ${version}.`);
-}
-
 /** A masked value comes as null. So its field begins empty, and must be filled. */
 async function change(live, { role, property, key, value, masked, secret, source }) {
   const requestId = newRequestId();
@@ -127,7 +127,7 @@ async function change(live, { role, property, key, value, masked, secret, source
     onsubmit(values) {
       const [target, chosen] = [values.role ?? role, property ?? propertyOf(values.name.trim())];
       if (values.secret && !chosen.startsWith(SETTING)) throw new Error(`Only a setting can be a secret, and ${chosen} is none.`);
-      return set(live, [
+      return applyChange(live, [
         ...values.secret ? [['secret', `${target}.${chosen.slice(SETTING.length)}=${values.secret}`]]
           : assignment(target, chosen, values.value),
         ...policy(values), ['requestId', requestId],
@@ -143,6 +143,6 @@ function reset(live, { role, property, source }) {
     text: source === 'deployment' ? 'It goes for all roles, by an update. The value of the package applies again.'
       : 'It goes by an update. The value for all roles applies again, or else that of the package.',
     recovery: property === 'instances' ? 'You can scale the role again.' : 'A rollback brings it back.',
-    action: () => set(live, [['unset', key]]),
+    action: () => applyChange(live, [['unset', key]]),
   });
 }

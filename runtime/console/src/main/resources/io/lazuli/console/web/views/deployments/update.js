@@ -4,7 +4,10 @@ import { cancelUpdate, discardStaged, resume, swap } from './actions.js';
 import { address, deploymentHref } from './parts.js';
 
 const MAX_INSTANCES_SHOWN = 4;
-const DOINGS = { deploy: 'Updating to', set: 'Updating to', rollback: 'Rolling back, as', stage: 'Staging', swap: 'Swapping to' };
+const DOINGS = {
+  deploy: 'Updating to', set: 'Updating to', rollback: 'Rolling back, as', stage: 'Staging', swap: 'Swapping to',
+  restart: 'Restarting, as',
+};
 
 /** Failures that were dismissed in this tab: the time of the version, by deployment. */
 const dismissed = new Map();
@@ -13,13 +16,14 @@ export function updatePanel(live) {
   const element = h('div', { class: 'stack live-slot', 'aria-live': 'polite' });
   let followed;
   live.watch(() => {
-    const { update, versions, staged } = live.history;
+    const { update, versions, staged, current } = live.history;
     const entry = number => versions.find(({ version }) => version === number);
     if (followed && followed !== update?.version) tellEnd(entry(followed), live.history);
     followed = update?.version;
     const last = versions.at(-1);
     patch(element, live.deployment.removing ? [] : update ? progressCard(live, update, entry(update.version) ?? {}) : [
-      last?.outcome === 'failed' && dismissed.get(live.name) !== last.atMillis && failure(live, last),
+      // A first version stays current when it fails. The instances then tell how it is now.
+      last?.outcome === 'failed' && last.version !== current && dismissed.get(live.name) !== last.atMillis && failure(live, last),
       staged && stagedNotice(live),
     ]);
   });

@@ -7,10 +7,11 @@ import { isFailing } from './issues.js';
 const DEPLOYMENTS_SHOWN = 6;
 const ORDER = ['bad', 'warn', 'info', 'ok', 'neutral'];
 
-export function deploymentList(deployments, instances) {
+export function deploymentList(deployments, instances, troubles) {
   if (deployments.length === 0) return emptyState({ icon: 'deployment', title: 'Nothing is deployed yet' });
   const failing = new Set(instances.filter(isFailing).map(instance => instance.deployment));
-  const rows = deployments.map(deployment => ({ ...deployment, ...stateOf(deployment, failing.has(deployment.name)) }))
+  const troubled = new Set(troubles.map(trouble => trouble.deployment));
+  const rows = deployments.map(one => ({ ...one, ...stateOf(one, failing.has(one.name), troubled.has(one.name)) }))
     .sort((a, b) => ORDER.indexOf(a.tone) - ORDER.indexOf(b.tone));
   return h('ul', { class: 'glance' }, rows.slice(0, DEPLOYMENTS_SHOWN).map(({ name, roles, text, tone }) => h('li',
     h('div', h('a', { class: 'truncate', href: href(['deployments', name]) }, name),
@@ -18,12 +19,13 @@ export function deploymentList(deployments, instances) {
   rows.length > DEPLOYMENTS_SHOWN && h('li', { class: 'muted' }, `and ${plural(rows.length - DEPLOYMENTS_SHOWN, 'other')}`));
 }
 
-function stateOf({ removing, stopped, roles }, failing) {
+function stateOf({ removing, stopped, roles }, failing, troubled) {
   const total = count => roles.reduce((sum, role) => sum + role[count], 0);
   const text = `${total('ready')} of ${total('instances')} ready`;
   if (removing) return { text: 'Removing', tone: 'neutral' };
   if (stopped) return { text: 'Stopped', tone: 'neutral' };
   if (failing) return { text, tone: 'bad' };
+  if (troubled) return { text: 'Needs attention', tone: 'warn' };
   if (total('instances') === 0) return { text: 'No instances', tone: 'neutral' };
   return { text, tone: total('ready') < total('instances') ? 'warn' : 'ok' };
 }

@@ -1,10 +1,10 @@
 /** The health of the cloud in one sentence, and below it what is wrong. */
-import { button, h, icon, patch, plural, sentence } from '../../ui/index.js';
+import { button, h, icon, patch, plural } from '../../ui/index.js';
+import { withCommands } from '../deployments/troubles.js';
 import { issuesOf } from './issues.js';
 
 const ISSUES_SHOWN = 3;
 const MAX_ISSUES = 100;
-const COMMAND = /'(lazuli [^']+)'|(lazuli node \w+ \S+?)(?=\.?$)/;
 
 /** `element.update(cloud)` takes what `issuesOf` takes, and `known`: whether deployments and instances could be read. */
 export function healthCard() {
@@ -16,10 +16,13 @@ export function healthCard() {
   const element = h('section', { class: 'card health', 'aria-label': 'Health' }, summary, first, more);
   element.update = cloud => {
     const issues = issuesOf(cloud);
+    const count = issues.length + cloud.work.more;
+    const known = cloud.known && cloud.work.unchecked.length === 0;
     const tone = issues.length === 0 ? 'ok' : issues.some(issue => issue.tone === 'bad') ? 'bad' : 'warn';
     patch(summary, h('div', { class: `health-summary tone-${tone}` }, h('span', { class: 'health-icon' }, icon(tone)), h('div',
-      h('h2', issues[0]?.headline ?? (cloud.known ? 'Everything is running.' : 'All nodes are up.')),
-      h('p', issues.length === 0 ? calm(cloud) : `${plural(issues.length, 'thing needs', 'things need')} attention.`))));
+      h('h2', issues[0]?.headline ?? (known ? 'Everything is running.' : 'All nodes are up.')),
+      h('p', issues.length === 0 ? calm(cloud) : `${plural(count, 'thing needs', 'things need')} attention.`),
+      cloud.work.unchecked.map(reason => h('p', { class: 'small' }, withCommands(reason))))));
     patch(first, issues.slice(0, ISSUES_SHOWN).map(line));
     patch(rest, issues.slice(ISSUES_SHOWN, MAX_ISSUES).map(line));
     patch(restTitle, `${issues.length - ISSUES_SHOWN} more`);
@@ -43,6 +46,3 @@ const line = ({ tone, title, error, advice, link }) => h('li', h('span', { class
   h('div', h('strong', withCommands(title)), error && h('div', { class: 'mono issue-error' }, error),
     advice && h('div', { class: 'muted' }, withCommands(advice))),
   link && button(link.label, { href: link.href, small: true }));
-
-/** `split` puts the two groups of the pattern between the pieces of text. */
-const withCommands = text => sentence(text).split(COMMAND).map((part, i) => part && i % 3 ? h('code', part) : part);

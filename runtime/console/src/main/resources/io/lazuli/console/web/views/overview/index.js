@@ -4,6 +4,7 @@ import { api, apiUrl } from '../../api.js';
 import { href } from '../../links.js';
 import { latest, poll, subscribe } from '../../live.js';
 import { button, card, emptyState, errorState, h, loadingState, loadStyles, pageHeader, patch } from '../../ui/index.js';
+import { NO_TROUBLES, readTroubles } from '../deployments/troubles.js';
 import { loadCharts } from './charts.js';
 import { deploymentList, eventList, firstSteps } from './glance.js';
 import { healthCard } from './health.js';
@@ -34,7 +35,7 @@ async function overview({ root, signal }) {
   }
   // Nodes and their load belong to no project.
   const seesNodes = mayInCloud('reader');
-  const cloud = { status: latest('status'), deployments: [], instances: [], reasons: [], known: false };
+  const cloud = { status: latest('status'), deployments: [], instances: [], reasons: [], work: NO_TROUBLES, known: false };
   const health = healthCard();
   const nodes = nodeTable();
   const steps = Object.assign(firstSteps(), { hidden: true });
@@ -50,10 +51,11 @@ async function overview({ root, signal }) {
   }
 
   async function readFabric() {
-    const answers = await Promise.all(['/deployments', '/instances'].map(path => api.get(path, { signal })));
-    Object.assign(cloud, ...answers, { known: true });
+    const [work, ...answers] =
+      await Promise.all([readTroubles({}, signal), ...['/deployments', '/instances'].map(path => api.get(path, { signal }))]);
+    Object.assign(cloud, ...answers, { work, known: true });
     steps.hidden = cloud.deployments.length > 0 || !mayWithSome('operator', 'project');
-    patch(deployments, deploymentList(cloud.deployments, cloud.instances));
+    patch(deployments, deploymentList(cloud.deployments, cloud.instances, work.troubles));
     show();
   }
 
@@ -73,7 +75,7 @@ async function overview({ root, signal }) {
   const keepReading = (read, onError) => poll(() => read().catch(error => error.status > 0 && onError(error)),
     { signal, everyMillis: POLL_MILLIS });
   const firstAnswer = keepReading(readFabric, error => {
-    Object.assign(cloud, { deployments: [], instances: [], known: false });
+    Object.assign(cloud, { deployments: [], instances: [], work: NO_TROUBLES, known: false });
     patch(deployments, errorState(error));
   });
   keepReading(readEvents, error => patch(events, errorState(error)));

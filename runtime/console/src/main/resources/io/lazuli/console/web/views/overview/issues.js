@@ -1,8 +1,14 @@
-/** What is wrong with the cloud, the gravest first. Pure. */
+/** What is wrong with the cloud, the gravest first. */
 import { href } from '../../links.js';
 import { plural } from '../../ui/format.js';
+import { projectOf } from '../deployments/parts.js';
+import { troubleLink } from '../deployments/troubles.js';
 
 const FAILING = ['Cycling', 'Failed', 'Unhealthy'];
+const HEADLINES = {
+  job: 'a job that fails', poison: 'poison messages', update: 'an update that has failed', schedule: 'a job that is late',
+  backlog: 'messages that wait', workflows: 'workflows that do not go on',
+};
 
 export const isGone = node => node.state === 'down' || node.state === 'unreachable';
 export const isFailing = instance => FAILING.includes(instance.state);
@@ -12,9 +18,9 @@ const manual = (label, page) => ({ label, href: href(['manual', page]) });
 /**
  * Each issue has a `tone`, a `title`, the `advice` what to do, perhaps a `link`, and the `headline` for the cloud if it is
  * the first.
- * `reasons` say why the cloud does not serve.
+ * `reasons` say why the cloud does not serve. `work` has the troubles of jobs, queues, updates and workflows.
  */
-export function issuesOf({ status, deployments, instances, reasons }) {
+export function issuesOf({ status, deployments, instances, reasons, work }) {
   const leaderless = status.groups.filter(group => !group.leader);
   const gone = status.nodes.filter(isGone);
   const hasProblem = node => status.problems.some(text => text.startsWith(`${node.id} is gone`));
@@ -50,6 +56,12 @@ export function issuesOf({ status, deployments, instances, reasons }) {
     ...status.nodes.flatMap(node => node.warnings.map(text => ({
       ...split(text), tone: 'warn', headline: `The cloud serves, but ${node.id} has a warning.`,
     }))),
+    ...work.troubles.map(trouble => ({
+      tone: 'warn', title: trouble.problem, error: trouble.cause, advice: trouble.remedy,
+      headline: `${trouble.deployment ? `Deployment ${trouble.deployment}` : `Account ${trouble.account}`} has `
+        + `${HEADLINES[trouble.kind] ?? 'work that fails'}.`,
+      link: troubleLink(trouble, projectOf(deployments.find(({ name }) => name === trouble.deployment) ?? {})),
+    })),
   ];
 }
 

@@ -1,0 +1,185 @@
+package io.lazuli.monitor.troubles;
+
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.monitor.HubFacts;
+import io.lazuli.api.monitor.TroubleApi.Kind;
+import io.lazuli.api.monitor.TroubleApi.Trouble;
+import io.lazuli.api.workflow.HubApi;
+import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.api.FabricService.InstancePhase;
+import io.lazuli.fabric.api.Work;
+import io.lazuli.role.delivery.QueueOptions;
+import io.lazuli.storage.partition.queue.QueueBacklog;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Decides what is a trouble, and words it for the console, the doctor and the status alike. Pure. */
+final class TroubleRules {
+
+    /** The alert LazuliQueueStuck has the same limit. */
+    static final long BACKLOG_MILLIS = Duration.ofMinutes(15).toMillis();
+
+    private static final Set<InstancePhase> FAILING =
+            Set.of(InstancePhase.CYCLING, InstancePhase.FAILED, InstancePhase.UNHEALTHY);
+
+    /** A role that takes the messages of a queue. */
+    record Taker(String deployment, Work.Receiver receiver) {
+
+        String name() {
+            return deployment + "/" + receiver.role();
+        }
+    }
+
+    private TroubleRules() {}
+
+    static Trouble of(String deployment, Work.Setback setback) {
+        String job = deployment + "/" + setback.role();
+        String run = job + "/" + setback.number();
+        String version = "version " + setback.number() + " of " + deployment;
+        String findCause = "read why with 'lazuli history " + deployment + "' and 'lazuli logs " + deployment + "', then ";
+        return switch (setback.kind()) {
+            case JOB_FAILS -> of(Kind.JOB, deployment, setback,
+                    setback.count() == 1 ? "the last scheduled run of " + job + " has failed"
+                            : "the last " + setback.count() + " scheduled runs of " + job + " have failed",
+                    "the work of this job is not done",
+                    "read 'lazuli jobs logs " + run + "', mend the job, and try it with 'lazuli run " + job + "'");
+            case JOB_LATE -> of(Kind.SCHEDULE, deployment, setback,
+                    "the job " + job + " is more than an hour behind its schedule", "its scheduled times pass without a run",
+                    "see 'lazuli jobs " + deployment + "'" + (setback.number() == 0 ? ""
+                            : ". If the run hangs, end it with 'lazuli jobs stop " + run + "', and give the job a timeout"));
+            case UPDATE_UNDONE -> of(Kind.UPDATE, deployment, setback, "the update to " + version + " has failed",
+                    "the version before it goes on; this is shown for a day, or until the next update",
+                    findCause + "deploy a mended version");
+            case UPDATE_HALTED -> of(Kind.UPDATE, deployment, setback,
+                    "the update to " + version + " has failed and cannot be undone", "old and new instances run side by side",
+                    findCause + "deploy a mended version, or go on with 'lazuli resume " + deployment + "'");
+            case NEVER_STARTED -> of(Kind.UPDATE, deployment, setback, version + " has failed before it started",
+                    "nothing of the deployment runs", findCause + "deploy a mended version");
+        };
+    }
+
+    private static Trouble of(
+            Kind kind, String deployment, Work.Setback setback, String problem, String consequence, String remedy) {
+        return new Trouble(ApiJson.word(kind), deployment, setback.role().isEmpty() ? null : setback.role(), null, null,
+                setback.count(), setback.sinceMillis(), problem, setback.error(), consequence, remedy);
+    }
+
+    /** One for each role that has failing instances. A staged version serves no user yet. */
+    static List<Trouble> ofInstances(List<InstanceInfo> instances) {
+        Map<String, List<InstanceInfo>> byRole = instances.stream().filter(one -> FAILING.contains(one.phase()) && !one.staged())
+                .collect(Collectors.groupingBy(
+                        one -> one.key().deployment() + "/" + one.key().role(), TreeMap::new, Collectors.toList()));
+        List<Trouble> troubles = new ArrayList<>();
+        byRole.forEach((role, failing) -> {
+            InstanceInfo first = failing.getFirst();
+            troubles.add(new Trouble(ApiJson.word(Kind.INSTANCES), first.key().deployment(), first.key().role(), null, null,
+                    failing.size(), null,
+                    count(failing.size(), "instance") + " of " + role + (failing.size() == 1 ? " fails" : " fail"),
+                    first.lastError(), "the role does less of its work, or none",
+                    "read 'lazuli logs " + first.key() + "', then deploy a mended version or roll back"));
+        });
+        return troubles;
+    }
+
+    /**
+     * @param takers those of the account
+     * @param existing the names of all its queues
+     * @param backlogs of its poison queues, and of the queues that {@code takers} name
+     */
+    static List<Trouble> ofQueues(
+            String account, List<Taker> takers, Set<String> existing, Map<String, QueueBacklog> backlogs, long nowMillis) {
+        List<Trouble> troubles = new ArrayList<>();
+        Map<String, List<Taker>> byQueue = takers.stream().collect(Collectors.groupingBy(taker -> taker.receiver().queue()));
+        List<Taker> renamed = takers.stream().filter(taker -> !existing.contains(taker.receiver().queue())).toList();
+        new TreeMap<>(backlogs).forEach((name, backlog) -> {
+            // A role may read a poison queue, whose messages are then ordinary work.
+            List<Taker> running = byQueue.getOrDefault(name, List.of()).stream().filter(one -> one.receiver().running()).toList();
+            if (!running.isEmpty()) {
+                running.stream().filter(taker -> backlog.oldestAgeMillis() >= BACKLOG_MILLIS)
+                        .forEach(taker -> troubles.add(backlog(account, name, taker, backlog, nowMillis)));
+            } else if (name.endsWith(QueueOptions.POISON_SUFFIX) && backlog.messages() > 0) {
+                String queue = name.substring(0, name.length() - QueueOptions.POISON_SUFFIX.length());
+                List<Taker> sources = byQueue.getOrDefault(queue, namedAfter(queue, renamed));
+                sources.forEach(taker -> troubles.add(poison(account, queue, Optional.of(taker), backlog, nowMillis)));
+                if (sources.isEmpty()) {
+                    troubles.add(poison(account, queue, Optional.empty(), backlog, nowMillis));
+                }
+            }
+        });
+        return troubles;
+    }
+
+    /**
+     * The cloud creates the queue of a role. If the one that the package names is missing, the role's code has chosen another,
+     * which only its instances know. Such a name usually has that of the deployment in it.
+     */
+    private static List<Taker> namedAfter(String queue, List<Taker> renamed) {
+        List<Taker> fitting = renamed.stream().filter(taker -> ("-" + queue + "-").contains("-" + taker.deployment() + "-"))
+                .sorted(Comparator.comparingInt(taker -> -taker.deployment().length())).toList();
+        boolean tied = fitting.size() > 1 && fitting.get(0).deployment().length() == fitting.get(1).deployment().length();
+        return tied ? List.of() : fitting.stream().limit(1).toList();
+    }
+
+    private static Trouble poison(String account, String queue, Optional<Taker> taker, QueueBacklog backlog, long nowMillis) {
+        String poison = queue + QueueOptions.POISON_SUFFIX;
+        String option = " --account " + account + "'";
+        return new Trouble(ApiJson.word(Kind.POISON), taker.map(Taker::deployment).orElse(null),
+                taker.map(one -> one.receiver().role()).orElse(null), account, poison, backlog.messages(),
+                nowMillis - backlog.oldestAgeMillis(),
+                "the queue " + poison + " holds " + count(backlog.messages(), "message") + " that "
+                        + taker.map(Taker::name).orElse("a role of the account " + account) + " has given up",
+                "", "nothing handles a poison message until it is put back",
+                "read the errors with 'lazuli queue poison " + queue + option + ", mend the cause, then run "
+                        + "'lazuli queue requeue " + queue + option + ". To drop a message, run 'lazuli queue get " + poison
+                        + " --delete" + option);
+    }
+
+    private static Trouble backlog(String account, String queue, Taker taker, QueueBacklog backlog, long nowMillis) {
+        return new Trouble(ApiJson.word(Kind.BACKLOG), taker.deployment(), taker.receiver().role(), account, queue,
+                backlog.messages(), nowMillis - backlog.oldestAgeMillis(),
+                "the queue " + queue + " of " + taker.name() + " holds " + count(backlog.messages(), "message")
+                        + ", the oldest for " + Duration.ofMillis(backlog.oldestAgeMillis()).toMinutes() + " minutes",
+                "", "the work is late, and a message is lost when it expires",
+                "look for failures in 'lazuli logs " + taker.deployment() + "'. If the role is only too slow, add instances "
+                        + "with 'lazuli scale " + taker.deployment() + " " + taker.receiver().role() + "=N'");
+    }
+
+    /**
+     * The ids of workflows and the reasons of holds stay out, because a reader of a deployment may not see them.
+     *
+     * @param deployed whether the deployment that the hub is named after works with it
+     */
+    static Optional<Trouble> of(HubFacts.Hub hub, boolean deployed) {
+        String name = "the hub " + hub.account() + "/" + hub.name();
+        String account = " --account " + hub.account() + "'";
+        long waiting = hub.unserved().stream().mapToLong(HubFacts.Unserved::open).sum();
+        if (hub.paused()) {
+            return Optional.of(of(hub, deployed, 1, name + " is paused since a restore or a recovery",
+                    "when its workflows may go on, run 'lazuli workflow hub resume " + hub.name() + account));
+        }
+        if (hub.heldWorkflows() > 0) {
+            return Optional.of(of(hub, deployed, hub.heldWorkflows(),
+                    name + " holds " + count(hub.heldWorkflows(), "workflow") + " whose history no code matches",
+                    "list them with 'lazuli workflow list --status held --hub " + hub.name() + account
+                            + ", then roll back, or deploy code that keeps the old steps"));
+        }
+        return waiting == 0 ? Optional.empty() : Optional.of(of(hub, deployed, waiting,
+                name + " has work that no connected worker takes", "start a worker for it, or terminate these workflows"));
+    }
+
+    private static Trouble of(HubFacts.Hub hub, boolean deployed, long count, String problem, String remedy) {
+        return new Trouble(ApiJson.word(Kind.WORKFLOWS), deployed ? hub.name().substring(HubApi.OF_DEPLOYMENT.length()) : null,
+                null, hub.account(), hub.name(), count, null, problem, "", "these workflows do not go on", remedy);
+    }
+
+    private static String count(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+}

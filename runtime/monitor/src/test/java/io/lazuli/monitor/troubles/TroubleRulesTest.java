@@ -1,0 +1,91 @@
+package io.lazuli.monitor.troubles;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lazuli.api.monitor.HubFacts;
+import io.lazuli.api.monitor.TroubleApi;
+import io.lazuli.api.monitor.TroubleApi.Trouble;
+import io.lazuli.api.monitor.TroubleApi.Troubles;
+import io.lazuli.fabric.api.Work;
+import io.lazuli.monitor.troubles.TroubleRules.Taker;
+import io.lazuli.service.Samples;
+import io.lazuli.storage.partition.queue.QueueBacklog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class TroubleRulesTest {
+
+    private static final QueueBacklog EMPTY = new QueueBacklog(0, 9, 0);
+    private static final QueueBacklog FRESH = new QueueBacklog(2, 9, 1);
+    private static final QueueBacklog OLD = new QueueBacklog(3, 9, TroubleRules.BACKLOG_MILLIS);
+
+    @Test
+    void aPoisonQueueWithMessagesIsTheTroubleOfEachRoleThatFillsIt() {
+        assertEquals(List.of("poison shop 2", "poison mail 2"), found(
+                Map.of("orders", FRESH, "orders-poison", FRESH, "carts", EMPTY, "carts-poison", EMPTY),
+                taker("shop", "orders", true), taker("mail", "orders", false), taker("shop", "carts", true)));
+    }
+
+    @Test
+    void aQueueThatCodeHasNamedIsKnownByTheDeploymentInItsNameOrBelongsToTheAccount() {
+        assertEquals(List.of("poison shop-test 2", "poison null 3"), found(
+                Map.of("shop-test-orders-poison", FRESH, "shopping-poison", OLD),
+                taker("shop", "worker", true), taker("shop-test", "worker", true)));
+    }
+
+    @Test
+    void oldMessagesAreATroubleOnlyWhileARoleShouldTakeThem() {
+        assertEquals(List.of("backlog shop 3"), found(
+                Map.of("orders", OLD, "paused", OLD, "orders-poison", FRESH),
+                taker("shop", "orders", true), taker("shop", "paused", false), taker("undertaker", "orders-poison", true)));
+    }
+
+    @Test
+    void heldWorkflowsAreToldWithoutTheirIds() {
+        HubFacts.Hub held = new HubFacts.Hub(
+                "team", "deployment-shop", false, 2, List.of(new HubFacts.Held("id", "reason")), List.of(), List.of());
+        Trouble trouble = TroubleRules.of(held, true).orElseThrow();
+
+        assertEquals("the hub team/deployment-shop holds 2 workflows whose history no code matches", trouble.problem());
+        assertEquals(List.of("shop", ""), List.of(trouble.deployment(), trouble.cause()));
+        assertEquals(Optional.empty(),
+                TroubleRules.of(new HubFacts.Hub("team", "well", false, 0, List.of(), List.of(), List.of()), false));
+    }
+
+    @Test
+    void repliesAndSeriesAreBoundedAndOneDeploymentIsFoundBehindMany() {
+        List<Trouble> many = IntStream.range(0, TroubleApi.MAX_TROUBLES + 5)
+                .mapToObj(i -> TroubleRules.of("app" + i, new Work.Setback(Work.Kind.JOB_FAILS, "job", 1, 1, 0, ""))).toList();
+        Troubles all = new Troubles(many, 0, List.of());
+        assertEquals(5, TroubleRoutes.page(all, null).more());
+        assertEquals(List.of(many.getLast()), TroubleRoutes.page(all, many.getLast().deployment()).troubles());
+
+        List<String> series = new ArrayList<>();
+        TroubleSamples.add(new Samples() {
+            @Override
+            public void gauge(String name, String help, double value, String... labels) {
+                series.add(labels[3] + " " + (long) value);
+            }
+
+            @Override
+            public void counter(String name, String help, double total, String... labels) {
+                throw new AssertionError(name);
+            }
+        }, many, 2);
+        assertEquals(Set.of("app0 1", "app1 1", "other " + (many.size() - 2)), Set.copyOf(series));
+    }
+
+    private static Taker taker(String deployment, String queue, boolean running) {
+        return new Taker(deployment, new Work.Receiver("role", queue, running));
+    }
+
+    private static List<String> found(Map<String, QueueBacklog> queues, Taker... takers) {
+        return TroubleRules.ofQueues("team", List.of(takers), queues.keySet(), queues, 0).stream()
+                .map(trouble -> trouble.kind() + " " + trouble.deployment() + " " + trouble.count()).toList();
+    }
+}
