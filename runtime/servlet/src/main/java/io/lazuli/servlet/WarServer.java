@@ -77,6 +77,10 @@ public final class WarServer implements AutoCloseable {
         connector.start();
     }
 
+    public Server jetty() {
+        return server;
+    }
+
     /** Where it listens. */
     public int port() {
         return connector.getLocalPort();

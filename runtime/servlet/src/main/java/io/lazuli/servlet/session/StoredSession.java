@@ -2,6 +2,7 @@ package io.lazuli.servlet.session;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -51,6 +52,7 @@ final class StoredSession extends ManagedSession {
     /** It has ended, here or elsewhere, or its blob cannot be read here. Nothing more is written. */
     private boolean detached;
     private volatile boolean invalidated;
+    private volatile long requestedNanos = System.nanoTime();
 
     StoredSession(SessionManager manager, SessionData data, SessionBlobs blobs, AttributeCodec codec) {
         super(manager, data);
@@ -66,6 +68,7 @@ final class StoredSession extends ManagedSession {
 
     /** Takes over what other instances have written. Returns false if the session exists no more. */
     boolean refresh() throws IOException {
+        requestedNanos = System.nanoTime();
         acquire();
         try {
             if (!detached && etag.isPresent()) {
@@ -75,6 +78,11 @@ final class StoredSession extends ManagedSession {
         } finally {
             syncing.unlock();
         }
+    }
+
+    /** Whether no request of this instance has wanted it for so long. */
+    boolean isUnusedFor(Duration time) {
+        return getRequests() <= 0 && System.nanoTime() - requestedNanos > time.toNanos();
     }
 
     /** The next {@link #save} deletes the blob. */

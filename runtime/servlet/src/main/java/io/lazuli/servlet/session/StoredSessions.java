@@ -182,9 +182,7 @@ public final class StoredSessions extends DefaultSessionCache {
         manager.getContext().run(() -> {
             int timeoutSeconds = manager.getMaxInactiveInterval();
             try {
-                long idleSinceMillis = System.currentTimeMillis() - MAX_IDLE_IN_MEMORY.toMillis();
-                held.values().removeIf(
-                        session -> session.getRequests() <= 0 && session.getSessionData().getAccessed() < idleSinceMillis);
+                held.values().removeIf(session -> ((StoredSession) session).isUnusedFor(MAX_IDLE_IN_MEMORY));
                 blobs.forEachOlderThan(
                         timeoutSeconds > 0 ? Duration.ofSeconds(timeoutSeconds) : AGE_WITHOUT_TIMEOUT, this::expire);
             } catch (IOException | RuntimeException e) {
