@@ -119,8 +119,8 @@
               <!-- The manual, and all that it links to. -->
               <copy todir="${lazuli.distribution}" preservelastmodified="true" includeEmptyDirs="false">
                 <fileset dir="${root}">
-                  <include name="LICENSE"/><include name="README.md"/><include name="runtime/docs/*.md"/>
-                  <include name="runtime/*/DESIGN.md"/><include name="storage/*/DESIGN.md"/>
+                  <include name="LICENSE"/><include name="README.md"/>
+                  <include name="runtime/*/*.md"/><include name="storage/*/*.md"/>
                   <include name="samples/*/README.md"/><include name="samples/*/pom.xml"/><include name="samples/*/src/**"/>
                   <include name="runtime/cluster/src/main/resources/lazuli-crowded.conf"/>
                   <include name="storage/conformance/clients/nginx.conf"/><include name="storage/conformance/clients/jobs.sh"/>

@@ -29,7 +29,7 @@ public final class WarServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarServer.class);
     /** More than the gateway passes in either direction. */
     private static final int MAX_HEAD_BYTES = 72 << 10;
-    /** Longer than the gateway's limits by default, so that those decide. */
+    /** Longer than the gateway's {@code silence-timeout} by default, so that the gateway decides. */
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);
     private static final int ACCEPT_QUEUE_CONNECTIONS = 1_024;
     private static final int EXPIRY_INTERVAL_SECONDS = 60;

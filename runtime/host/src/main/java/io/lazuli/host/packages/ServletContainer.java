@@ -22,6 +22,8 @@ import java.util.zip.ZipFile;
 public record ServletContainer(List<String> arguments, Path libraries) {
 
     private static final String FOLDER = "servlet";
+    /** From this version on a JVM warns of {@code sun.misc.Unsafe}, which the libraries of most WARs use. */
+    private static final int FIRST_JAVA_THAT_WARNS = 24;
 
     /** Reads the package, so it blocks. A WAR that is the whole package is not expected in the working directory. */
     public static ServletContainer of(CodeSpec code) throws IOException {
@@ -36,6 +38,9 @@ public record ServletContainer(List<String> arguments, Path libraries) {
                 ? packageFile : code.place().workDirectory().toAbsolutePath().resolve(web.war());
         List<String> arguments = new ArrayList<>(List.of("-cp", libraries + "/*", "io.lazuli.servlet." + api.word() + ".Main",
                 war.toString(), Long.toString(code.stopTimeoutMillis())));
+        if (Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS) {
+            arguments.addFirst("--sun-misc-unsafe-memory-access=allow");
+        }
         if (web.storedSessions()) {
             arguments.add(SessionContainers.nameOf(code.key().deployment()) + "/" + code.key().role());
         }

@@ -10,6 +10,7 @@ import org.eclipse.jetty.ee11.webapp.WebAppContext;
 import org.eclipse.jetty.security.EmptyLoginService;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.handler.ErrorHandler;
+import org.slf4j.LoggerFactory;
 
 /** The servlet container for {@code jakarta.servlet}. */
 public final class Main implements Environment {
@@ -34,6 +35,7 @@ public final class Main implements Environment {
     @Override
     public Handler context(ContextSettings settings) {
         context.setContextPath("/");
+        context.setLogger(LoggerFactory.getLogger("ServletContext"));
         context.setWar(settings.war().toUri().toString());
         context.setTempDirectory(settings.directory().toFile());
         context.setDefaultsDescriptor(settings.defaults().toString());

@@ -11,6 +11,7 @@ import org.eclipse.jetty.security.EmptyLoginService;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.session.AbstractSessionManager;
+import org.slf4j.LoggerFactory;
 
 /** The servlet container for {@code javax.servlet}. */
 public final class Main implements Environment {
@@ -35,6 +36,7 @@ public final class Main implements Environment {
     @Override
     public Handler context(ContextSettings settings) {
         context.setContextPath("/");
+        context.setLogger(LoggerFactory.getLogger("ServletContext"));
         context.setWar(settings.war().toUri().toString());
         context.setTempDirectory(settings.directory().toFile());
         context.setDefaultsDescriptor(settings.defaults().toString());

@@ -25,12 +25,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** WARs of both servlet APIs in a cloud, called through its gateway. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WarIT {
 
     private static final Pattern SESSION = Pattern.compile("JSESSIONID=(\\w+)");
@@ -56,7 +60,7 @@ class WarIT {
         deploy("javax", javax.write(scratch.resolve("javax.war"), "one"), "--sessions", "stored");
         // This one is a file in a folder.
         ShopWar.compile("jakarta", scratch).write(scratch.resolve("project/target/shop.war"), "one");
-        deploy("jakarta", scratch.resolve("project"));
+        deploy("jakarta", scratch.resolve("project"), "--sessions", "stored");
     }
 
     private static void deploy(String name, Path what, String... more) {
@@ -139,26 +143,27 @@ class WarIT {
         assertEquals("from JAX-RS", get("jakarta", "/rest/hello").body());
     }
 
+    /** It is the last, because it removes a deployment. */
     @Test
+    @Order(Integer.MAX_VALUE)
     void storedSessionsOutliveTheirInstanceAndGoWithTheirDeployment() throws IOException {
-        deploy("till", javax.write(scratch.resolve("till.war"), "one"), "--sessions", "stored");
-        String first = get("till", "/count").cookie();
-        assertEquals("2 till/web/0", get("till", "/count", first).body());
+        String first = get("javax", "/count").cookie();
+        assertEquals("2 javax/web/0", get("javax", "/count", first).body());
+        assertEquals("1 jakarta/web/0", get("jakarta", "/count", first).body());
+        String renamed = get("javax", "/login", first).cookie();
+        String ended = get("javax", "/count").cookie();
+        assertEquals("gone", get("javax", "/logout", ended).body());
+
+        deploy("javax", javax.write(scratch.resolve("javax.war"), "two"));
+        assertEquals("two", get("javax", "/").body());
+        assertEquals("3 javax/web/0", get("javax", "/count", renamed).body());
         assertEquals("1 javax/web/0", get("javax", "/count", first).body());
-        String renamed = get("till", "/login", first).cookie();
-        String ended = get("till", "/count").cookie();
-        assertEquals("gone", get("till", "/logout", ended).body());
+        assertEquals("1 javax/web/0", get("javax", "/count", ended).body());
 
-        deploy("till", javax.write(scratch.resolve("till.war"), "two"));
-        assertEquals("two", get("till", "/").body());
-        assertEquals("3 till/web/0", get("till", "/count", renamed).body());
-        assertEquals("1 till/web/0", get("till", "/count", first).body());
-        assertEquals("1 till/web/0", get("till", "/count", ended).body());
-
-        assertEquals(0, cloud.run("blob", "list", "lazuli-sessions-till").status());
-        cloud.command("rm", "till");
-        Await.until("the sessions are deleted", () -> cloud.run("blob", "list", "lazuli-sessions-till").status() != 0);
         assertEquals(0, cloud.run("blob", "list", "lazuli-sessions-javax").status());
+        cloud.command("rm", "javax");
+        Await.until("the sessions are deleted", () -> cloud.run("blob", "list", "lazuli-sessions-javax").status() != 0);
+        assertEquals(0, cloud.run("blob", "list", "lazuli-sessions-jakarta").status());
     }
 
     @Test
