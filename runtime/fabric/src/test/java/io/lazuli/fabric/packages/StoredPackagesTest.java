@@ -33,6 +33,7 @@ import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.net.listen.Listeners;
+import io.lazuli.packing.Packer;
 import io.lazuli.security.AccountName;
 import io.lazuli.security.AccountSas;
 import io.lazuli.security.ConfiguredAccounts;
@@ -62,6 +63,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -237,6 +239,20 @@ class StoredPackagesTest {
             remote.close();
             await(vertx.close().toCompletionStage());
         }
+    }
+
+    @Test
+    void aFolderWaitsForTheUpgradeAndIsFetchedWithTheTimeOfItsStoring() throws Exception {
+        Path folder = Files.createDirectory(directory.resolve("app"));
+        Files.writeString(folder.resolve("Procfile"), "web: ./serve");
+        Path file = Packer.pack(folder, directory).file();
+        assertTrue(failureOf(packages.store(file)).getMessage().contains("finish the upgrade first"));
+        assertEquals(List.of(), await(packages.list()));
+
+        String digest = store(FormatLevel.APPLICATIONS, file);
+        FileTime first = Files.getLastModifiedTime(await(packages.fetch(digest)));
+        assertTrue(await(packages.keep(digest)));
+        assertEquals(first, Files.getLastModifiedTime(await(packages.fetch(digest))));
     }
 
     private static String sas(String account) {

@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +130,33 @@ class WebAndProgramPackageTest {
         "hello/META-INF/lazuli/service.conf, it has 'hello/META-INF", "META-INF/MANIFEST.MF, does not contain its Main-Class"})
     void anArchiveThatIsNoPackageIsToldWhatToDo(String entry, String said) {
         assertRefused(said, new RoleJarBuilder().entry(entry, "Main-Class: a.Main\n".getBytes(UTF_8)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ignored/", "", "WEB-INF/classes/"})
+    void aWebRoleOfAWarThatNamesNoCodeRunsThatWar(String folder) throws Exception {
+        RoleManifest role = read(new RoleJarBuilder().entry("WEB-INF/web.xml", "<web-app/>".getBytes(UTF_8))
+                .entry(folder + ServiceConf.PATH, "roles.web { kind = web, instances = 2 }".getBytes(UTF_8))).roles().getFirst();
+        assertEquals(".", role.options().web().war());
+        assertEquals(folder.equals("ignored/") ? 1 : 2, role.instances());
+    }
+
+    @Test
+    void anExecutableJarRunsItselfWhateverElseItHas() throws Exception {
+        RoleJarBuilder jar = executable();
+        List.of("WEB-INF/classes/" + ServiceConf.PATH, "service.conf", "Procfile", "package.json", "index.html")
+                .forEach(name -> jar.entry(name, "{".getBytes(UTF_8)));
+        assertEquals(read(executable()), read(jar));
+    }
+
+    @Test
+    void aZipThatOnlyClaimsToBeAPackedFolderIsRefused() throws Exception {
+        Path file = directory.resolve("claimed.zip");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.setComment("lazuli-folder-1");
+            zip.putNextEntry(new ZipEntry("./index.html"));
+        }
+        assertTrue(assertThrows(InvalidPackageException.class, () -> RolePackage.read(file)).getMessage().contains("has been changed"));
     }
 
     @Test

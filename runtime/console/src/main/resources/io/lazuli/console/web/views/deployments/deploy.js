@@ -8,6 +8,7 @@ import {
 import { projectField } from '../projects/parts.js';
 import { assignments, moreOptions, newRequestId, policy, policyFields, references, sendChange, shownValue } from './changes.js';
 import { sha256 } from './digest.js';
+import { folderArchive, isFolder } from './folder.js';
 import { deploymentHref, projectOf, shortDigest } from './parts.js';
 
 /** No cloud takes more, so a larger file is not even read. */
@@ -17,8 +18,8 @@ const MASK_START = '[hidden';
 const orMissing = call => call.catch(error => error.status === 404 ? null : Promise.reject(error));
 
 export const packageZone = (onfiles, options) => dropZone({
-  label: 'Drop a package here', hint: 'A jar or zip with META-INF/lazuli/service.conf, or an executable jar.',
-  accept: '.jar,.zip,.war', onfiles, ...options,
+  label: 'Drop a package here', hint: 'A folder, a zip or tar.gz of one, a WAR, or a jar.',
+  accept: '.jar,.zip,.war,.gz,.tgz,.tar', folders: true, onfiles, ...options,
 });
 
 /** Asks for a package, then goes on as `deployFiles`. */
@@ -34,8 +35,8 @@ export function choosePackage(name) {
 
 /** @param name of the deployment that the package is meant for, if that is known */
 export async function deployFiles(files, name) {
-  if (files.length > 1) throw new Error('Drop one package at a time: a jar or a zip, not a folder.');
-  const [{ file }] = files;
+  if (files.length > 1 && !isFolder(files)) throw new Error('Drop one folder or one file at a time.');
+  const { file, notes = [] } = isFolder(files) ? folderArchive(files) : files[0];
   const stored = await store(file);
   if (!stored) return;
   const requestId = newRequestId();
@@ -43,6 +44,8 @@ export async function deployFiles(files, name) {
     title: name ? `Update ${name}` : 'Deploy a package', submit: name ? 'Show changes' : 'Deploy',
     fields: [
       h('p', { class: 'muted' }, userText(file.name), `, ${formatBytes(file.size)}, package `, shortDigest(stored.digest)),
+      stored.notes.length > 0 && notice({}, sentences([...stored.notes, ...notes])),
+      stored.warnings.length > 0 && notice({ tone: 'warn' }, sentences(stored.warnings)),
       !name && field({
         label: 'Name', name: 'name', value: stored.name || nameFromFile(file.name), required: true, maxlength: 63,
         autofocus: true,
@@ -54,6 +57,10 @@ export async function deployFiles(files, name) {
         placeholder: 'web.instances=2',
         hint: 'One ROLE.KEY=VALUE a line. KEY is instances, memory, routes or a setting. The role * gives a setting to all.',
       }),
+      moreOptions('Health check, sessions and other keys', field({
+        label: 'Keys of service.conf', name: 'keys', type: 'textarea', rows: 2, mono: true, placeholder: 'web.health=/up',
+        hint: 'One ROLE.KEY=VALUE a line, such as web.sessions=stored or web.fallback=index.html.',
+      })),
       moreOptions('Secrets', field({
         label: 'Settings that refer to secrets', name: 'secrets', type: 'textarea', rows: 2, mono: true,
         placeholder: '*.DB_PASSWORD=db-password', hint: 'One ROLE.KEY=SECRET a line. The secrets are those of the project.',
@@ -61,7 +68,10 @@ export async function deployFiles(files, name) {
     ],
     async onsubmit(values) {
       const chosen = name ?? values.name.trim();
-      const pairs = [['package', stored.digest], ...assignments(values.values), ...references(values.secrets)];
+      const keys = values.keys.split('\n').map(line => ['key', line.trim()]).filter(([, line]) => line);
+      // This fails while a node would ignore keys.
+      if (keys.length > 0) await api.get('/role-keys');
+      const pairs = [['package', stored.digest], ...assignments(values.values), ...references(values.secrets), ...keys];
       const base = path`/deployments/${chosen}`;
       const existing = await orMissing(api.get(base));
       if (existing && values.project && values.project !== projectOf(existing)) {
@@ -69,7 +79,7 @@ export async function deployFiles(files, name) {
       }
       if (existing) return { name: chosen, pairs, existing, ...await sendChange('post', `${base}/changes`, pairs) };
       // Without `update`, a deployment that has got this name meanwhile is not replaced.
-      await sendChange('put', `${base}/version`, [...pairs, ['requestId', requestId], ['project', values.project]]);
+      showWarnings(await sendChange('put', `${base}/version`, [...pairs, ['requestId', requestId], ['project', values.project]]));
       refreshAccess();
       toast(`Deploying ${chosen}.`);
       return { name: chosen };
@@ -78,11 +88,22 @@ export async function deployFiles(files, name) {
   if (target && (!target.existing || await confirmUpdate(target))) navigate(deploymentHref(target.name));
 }
 
-/** Without what looks like a version, as `lazuli deploy` has it. */
-const nameFromFile = fileName => fileName.toLowerCase().replace(/\.(jar|zip|war)$/, '').replace(/ \(\d+\)$/, '')
-  .replace(/-[0-9][0-9a-z.-]*$/, '').replace(/[^a-z0-9]+/g, '-').slice(0, 63).replace(/^-|-$/g, '');
+const sentences = lines => lines.map(line => h('div', { class: 'wrap' }, sentence(line)));
 
-/** Gives the digest and the name that the package has for itself, or nothing if it was cancelled or refused. */
+/** They stay until they are closed, because a toast goes before such a text is read. */
+function showWarnings({ warnings }) {
+  if (!warnings) return;
+  const element = dialog({
+    title: 'Accepted, with warnings', body: notice({ tone: 'warn' }, sentences(warnings)),
+    actions: button('OK', { onclick: () => element.close() }),
+  });
+}
+
+/** Without what looks like a version, as `lazuli deploy` has it. */
+const nameFromFile = fileName => fileName.toLowerCase().replace(/\.(jar|zip|war|tgz|tar|tar\.gz)$/, '')
+  .replace(/ \(\d+\)$/, '').replace(/-[0-9][0-9a-z.-]*$/, '').replace(/[^a-z0-9]+/g, '-').slice(0, 63).replace(/^-|-$/g, '');
+
+/** Gives what the node has found and the name that the package has for itself, or nothing if it was cancelled or refused. */
 async function store(file) {
   const bar = progress({ label: 'Progress of the package' });
   const status = h('p', { class: 'muted' });
@@ -97,23 +118,25 @@ async function store(file) {
   };
   try {
     if (file.size > MAX_PACKAGE_BYTES) throw new Error(`A package can have at most ${formatBytes(MAX_PACKAGE_BYTES)}.`);
-    const digest = await sha256(file, { signal, onProgress: show('Reading') });
-    const base = path`/packages/${digest}`;
-    if (!await orMissing(api.get(base, { signal }))) {
-      await upload(apiUrl(base), file, {
-        signal, headers: { 'Content-Type': 'application/java-archive' }, onProgress: show('Sending'),
-      });
-    }
-    const { name } = await api.get(`${base}/name`, { signal });
+    const made = await send(file, signal, show);
+    const { name } = await api.get(path`/packages/${made.digest}/name`, { signal });
     element.close();
     await element.closed;
-    return { digest, name };
+    return { notes: [], warnings: [], ...made, name };
   } catch (error) {
     setChildren(body, h('p', userText(file.name)),
       h('div', { role: 'alert' }, notice({ tone: 'bad', title: 'The package was not stored' }, sentence(error.message))));
     cancel.textContent = 'OK';
     return undefined;
   }
+}
+
+/** A file that the cloud has is not sent again. Of the archive of a folder the node makes a package with another digest. */
+async function send(file, signal, show) {
+  const digest = await sha256(file, { signal, onProgress: show('Reading') });
+  return await orMissing(api.get(path`/packages/${digest}`, { signal })) ?? JSON.parse((await upload(apiUrl('/packages'), file, {
+    method: 'POST', signal, headers: { 'Content-Type': 'application/octet-stream' }, onProgress: show('Sending'),
+  })).text);
 }
 
 const isChanged = ({ before, after }) => before !== after;
@@ -154,10 +177,11 @@ function confirmUpdate({ name, pairs, existing, differences }) {
       policyFields(),
     ],
     async onsubmit(values) {
-      const { effect, version } = await sendChange('put', `${base}/version`,
+      const { effect, version, warnings } = await sendChange('put', `${base}/version`,
         [...pairs, ...policy(values), [values.staged ? 'staged' : 'update', true], ['requestId', requestId]]);
       toast(effect === 'unchanged' ? `Nothing changes: ${name} runs this already.`
         : `${values.staged ? 'Staging' : 'Updating to'} version ${version}.`, { tone: 'info' });
+      showWarnings({ warnings });
     },
   });
 }
