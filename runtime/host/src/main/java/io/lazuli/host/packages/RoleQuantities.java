@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.Quantity;
 import java.util.ArrayList;
@@ -34,8 +35,8 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
                 kindOf(key).filter(kind -> config.hasPath(path)).ifPresent(kind -> {
                     if (!kind.isPlain(config, path)) {
                         newForms.add(path + " = " + config.getAnyRef(path));
-                    } else if (!key.equals(MEMORY)) {
-                        kind.doubt(config, path).ifPresent(doubt -> warnings.add(path + ": " + doubt));
+                    } else {
+                        doubt(key, config.getString(path)).ifPresent(doubt -> warnings.add(path + ": " + doubt));
                     }
                 });
             }
@@ -48,7 +49,13 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
         return new RoleQuantities(List.copyOf(warnings), newForms.stream().findFirst());
     }
 
-    static Optional<Quantity> kindOf(String key) {
+    /** Why this value of a role's key may be meant otherwise than it is read. */
+    public static Optional<String> doubt(String key, String value) {
+        return kindOf(key).filter(kind -> !key.equals(MEMORY))
+                .flatMap(kind -> kind.doubt(ConfigValueFactory.fromAnyRef(value).atKey("value"), "value"));
+    }
+
+    private static Optional<Quantity> kindOf(String key) {
         return Optional.ofNullable(switch (key) {
             case "instances", "max-unavailable", "retries", "concurrency", "max-attempts", "max-live" -> Quantity.COUNT;
             case "heartbeat", "retry-delay", "health-interval" -> Quantity.DURATION;

@@ -6,8 +6,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import io.lazuli.kernel.config.AmbiguousTextException;
+import io.lazuli.kernel.config.Numbers;
 import io.lazuli.storage.protocol.service.LifecyclePolicy.Malformed;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +22,7 @@ import java.util.Set;
  * A value within a JSON document that is read strictly: it knows where it is, for messages. Bounded by the document's length, which is its reader's to
  * check, and by nesting.
  *
- * @param value a Map by name, a List, a String, a Long, a Boolean, or null for null and for fractions
+ * @param value a Map by name, a List, a String, a BigDecimal, a Boolean or null. A member that is null counts as absent.
  */
 record JsonPart(String at, Object value) {
 
@@ -46,6 +49,8 @@ record JsonPart(String at, Object value) {
         } catch (JsonProcessingException e) {
             throw new Malformed("this is no JSON: " + e.getOriginalMessage()
                     + (e.getLocation() == null ? "" : " (line " + e.getLocation().getLineNr() + ")"));
+        } catch (NumberFormatException e) {
+            throw new Malformed("a number has too large an exponent");
         } catch (IOException e) {
             // bytes in memory fail only by what they are
             throw new Malformed("this is no well-formed Unicode");
@@ -59,7 +64,10 @@ record JsonPart(String at, Object value) {
                 Map<String, Object> members = new LinkedHashMap<>();
                 for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
                     in.nextToken();
-                    members.put(name, value(in));
+                    Object member = value(in);
+                    if (member != null) {
+                        members.put(name, member);
+                    }
                 }
                 yield members;
             }
@@ -71,7 +79,7 @@ record JsonPart(String at, Object value) {
                 yield items;
             }
             case VALUE_STRING -> in.getText();
-            case VALUE_NUMBER_INT -> in.getLongValue();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> in.getDecimalValue();
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
             case null -> throw new Malformed("there is nothing");
@@ -137,8 +145,17 @@ record JsonPart(String at, Object value) {
     }
 
     long number(long min, long max) {
-        if (value instanceof Long number && number >= min && number <= max) {
-            return number;
+        if (value instanceof BigDecimal number && number.compareTo(BigDecimal.valueOf(min)) >= 0
+                && number.compareTo(BigDecimal.valueOf(max)) <= 0) {
+            try {
+                // JSON reads 1.000 as 1, but whoever typed it may mean a thousand.
+                Numbers.parse(number.toString());
+            } catch (AmbiguousTextException e) {
+                throw wrong(e.getMessage());
+            }
+            if (number.stripTrailingZeros().scale() <= 0) {
+                return number.longValue();
+            }
         }
         throw wrong("must be a whole number from " + min + " to " + max);
     }

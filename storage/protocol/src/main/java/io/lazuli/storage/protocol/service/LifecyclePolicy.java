@@ -9,6 +9,7 @@ import io.lazuli.storage.partition.properties.LifecycleRule.Ages;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,8 @@ import java.util.regex.Pattern;
 public final class LifecyclePolicy {
 
     public static final int MAX_POLICY_BYTES = 128 << 10;
+    /** With the blanks and nulls that az prints. */
+    public static final int MAX_DOCUMENT_BYTES = 512 << 10;
     public static final int MAX_DAYS = 99_999;
     /** Of a container and a blob, with the slash between them. */
     private static final int MAX_PREFIX_CHARS = 63 + 1 + 1024;
@@ -38,6 +41,7 @@ public final class LifecyclePolicy {
     private static final String COLD = "tierToCold";
     private static final String ARCHIVE = "tierToArchive";
     private static final String DELETE = "delete";
+    private static final String BACK_TO_HOT = "enableAutoTierToHotFromCool";
 
     private LifecyclePolicy() {}
 
@@ -51,10 +55,10 @@ public final class LifecyclePolicy {
 
     /** @throws Malformed if it is not understood in every part */
     public static List<LifecycleRule> read(byte[] json) {
-        if (json.length > MAX_POLICY_BYTES) {
-            throw new Malformed("the policy has more than " + MAX_POLICY_BYTES + " bytes");
+        if (json.length > MAX_DOCUMENT_BYTES) {
+            throw new Malformed("the document has more than " + MAX_DOCUMENT_BYTES + " bytes");
         }
-        JsonPart policy = JsonPart.read(json).object("rules");
+        JsonPart policy = unwrapped(JsonPart.read(json)).object("rules");
         List<JsonPart> given = policy.required("rules").items(LifecycleRule.MAX_RULES);
         if (given.isEmpty()) {
             throw new Malformed("rules: there must be one at least");
@@ -68,7 +72,22 @@ public final class LifecyclePolicy {
             }
             rules.add(read);
         }
+        if (json.length > MAX_POLICY_BYTES && write(rules).getBytes(StandardCharsets.UTF_8).length > MAX_POLICY_BYTES) {
+            throw new Malformed("the policy has more than " + MAX_POLICY_BYTES + " bytes");
+        }
         return rules;
+    }
+
+    /**
+     * {@code az storage account management-policy show} prints the rules in "policy", and the Resource Manager in
+     * "properties.policy". What stands beside them describes the resource, and is ignored.
+     */
+    private static JsonPart unwrapped(JsonPart document) {
+        if (document.optional("rules").isPresent()) {
+            return document;
+        }
+        return document.optional("policy").or(() -> document.optional("properties").map(part -> part.required("policy")))
+                .orElse(document);
     }
 
     private static LifecycleRule rule(JsonPart rule) {
@@ -142,7 +161,9 @@ public final class LifecyclePolicy {
 
     private static Ages ages(JsonPart actions, String of, String since) {
         return actions.optional(of).map(part -> {
-            part.object(COOL, COLD, ARCHIVE, DELETE);
+            boolean staysCool = part.optional(BACK_TO_HOT).filter(given -> !given.flag()).isPresent();
+            part.object(staysCool
+                    ? new String[] {COOL, COLD, ARCHIVE, DELETE, BACK_TO_HOT} : new String[] {COOL, COLD, ARCHIVE, DELETE});
             for (String action : List.of(COOL, COLD, ARCHIVE, DELETE)) {
                 part.optional(action).ifPresent(conditions -> requireOneAge(conditions, of));
             }

@@ -7,6 +7,7 @@ import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.partition.properties.LifecycleRule;
 import io.lazuli.storage.partition.properties.LifecycleRule.Ages;
 import io.lazuli.storage.protocol.service.LifecyclePolicy.Malformed;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -43,6 +44,42 @@ class LifecyclePolicyTest {
                         new Ages(30, 60, 90, 2555), new Ages(null, null, null, 0), new Ages(null, null, 7, null)),
                 new LifecycleRule("rest", false, List.of(), List.of(BlobKind.BLOCK), Ages.NEVER, Ages.NEVER, new Ages(null, null, null, 99_999))),
                 rules);
+    }
+
+    @Test
+    void whatAzAndTheResourceManagerPrintIsUnderstood() {
+        String policy = """
+                {"rules": [{"enabled": true, "name": "logs", "type": "Lifecycle", "definition": {
+                  "actions": {
+                    "baseBlob": {
+                      "delete": {"daysAfterCreationGreaterThan": null, "daysAfterLastAccessTimeGreaterThan": null,
+                                 "daysAfterLastTierChangeGreaterThan": null, "daysAfterModificationGreaterThan": 365.0},
+                      "enableAutoTierToHotFromCool": null, "tierToArchive": null, "tierToCool": null, "tierToHot": null},
+                    "snapshot": null, "version": null},
+                  "filters": {"blobIndexMatch": null, "blobTypes": ["blockBlob"], "prefixMatch": ["logs/größe"]}}}]}""";
+        List<LifecycleRule> expected = List.of(new LifecycleRule("logs", true, List.of("logs/größe"), List.of(BlobKind.BLOCK),
+                new Ages(null, null, null, 365), Ages.NEVER, Ages.NEVER));
+        String resource = "{\"id\": \"/subscriptions/0\", \"name\": \"DefaultManagementPolicy\", \"type\": \"Microsoft.Storage\", ";
+        for (String document : List.of(policy, policy.replace("FromCool\": null", "FromCool\": false"),
+                resource + "\"lastModifiedTime\": \"2026-12-01\", \"policy\": " + policy + ", \"resourceGroup\": \"shop\"}",
+                resource + "\"properties\": {\"lastModifiedTime\": \"2026-12-01\", \"policy\": " + policy + "}}")) {
+            for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+                assertEquals(expected, LifecyclePolicy.read(("\uFEFF" + document.replace("\n", "\r\n")).getBytes(charset)));
+            }
+        }
+    }
+
+    @Test
+    void aNullOrAnAmbiguousNumberIsNoAge() {
+        String at = "rules[0].definition.actions.baseBlob.delete";
+        refused("policy." + at + ": must have either daysAfterModificationGreaterThan or daysAfterCreationGreaterThan",
+                "{'policy':" + withDays("null") + "}");
+        refused(at + ".daysAfterModificationGreaterThan: '1.000' can be read in two ways; write 1000 or 1", withDays("1.000"));
+        refused("the document: 'policy' is not known here; there can be rules", "{'rules':[],'policy':" + withDays("1") + "}");
+    }
+
+    private static String withDays(String days) {
+        return "{'rules':[" + rule("'r'", "['blockBlob']", "[]", ACTIONS.replace("1", days)) + "]}";
     }
 
     @Test
@@ -119,7 +156,13 @@ class LifecyclePolicyTest {
                 .mapToObj(i -> rule("'r" + i + "'", "['blockBlob']", "[]", ACTIONS)).collect(Collectors.joining(",")) + "]}");
         refused("rules[0].definition.filters.prefixMatch: there can be 10 at most", "{'rules':["
                 + rule("'r'", "['blockBlob']", "[" + String.join(",", Collections.nCopies(11, "'c'")) + "]", ACTIONS) + "]}");
-        refused("the policy has more than 131072 bytes", " ".repeat(LifecyclePolicy.MAX_POLICY_BYTES) + "{}");
+        refused("the document has more than 524288 bytes", " ".repeat(LifecyclePolicy.MAX_DOCUMENT_BYTES) + "{}");
+        String prefixes = "[" + String.join(",", Collections.nCopies(10, "'c/" + "x".repeat(1_000) + "'")) + "]";
+        refused("the policy has more than 131072 bytes", "{'rules':[" + IntStream.range(0, 20)
+                .mapToObj(i -> rule("'r" + i + "'", "['blockBlob']", prefixes, ACTIONS)).collect(Collectors.joining(",")) + "]}");
+        for (String days : List.of("1e999999999", "1e-999999999", "1e99999999999")) {
+            assertThrows(Malformed.class, () -> read(withDays(days).replace('\'', '"')), days);
+        }
         assertThrows(Malformed.class, () -> read("[".repeat(50_000)));
         assertThrows(Malformed.class, () -> read("{\"rules\":" + "9".repeat(30) + "}"));
         assertThrows(Malformed.class, () -> read("{\"rules\":[],\"rules\":[]}"), "the same member twice");
