@@ -33,7 +33,7 @@ abstract class QueueTests extends ConsoleTests {
 
         button("Put message").click();
         dialog().getByLabel("Unit: Delay").selectOption("days");
-        dialog().locator("input[type=number]").first().fill("1");
+        dialog().locator("input[inputmode=numeric]").first().fill("1");
         dialogButton("Put").click();
         assertThat(page.getByText("1 of about 2. The others are delayed")).isVisible();
         JsonNode message = api("GET", API + "letters/peek", null).path("messages").path(0);

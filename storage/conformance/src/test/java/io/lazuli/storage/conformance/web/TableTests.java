@@ -19,12 +19,15 @@ import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.RequestOptions;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The console's views of tables, and their CSV files. */
@@ -105,6 +108,24 @@ abstract class TableTests extends ConsoleTests {
         assertThat(row("r36")).isVisible();
         page.goBack();
         assertThat(row("r0")).isVisible();
+    }
+
+    @Test
+    void anImportAsksForTheEncodingAndForWhatIsAmbiguous() {
+        TableClient table = create("polish");
+        choose("polish", "PartitionKey;RowKey;City;Version;Stock;Sum;Day\np;r;Łódź;1.10;1.500;1.234,56;25.12.2026\n"
+                .getBytes(Charset.forName("windows-1250")));
+        dialog().getByLabel("Encoding").selectOption("Windows-1250");
+        assertThat(dialog().getByLabel("Lines of the file")).containsText("Łódź");
+        dialogButton("Continue").click();
+        assertThat(dialogButton("Import 1 entity")).isDisabled();
+        dialog().getByLabel("Stock: “1.500” is").selectOption("The number 1500 (thousands)");
+        dialogButton("Import 1 entity").click();
+        assertThat(toasts()).containsText("Imported 1 entity.");
+
+        TableEntity entity = table.getEntity("p", "r");
+        assertEquals(List.of("Łódź", "1.10", 1500, 1234.56, OffsetDateTime.parse("2026-12-25T00:00Z")),
+                Stream.of("City", "Version", "Stock", "Sum", "Day").map(entity::getProperty).toList());
     }
 
     @Test

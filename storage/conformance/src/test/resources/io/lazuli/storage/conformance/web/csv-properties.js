@@ -1,9 +1,9 @@
 // Properties of the console's CSV modules. Evaluated in a page of the console; gives the list of what went wrong.
 async seed => {
   const { TYPES, doubleText, fromJson, toJson } = await import('/console/views/tables/values.js');
-  const { CsvError, RecordParser } = await import('/console/views/tables/csv/records.js');
+  const { CsvError, RecordParser, detectEncoding } = await import('/console/views/tables/csv/records.js');
   const { detectLayout } = await import('/console/views/tables/csv/layout.js');
-  const { guessTypes, readEntities } = await import('/console/views/tables/csv/read.js');
+  const { answered, guessReadings, isOpen, readEntities } = await import('/console/views/tables/csv/read.js');
   const { CsvWriter } = await import('/console/views/tables/csv/write.js');
 
   let state = seed | 1;
@@ -44,9 +44,15 @@ async seed => {
     if (is !== should) failures.push(`${what}: ${is.slice(0, 500)} instead of ${should.slice(0, 500)}`);
   };
   const refusal = error => (error instanceof CsvError ? error.message : error.stack);
-  const read = async file => {
-    const layout = await detectLayout(file);
-    layout.types = await guessTypes(file, layout);
+  /** `answer` is the label, up to its brackets, that is chosen at each question. Without one it gives the first question. */
+  const read = async (file, answer) => {
+    const layout = await detectLayout(file, await detectEncoding(file) ?? 'Windows-1252');
+    layout.readings = await guessReadings(file, layout);
+    for (const [index, reading] of [...layout.readings].filter(([, one]) => isOpen(one))) {
+      const labels = reading.question.answers.map(({ label }) => label);
+      if (!answer) return `${reading.question.text}? ${labels.join(' | ')}`;
+      layout.readings.set(index, answered(reading, labels.findIndex(label => label === answer || label.startsWith(`${answer} (`))));
+    }
     const all = [];
     for await (const rows of readEntities(file, layout)) all.push(...rows);
     return all.map(row => (row.entity ? shown(row.entity) : `${row.line}: ${row.problem}`));
@@ -96,7 +102,55 @@ async seed => {
   expect('Storage Explorer', await read(new Blob(['PartitionKey,RowKey,n,n@type\np,1,1,Edm.Int64\np,2,2,\np,3,null,Int64'])),
     [['p', '1', 'n Int64 1'], ['p', '2', 'n Int64 2'], ['p', '3']]);
   expect('lines of problems', await read(new Blob(['PartitionKey,RowKey,n,n@type\np,1,"a\r\nb",String\np,2,2023-02-30,DateTime'])),
-    [['p', '1', 'n String a\r\nb'], '4: n: “2023-02-30” is no DateTime. Write the year first, as in 2024-12-31T23:59:00Z.']);
+    [['p', '1', 'n String a\r\nb'], '4: n: “2023-02-30” is no DateTime. Write a day that exists, with four digits for its '
+      + 'year, as in 2024-12-31T23:59:00Z or 31.12.2024.']);
+  const column = async (cells, { heading = 'v', delimiter = ';', answer } = {}) => {
+    const lines = [['PartitionKey', 'RowKey', heading], ...cells.map((cell, row) => ['p', row, `"${cell}"`])];
+    const rows = await read(new Blob([lines.map(line => line.join(delimiter)).join('\n')]), answer);
+    return Array.isArray(rows) ? rows.map(row => (Array.isArray(row) ? row[2].slice(heading.length + 1) : row)).join(', ') : rows;
+  };
+  const TEXT = 'Text, as it is written';
+  for (const [cells, expected, options] of [
+    [['1.9', '1.10'], 'String 1.9, String 1.10'],
+    [['1.10'], 'String 1.10', { heading: 'Version' }],
+    [['1.10', '1.11'], `1.10? The number 1.1 | ${TEXT}`],
+    [['19.90', '5.00'], 'Double 19.9, Double 5.0', { heading: 'Price' }],
+    [['1.5', '2.0', '3'], 'Double 1.5, Double 2.0, Double 3.0'],
+    [['1.500', '7'], `1.500? The number 1.5 | The number 1500 (thousands) | ${TEXT}`, { delimiter: ',' }],
+    [['1.500', '7'], 'Int32 1500, Int32 7', { answer: 'The number 1500' }],
+    [['1.500', '1.234,56'], 'Double 1500.0, Double 1234.56'],
+    [['1,500', '1,234.56'], 'Double 1500.0, Double 1234.56', { delimiter: ',' }],
+    [['1,5'], `1,5? The number 1.5 | ${TEXT}`, { delimiter: ',' }],
+    [['1,5', '2.5'], 'String 1,5, String 2.5'],
+    [['192.168.100.200'], `192.168.100.200? The number 192168100200 (thousands) | ${TEXT}`],
+    [['01067', '10115'], 'String 01067, String 10115'],
+    [['+4917012345', '1E5'], 'String +4917012345, String 1E5'],
+    [['9007199254740993'], 'Int64 9007199254740993'],
+    [['9007199254740993', '0.5'], 'String 9007199254740993, String 0.5'],
+    [['89490200001234567890'], 'String 89490200001234567890'],
+    [['0.12345678901234567891'], 'String 0.12345678901234567891'],
+    [['25.12.2026', '1.2.2026 9:30'], 'DateTime 2026-12-25T00:00:00Z, DateTime 2026-02-01T09:30:00Z'],
+    [['1/2/2026', '12/25/2026 1:05 PM'], 'DateTime 2026-01-02T00:00:00Z, DateTime 2026-12-25T13:05:00Z'],
+    [['01/02/2026'], `01/02/2026? 2026-02-01 (day first) | 2026-01-02 (month first) | ${TEXT}`],
+    [['01/02/2026'], 'DateTime 2026-02-01T00:00:00Z', { answer: '2026-02-01' }],
+    [['13/02/2026', '02/13/2026'], 'String 13/02/2026, String 02/13/2026'],
+    [['25-Dec-2026', '2026-12-25 01:00:00+01'], 'DateTime 2026-12-25T00:00:00Z, DateTime 2026-12-25T00:00:00Z'],
+    [['25.12.26'], 'String 25.12.26'],
+  ]) {
+    expect(cells.join(' and '), await column(cells, options), expected);
+  }
+  expect('a Double of a spreadsheet', await read(new Blob(['PartitionKey;RowKey;n;n@type\np;1;1.500;Double'])),
+    '1.500? The number 1.5 | The number 1500 (thousands)');
+  // A column of any country is read right, or the right reading is among the answers.
+  for (let round = 0; round < 60; round++) {
+    const format = new Intl.NumberFormat(pick(['en-US', 'de-DE', 'de-CH', 'fr-FR', 'sv-SE', 'en-IN']));
+    const numbers = times(1 + below(3), () => (below(10 ** (1 + below(8))) - 5) / 10 ** below(4));
+    const cells = numbers.map(number => format.format(number));
+    const [, asked] = /^(.*)\? /.exec(await column(cells)) ?? [];
+    const answer = asked && `The number ${numbers[cells.indexOf(asked)]}`;
+    const values = await column(cells, { answer });
+    expect(cells.join(' and '), values.split(', ').map(value => Number(value.replace(/^(Int\d+|Double) /, ''))), numbers);
+  }
   expect('an open quote', await read(new Blob(['PartitionKey,RowKey\np,1\np,"2\n'])).catch(refusal),
     'Line 3: A quote begins here and is never closed.');
   return failures.slice(0, 10);

@@ -53,7 +53,7 @@ function duration(label, value, unit, forEver) {
       options: [...Object.keys(UNIT_SECONDS), ...forEver ? ['for ever'] : []],
     onchange: () => { amount.control.disabled = !UNIT_SECONDS[units.control.value]; },
   });
-  const seconds = () => (amount.control.disabled ? -1 : amount.control.valueAsNumber * UNIT_SECONDS[units.control.value]);
+  const seconds = () => (amount.control.disabled ? -1 : amount.control.plainValue * UNIT_SECONDS[units.control.value]);
   return Object.assign(h('div', { class: 'duration' }, amount, units), { seconds });
 }
 

@@ -1,10 +1,29 @@
 // What an import would do, and the choices that the file leaves open.
-import { field, formatNumber, h, notice, plural, table as grid, userText } from '../../ui/index.js';
+import { field, formatNumber, h, notice, plural, setChildren, table as grid, userText } from '../../ui/index.js';
 import { columnTitle, countText, keyCell, keysText, propertyColumnsOf } from './controls.js';
 import { propertyColumns } from './csv/layout.js';
-import { TYPES } from './values.js';
+import { answered, isOpen } from './csv/read.js';
+import { LEGACY_ENCODINGS } from './csv/records.js';
+import { TYPES, quoted } from './values.js';
 
 const MAX_RENAMINGS_SHOWN = 5;
+
+/** For a file that is no Unicode. `lines` are bytes of it. `element.read()` gives the encoding. */
+export function encodingChoice(name, lines, chosen = 'Windows-1252') {
+  const text = h('pre', { class: 'import-lines', tabindex: 0, role: 'group', 'aria-label': 'Lines of the file' });
+  const show = encoding =>
+    setChildren(text, lines.map(line => new TextDecoder(encoding).decode(line, { stream: true })).join('\n'));
+  const choice = field({
+    label: 'Encoding', value: chosen, onchange: event => show(event.target.value),
+    options: [...LEGACY_ENCODINGS].map(([value, languages]) => ({ value, label: `${languages} (${value})` })),
+  });
+  show(chosen);
+  const element = h('div', { class: 'stack' },
+    h('p', { class: 'wrap' }, h('strong', h('bdi', name)), ' is not in UTF-8. Choose the encoding in which these lines are right.'),
+    choice, text);
+  element.read = () => choice.control.value;
+  return element;
+}
 
 /** For a file whose header does not name both keys. `element.read()` gives their indexes. */
 export function keyChoice({ header, partitionKey, rowKey }) {
@@ -34,10 +53,16 @@ export function preview(layout, found, existing, { onlayout, onready }) {
     options: [{ value: 'PUT', label: 'Replace it: it loses properties that its row lacks' },
       { value: 'MERGE', label: 'Merge into it: it keeps properties that its row lacks' }],
   });
-  const skip = field({ label: 'Import without these rows', type: 'checkbox', onchange: () => onready(skip.control.checked) });
-  onready(found.entities > 0 && found.problemCount === 0);
+  const decided = ![...layout.readings.values()].some(isOpen);
+  const skip = field({
+    label: 'Import without these rows', type: 'checkbox', onchange: () => onready(decided && skip.control.checked),
+  });
+  onready(decided && found.entities > 0 && found.problemCount === 0);
+  const onreading = (index, reading) => onlayout({ readings: new Map(layout.readings).set(index, reading) });
+  const read = columns.map(column => ({ ...column, reading: layout.readings.get(column.index) }));
   const unchecked = found.entities - found.keys.size;
   const element = h('div', { class: 'stack' },
+    questions(read.filter(({ reading }) => reading.question), decided, onreading),
     found.problemCount > 0 && notice({ tone: 'bad', title: `${plural(found.problemCount, 'row')} cannot be imported` },
       h('ul', { class: 'import-problems', tabindex: 0, 'aria-label': 'Problems' },
         found.problems.map(({ line, message }) => h('li', `Line ${line}: `, userText(message))),
@@ -54,14 +79,14 @@ export function preview(layout, found, existing, { onlayout, onready }) {
       (existing.count > 0 || unchecked > 0) && method,
       sample(found),
     ],
-    typeChoice(layout, columns, onlayout),
+    typeChoice(read.filter(({ reading }) => reading.type && !isOpen(reading)), onreading),
     found.guardedRows > 0 && field({
       label: `Take off the apostrophe before =, +, - and @ (${plural(found.guardedRows, 'row')})`,
       type: 'checkbox', name: 'guarded',
       hint: 'An export puts it there, so that spreadsheets do not run the cell as a formula.', checked: layout.guarded,
       onchange: event => onlayout({ guarded: event.target.checked }),
     }),
-    remarks(layout, columns));
+    remarks(layout, read));
   element.method = () => method.control.value;
   return element;
 }
@@ -83,20 +108,33 @@ const sample = found => h('div', { class: 'entities import-sample' }, grid({
   ],
 }));
 
-function typeChoice({ types }, columns, onlayout) {
-  return types.size > 0 && h('fieldset', { class: 'import-types' }, h('legend', 'Types for values that name none'),
-    columns.filter(({ index }) => types.has(index)).map(({ index, name }) => field({
-      label: name, name: `type-${index}`, options: TYPES, value: types.get(index),
-      onchange: event => onlayout({ types: new Map(types).set(index, event.target.value) }),
+function questions(columns, decided, onreading) {
+  const title = decided ? 'Your choices' : 'Choose what these values mean';
+  return columns.length > 0 && notice({ tone: decided ? undefined : 'warn', title },
+    h('div', { class: 'field-pair import-questions' }, columns.map(({ index, name, reading }) => field({
+      label: [userText(name), ': ', userText(quoted(reading.question.text)), ' is'], name: `answer-${index}`,
+      value: String(reading.answer ?? ''),
+      options: [...isOpen(reading) ? [{ value: '', label: 'Choose…' }] : [],
+        ...reading.question.answers.map(({ label }, answer) => ({ value: String(answer), label }))],
+      onchange: event => onreading(index, answered(reading, Number(event.target.value))),
+    }))));
+}
+
+function typeChoice(columns, onreading) {
+  return columns.length > 0 && h('fieldset', { class: 'import-types' }, h('legend', 'Types for values that name none'),
+    columns.map(({ index, name, reading }) => field({
+      label: name, name: `type-${index}`, options: TYPES, value: reading.type,
+      onchange: event => onreading(index, { ...reading, type: event.target.value, remark: undefined }),
     })));
 }
 
-function remarks({ header, partitionKey, rowKey, types }, columns) {
+function remarks({ header, partitionKey, rowKey }, columns) {
   const renamed = columns.filter(({ heading, name }) => heading && heading !== name);
   const texts = [
+    ...columns.map(({ name, reading }) => reading.remark && `${name} ${reading.remark}`),
     ...renamed.slice(0, MAX_RENAMINGS_SHOWN).map(({ heading, name }) => `“${heading}” becomes ${name}.`),
     renamed.length > MAX_RENAMINGS_SHOWN && `${formatNumber(renamed.length - MAX_RENAMINGS_SHOWN)} more are renamed likewise.`,
-    types.size > 0 && 'An empty cell without a type gives no property.',
+    columns.some(({ reading }) => reading.type) && 'An empty cell without a type gives no property.',
     header.some((heading, index) => heading === 'Timestamp' && index !== partitionKey && index !== rowKey)
       && 'The column Timestamp is left out: the service sets it.',
   ].filter(Boolean);

@@ -4,9 +4,9 @@ import {
 } from '../../ui/index.js';
 import { countText } from './controls.js';
 import { detectLayout } from './csv/layout.js';
-import { guessTypes, survey } from './csv/read.js';
-import { DELIMITERS } from './csv/records.js';
-import { keyChoice, preview } from './import-preview.js';
+import { guessReadings, survey } from './csv/read.js';
+import { DELIMITERS, LEGACY_ENCODINGS, detectEncoding, unusualLines } from './csv/records.js';
+import { encodingChoice, keyChoice, preview } from './import-preview.js';
 import { findExisting, importEntities } from './transfer.js';
 
 /** Gives whether the table may have changed. */
@@ -47,7 +47,17 @@ export async function importDialog(table) {
 
   async function open(file) {
     working(`Reading ${file.name}…`, cancel());
-    const layout = await detectLayout(file, signal);
+    const encoding = await detectEncoding(file, signal);
+    return encoding ? openAs(file, encoding) : askEncoding(file);
+  }
+
+  async function askEncoding(file, chosen) {
+    const choice = encodingChoice(file.name, await unusualLines(file, signal), chosen);
+    show(choice, cancel(), button('Continue', { kind: 'primary', onclick: () => { openAs(file, choice.read()).catch(failed); } }));
+  }
+
+  async function openAs(file, encoding) {
+    const layout = await detectLayout(file, encoding);
     if (layout.partitionKey >= 0 && layout.rowKey >= 0) return check(file, layout, true);
     const keys = keyChoice(layout);
     return show([describe(file, layout), keys], cancel(), button('Continue', {
@@ -59,7 +69,7 @@ export async function importDialog(table) {
     const restoreFocus = rememberFocus(body);
     const { bar } = working(`Checking ${file.name}…`, cancel());
     const step = number => ({ signal, onProgress: readBytes => bar.update((number + readBytes / file.size) / 3) });
-    if (guess) layout.types = await guessTypes(file, layout, step(0));
+    if (guess) layout.readings = await guessReadings(file, layout, step(0));
     const found = await survey(file, layout, step(1));
     const existing = await findExisting(table, found.keys, { signal, onProgress: done => bar.update((2 + done) / 3) });
     const start = button(`Import ${countText(found.entities)}`, {
@@ -69,7 +79,10 @@ export async function importDialog(table) {
       onlayout: changes => check(file, { ...layout, ...changes }, false).catch(failed),
       onready: ready => { start.disabled = !ready; },
     });
-    show([describe(file, layout), choices], button('Another file', { kind: 'quiet', onclick: () => choose() }), cancel(), start);
+    show([describe(file, layout), choices], button('Another file', { kind: 'quiet', onclick: () => choose() }),
+      LEGACY_ENCODINGS.has(layout.encoding)
+        && button('Another encoding', { kind: 'quiet', onclick: () => { askEncoding(file, layout.encoding).catch(failed); } }),
+      cancel(), start);
     restoreFocus(body);
   }
 

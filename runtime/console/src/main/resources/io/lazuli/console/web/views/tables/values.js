@@ -2,6 +2,8 @@
 //
 // A value is {type, text}. It stays text from the service to the page and back, because JavaScript's numbers and dates
 // cannot hold every Int64 and DateTime. An entity is {partitionKey, rowKey, timestamp, etag, properties: Map of values}.
+import { DECIMAL_MARKS, readingsOf, twoWays } from '../../ui/numbers.js';
+import { DATE_ORDERS, plainTime } from './dates.js';
 
 export const TYPES = ['String', 'Int32', 'Int64', 'Double', 'Boolean', 'DateTime', 'Guid', 'Binary'];
 export const SYSTEM_NAMES = ['PartitionKey', 'RowKey', 'Timestamp'];
@@ -16,7 +18,6 @@ const MAX_QUOTED_CHARS = 40;
 const FIXED_BYTES = { Int32: 4, Int64: 8, Double: 8, Boolean: 1, DateTime: 8, Guid: 16 };
 const NAME_START = /^[\p{L}\p{Nl}_]/u;
 const NOT_IN_NAME = /(?:[^\p{L}\p{Nl}\p{Mn}\p{Mc}\p{Nd}\p{Pc}\p{Cf}]|[\u{10000}-\u{10ffff}])+/gu;
-const DATE_TIME = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(?::(\d\d)(?:\.(\d+))?)? ?(Z|[+-]\d\d:?\d\d)?)?$/i;
 
 /** Text that is no value of its type. The message is a sentence for the user. */
 export class ValueError extends Error {}
@@ -32,25 +33,28 @@ export function typeNamed(label) {
   return TYPES.find(type => type.toLowerCase() === name);
 }
 
-/** The value that `text` stands for, in its one spelling. Throws ValueError. */
-export function parseValue(type, text) {
-  return { type, text: PARSERS[type](type === 'String' ? text : text.trim()) };
+/**
+ * The value that `text` stands for, in its one spelling. Throws ValueError, also if the text has two meanings. `marks` and
+ * `orders` are the decimal marks and the orders of dates that it may have. The console shows Doubles such as 1.234, but never
+ * 1.500, so by default only the latter is ambiguous.
+ */
+export function parseValue(type, text, { marks = ownMarks(type, text), orders = DATE_ORDERS } = {}) {
+  return { type, text: PARSERS[type](type === 'String' ? text : text.trim(), marks, orders) };
 }
+
+const ownMarks = (type, text) => (type === 'Double' && /^\s*-?\d+\.\d\d[1-9]\s*$/.test(text) ? ['.'] : DECIMAL_MARKS);
 
 const PARSERS = {
   String(text) {
     if (text.length > MAX_STRING_CHARS) throw new ValueError(`A String has at most 32,768 characters, not ${text.length}.`);
     return text;
   },
-  Int32: text => integer(text, 32),
-  Int64: text => integer(text, 64),
-  Double(text) {
+  Int32: (text, marks) => integer(text, marks, 32),
+  Int64: (text, marks) => integer(text, marks, 64),
+  Double(text, marks) {
     if (/^nan$/i.test(text)) return 'NaN';
     if (/^[+-]?(inf|infinity|∞)$/i.test(text)) return text[0] === '-' ? '-Infinity' : 'Infinity';
-    if (/^[+-]?[1-9]\d{0,2},\d{3}$/.test(text)) {
-      throw new ValueError(`${quoted(text)} can be read in two ways. Write ${text.replace(',', '')} or ${text.replace(',', '.')}.`);
-    }
-    const number = /^[+-]?(\d+([.,]\d*)?|[.,]\d+)(e[+-]?\d+)?$/i.test(text) ? Number(text.replace(',', '.')) : NaN;
+    const number = Number(onlyReading(text, marks));
     if (!Number.isFinite(number)) throw new ValueError(`${quoted(text)} is no Double. Write a number such as 1234.5 or 1e-3.`);
     return doubleText(number);
   },
@@ -58,19 +62,15 @@ const PARSERS = {
     if (!/^(true|false)$/i.test(text)) throw new ValueError(`${quoted(text)} is no Boolean. Write true or false.`);
     return text.toLowerCase();
   },
-  DateTime(text) {
-    const [, day, minute = '00:00', second = '00', fraction = '', zone = 'Z'] = DATE_TIME.exec(text) ?? [];
-    const local = `${day}T${minute}:${second}`;
-    const time = new Date(local + zone.toUpperCase().replace(/(\d\d)(\d\d)$/, '$1:$2'));
-    // Date takes 30 February for a day in March.
-    if (Number.isNaN(time.getTime()) || !new Date(local + 'Z').toISOString().startsWith(local)) {
-      throw new ValueError(`${quoted(text)} is no DateTime. Write the year first, as in 2024-12-31T23:59:00Z.`);
+  DateTime(text, marks, orders) {
+    const [time, other] = new Set(orders.map(order => plainTime(text, order)).filter(Boolean));
+    if (!time) {
+      throw new ValueError(`${quoted(text)} is no DateTime. Write a day that exists, with four digits for its year, as in `
+        + '2024-12-31T23:59:00Z or 31.12.2024.');
     }
-    if (time.getUTCFullYear() < 1601 || time.getUTCFullYear() > 9999) {
-      throw new ValueError(`${quoted(text)} is not within the years 1601 to 9999.`);
-    }
-    const digits = fraction.slice(0, 7).replace(/0+$/, '');
-    return `${time.toISOString().slice(0, 19)}${digits && '.' + digits}Z`;
+    if (other) throw new ValueError(`${quoted(text)} can be read in two ways. Write ${time} or ${other}.`);
+    if (!/^\d{4}-/.test(time) || time < '1601') throw new ValueError(`${quoted(text)} is not within the years 1601 to 9999.`);
+    return time;
   },
   Guid(text) {
     const guid = text.replace(/^\{(.*)\}$/, '$1').toLowerCase();
@@ -91,9 +91,16 @@ const PARSERS = {
   },
 };
 
-function integer(text, bits) {
-  if (!/^[+-]?\d{1,40}$/.test(text)) throw new ValueError(`${quoted(text)} is no Int${bits}. Write a whole number, digits only.`);
-  const number = BigInt(text);
+function onlyReading(text, marks) {
+  const readings = readingsOf(text, marks);
+  if (readings.length > 1) throw new ValueError(twoWays(text, readings));
+  return readings[0];
+}
+
+function integer(text, marks, bits) {
+  const [, digits] = /^(-?\d{1,40})(\.0+)?$/.exec(onlyReading(text, marks)) ?? [];
+  if (!digits) throw new ValueError(`${quoted(text)} is no Int${bits}. Write a whole number.`);
+  const number = BigInt(digits);
   if (BigInt.asIntN(bits, number) !== number) {
     throw new ValueError(`${quoted(text)} does not fit into an Int${bits}.${bits === 32 ? ' Use Int64.' : ''}`);
   }

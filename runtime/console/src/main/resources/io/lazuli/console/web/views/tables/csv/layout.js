@@ -1,6 +1,6 @@
-// What the start of a CSV file says about the rest: encoding, delimiter, header, and what each column is. No DOM.
+// What the start of a CSV file says about the rest: delimiter, header, and what each column is. No DOM.
 import { SYSTEM_NAMES, quoted, toName } from '../values.js';
-import { CsvError, DELIMITERS, RecordParser, detectEncoding, readText } from './records.js';
+import { CsvError, DELIMITERS, RecordParser, readText } from './records.js';
 
 /** So many rows are searched for the header. Titles may stand above it. */
 const MAX_HEAD_RECORDS = 20;
@@ -11,12 +11,11 @@ const loose = cell => cell.toLowerCase().replace(/[\s_-]/g, '');
 export const isBlank = cells => cells.every(cell => cell.trim() === '');
 
 /**
- * The layout of a Blob: {encoding, delimiter, padded, headerLine, header, partitionKey, rowKey, guarded, types}.
+ * The layout of a Blob: {encoding, delimiter, padded, headerLine, header, partitionKey, rowKey, guarded, readings}.
  * The caller may change the last four. The keys are indexes of cells, -1 if the header does not name them. `guarded` says
- * whether apostrophes before formulas are taken off. `types` has, by the index of a column, the type of cells that name none.
+ * whether apostrophes before formulas are taken off. `readings` has, by the index of a column, how its cells are read.
  */
-export async function detectLayout(file, signal) {
-  const encoding = await detectEncoding(file, signal);
+export async function detectLayout(file, encoding) {
   let best;
   for (const delimiter of DELIMITERS.keys()) {
     const found = findHeader(await headOf(file, encoding, delimiter));
@@ -31,7 +30,7 @@ export async function detectLayout(file, signal) {
     && header.length % 2 === 1;
   return {
     encoding, delimiter: best.delimiter, padded, headerLine: best.line, header,
-    partitionKey: indexOf(header, 'PartitionKey'), rowKey: indexOf(header, 'RowKey'), guarded: exported, types: new Map(),
+    partitionKey: indexOf(header, 'PartitionKey'), rowKey: indexOf(header, 'RowKey'), guarded: exported, readings: new Map(),
   };
 }
 

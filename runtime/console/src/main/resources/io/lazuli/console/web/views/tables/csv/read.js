@@ -1,5 +1,6 @@
 // The entities of a CSV file, given its layout. No DOM. Each function reads the file once, in bounded memory.
 import { TYPES, ValueError, keyOf, keyProblem, parseValue, quoted, sizeProblem, typeNamed } from '../values.js';
+import { ColumnGuess } from './column.js';
 import { isBlank, propertyColumns } from './layout.js';
 import { isGuarded, readRecords, unguard } from './records.js';
 
@@ -9,16 +10,6 @@ const MAX_LISTED_PROBLEMS = 20;
 const MAX_KEYS_BYTES = 64 << 20;
 const KEY_OVERHEAD_BYTES = 80;
 
-/** The spellings from which a type is guessed, the narrowest first. A code such as 007 stays a String. */
-const GUESSES = new Map([
-  ['Int32', /^(0|-?[1-9]\d*)$/],
-  ['Int64', /^(0|-?[1-9]\d*)$/],
-  ['Double', /^-?(0|[1-9]\d{0,14})([.,]\d{1,17}([eE][+-]?\d+)?)?$/],
-  ['Boolean', /^(true|false)$/i],
-  ['DateTime', /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d{1,7})?)?(Z|[+-]\d\d:?\d\d)$/],
-  ['Guid', /^[\da-f-]{36}$/i],
-]);
-
 async function* readRows(file, layout, { signal, onProgress } = {}) {
   for await (const { records, readBytes } of readRecords(file, layout)) {
     signal?.throwIfAborted();
@@ -27,41 +18,27 @@ async function* readRows(file, layout, { signal, onProgress } = {}) {
   }
 }
 
-function fits(type, text) {
-  try {
-    parseValue(type, text);
-    return true;
-  } catch (error) {
-    if (error instanceof ValueError) return false;
-    throw error;
-  }
-}
-
-/**
- * A type for each column that has values without one, by its index: the first that all those values fit. A type that other
- * rows of the column name comes first, because some versions of Storage Explorer name it only once.
- */
-export async function guessTypes(file, layout, options) {
-  const columns = propertyColumns(layout).map(column => ({ ...column, named: new Set(), guesses: [...GUESSES.keys()] }));
-  // Where semicolons part the cells, 1.234 may be more than a thousand. Elsewhere 1,5 may be a list.
-  const ambiguous = text => (layout.delimiter === ';' ? /^-?[1-9]\d{0,2}\.\d{3}$/ : /,/).test(text);
+/** How each column is read, by its index: the result of its ColumnGuess. */
+export async function guessReadings(file, layout, options) {
+  const columns = propertyColumns(layout)
+    .map(column => ({ ...column, guess: new ColumnGuess(column.heading, layout.delimiter) }));
   for await (const rows of readRows(file, layout, options)) {
     for (const { cells } of rows) {
       if (shapeProblem(cells, layout.header)) continue;
-      for (const column of columns) {
-        const text = cells[column.index];
-        if (cells[column.typeIndex]?.trim()) {
-          if (column.named.size < 2) column.named.add(typeNamed(cells[column.typeIndex]));
-        } else if (text !== '') {
-          column.untyped = true;
-          column.guesses = column.guesses.filter(type => GUESSES.get(type).test(text) && !ambiguous(text) && fits(type, text));
-        }
+      for (const { index, typeIndex, guess } of columns) {
+        if (cells[typeIndex]?.trim()) guess.addTyped(cells[index], typeNamed(cells[typeIndex]));
+        else if (cells[index] !== '') guess.add(cells[index]);
       }
     }
   }
-  return new Map(columns.filter(column => column.untyped).map(({ index, named, guesses }) =>
-    [index, (named.size === 1 && [...named][0]) || (guesses[0] ?? 'String')]));
+  return new Map(columns.map(({ index, guess }) => [index, guess.result()]));
 }
+
+/** Whether a column has a question that the user has not answered. Such a file is not imported. */
+export const isOpen = reading => Boolean(reading.question) && reading.answer === undefined;
+
+/** The reading of a column after its question was answered. */
+export const answered = (reading, answer) => ({ ...reading, ...reading.question.answers[answer], answer });
 
 /** Yields lists of rows: {line, entity, guarded} or {line, problem}. */
 export async function* readEntities(file, layout, options) {
@@ -88,7 +65,7 @@ function shapeProblem(cells, header) {
   return header.every((heading, index) => heading === cells[index]) ? 'This row repeats the header.' : '';
 }
 
-function toEntity(cells, { header, partitionKey, rowKey, types }, columns) {
+function toEntity(cells, { header, partitionKey, rowKey, readings }, columns) {
   if (shapeProblem(cells, header)) throw new ValueError(shapeProblem(cells, header));
   const entity = { partitionKey: cells[partitionKey] ?? '', rowKey: cells[rowKey], properties: new Map() };
   for (const [name, key] of [['PartitionKey', entity.partitionKey], ['RowKey', entity.rowKey]]) {
@@ -96,7 +73,7 @@ function toEntity(cells, { header, partitionKey, rowKey, types }, columns) {
   }
   for (const { index, name, typeIndex } of columns) {
     try {
-      const value = toValue(cells[index], cells[typeIndex]?.trim(), types.get(index) ?? 'String');
+      const value = toValue(cells[index], cells[typeIndex]?.trim(), readings.get(index));
       if (value) entity.properties.set(name, value);
     } catch (error) {
       throw error instanceof ValueError ? new ValueError(`${name}: ${error.message}`) : error;
@@ -108,12 +85,12 @@ function toEntity(cells, { header, partitionKey, rowKey, types }, columns) {
 }
 
 /** Undefined if the property is absent. An empty cell is a value only where its own type says String or Binary. */
-function toValue(text, label, columnType) {
-  const type = label ? typeNamed(label) : columnType;
+function toValue(text, label, reading) {
+  const type = label ? typeNamed(label) : reading.type ?? 'String';
   if (!type) throw new ValueError(`${quoted(label)} is no type. There are ${TYPES.join(', ')}.`);
   const canBeEmpty = type === 'String' || type === 'Binary';
   const absent = canBeEmpty ? text === '' && !label : /^\s*(null\s*)?$/i.test(text);
-  return absent ? undefined : parseValue(type, text);
+  return absent ? undefined : parseValue(type, text, reading);
 }
 
 /**

@@ -4,9 +4,18 @@
 const SLICE_BYTES = 256 * 1024;
 /** Three times what the largest entity needs. */
 const MAX_RECORD_CHARS = 4 << 20;
+const MAX_SAMPLE_LINES = 5;
+const MAX_SAMPLE_BYTES = 160;
 const FORMULA = /^'*(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/;
 
 export const DELIMITERS = new Map([[',', 'commas'], [';', 'semicolons'], ['\t', 'tabs'], ['|', 'bars']]);
+/** Those that a user chooses from, with their languages. */
+export const LEGACY_ENCODINGS = new Map([
+  ['Windows-1252', 'Western European'], ['Windows-1250', 'Central European'], ['Windows-1251', 'Cyrillic'],
+  ['Windows-1253', 'Greek'], ['Windows-1254', 'Turkish'], ['Windows-1255', 'Hebrew'], ['Windows-1256', 'Arabic'],
+  ['Windows-1257', 'Baltic'], ['Windows-1258', 'Vietnamese'], ['Windows-874', 'Thai'], ['ISO-8859-2', 'Central European'],
+  ['ISO-8859-15', 'Western European'], ['KOI8-R', 'Russian'], ['Macintosh', 'Western European'], ['Shift_JIS', 'Japanese'],
+  ['EUC-JP', 'Japanese'], ['GB18030', 'Simplified Chinese'], ['Big5', 'Traditional Chinese'], ['EUC-KR', 'Korean']]);
 
 /** A file that cannot be read on. The message is a sentence for the user. */
 export class CsvError extends Error {
@@ -111,7 +120,10 @@ export class RecordParser {
   }
 }
 
-/** The encoding of a Blob. Without a byte order mark all of it is read: the first byte that is no UTF-8 may be the last. */
+/**
+ * The encoding of a Blob, or undefined if it is no Unicode: the bytes do not tell the others apart. Without a byte order mark
+ * all of it is read, since the first byte that is no UTF-8 may be the last.
+ */
 export async function detectEncoding(file, signal) {
   const [first, second, third, fourth] = new Uint8Array(await file.slice(0, 4).arrayBuffer());
   if ((first === 0x50 && second === 0x4b && third === 3) || (first === 0xd0 && second === 0xcf)) {
@@ -128,9 +140,26 @@ export async function detectEncoding(file, signal) {
     for await (const piece of readText(file, 'UTF-8')) signal?.throwIfAborted();
     return 'UTF-8';
   } catch (error) {
-    if (error instanceof CsvError) return 'Windows-1252';
+    if (error instanceof CsvError) return undefined;
     throw error;
   }
+}
+
+/** The bytes of the first lines of a Blob that are not ASCII, by which a person can tell its encoding. */
+export async function unusualLines(file, signal) {
+  const lines = [];
+  const isEnd = byte => byte === 0x0a || byte === 0x0d;
+  for (let at = 0; at < file.size && lines.length < MAX_SAMPLE_LINES; at += SLICE_BYTES) {
+    signal?.throwIfAborted();
+    const bytes = new Uint8Array(await file.slice(at, at + SLICE_BYTES).arrayBuffer());
+    for (let index = 0; index < bytes.length && lines.length < MAX_SAMPLE_LINES; index++) {
+      if (bytes[index] < 0x80) continue;
+      const start = Math.max(bytes.subarray(0, index).findLastIndex(isEnd) + 1, index - MAX_SAMPLE_BYTES / 2);
+      while (index < bytes.length && !isEnd(bytes[index])) index++;
+      lines.push(bytes.slice(start, Math.min(index, start + MAX_SAMPLE_BYTES)));
+    }
+  }
+  return lines;
 }
 
 /** Yields {text, readBytes} for each slice of a Blob. */
@@ -143,7 +172,7 @@ export async function* readText(file, encoding) {
     try {
       text = decoder.decode(bytes, { stream: readBytes < file.size });
     } catch {
-      throw new CsvError(`The file begins as ${encoding}, but has other bytes between byte ${at} and ${readBytes}. Save it again.`);
+      throw new CsvError(`Between byte ${at} and ${readBytes} the file is not ${encoding}. Save it again in UTF-8.`);
     }
     yield { text, readBytes };
   }
