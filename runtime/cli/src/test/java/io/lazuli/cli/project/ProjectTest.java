@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.terminal.CliException;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,6 +45,12 @@ class ProjectTest {
         }
         assertEquals(JDK, DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(project.resolve("pom.xml").toFile())
                 .getElementsByTagName("lazuli.jdk").item(0).getTextContent());
+    }
+
+    @Test
+    void theTrialNamesTheGatewayOfTheCloud() throws IOException {
+        assertEquals("curl https://shop.localhost:15088/Ada\n",
+                writer().write(root.resolve("shop"), ProjectKind.WEB, URI.create("https://127.0.0.1:15088")));
     }
 
     @Test
