@@ -37,6 +37,7 @@ import io.lazuli.cli.team.TeamCommands;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
+import io.lazuli.cli.terminal.NumberOptions;
 import io.lazuli.cli.top.TopCommand;
 import io.lazuli.cli.workflow.WorkflowCommand;
 import io.lazuli.net.certificate.Pem;
@@ -192,6 +193,7 @@ public final class Main implements Runnable, GlobalOptions {
         all.stream().filter(command -> command.getAnnotation(Command.class).name().equals(first)).findFirst()
                 .<List<Class<?>>>map(List::of).orElse(all).forEach(line::addSubcommand);
         Failure.addJsonOption(line);
+        NumberOptions.addTo(line);
         return line;
     }
 

@@ -14,6 +14,9 @@ import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.host.Route;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.packages.PackageLimits;
+import io.lazuli.host.packages.RoleQuantities;
+import io.lazuli.kernel.config.AmbiguousTextException;
+import io.lazuli.kernel.config.Sizes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,8 +34,6 @@ final class ChangeParameters {
     private static final int MAX_OVERRIDES = 1_000;
     private static final Pattern KEY = Pattern.compile("([^.=]+)\\.([^=]+)=(.*)", Pattern.DOTALL);
     private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
-    /** As in {@code service.conf}: M and MiB count in 1,024, MB in 1,000. */
-    private static final Pattern MEMORY = Pattern.compile("([^=]+)= *(\\d{1,6}(?:\\.\\d{1,3})?) *(?i:([mg])(i?b?)) *");
     private static final long MIB = 1 << 20;
 
     private ChangeParameters() {}
@@ -100,8 +101,12 @@ final class ChangeParameters {
             if (!key.matches()) {
                 throw ApiException.invalid("a key is set as role.key=value, as in web.health=/up, not as '" + text + "'");
             }
-            keys.computeIfAbsent(Name.ROLE.checked(key.group(1).strip()), any -> new HashMap<>())
-                    .put(key.group(2).strip(), unquoted(key.group(3).strip()));
+            String name = key.group(2).strip();
+            String value = unquoted(key.group(3).strip());
+            RoleQuantities.doubt(name, value).ifPresent(doubt -> {
+                throw ApiException.invalid(name + ": " + doubt);
+            });
+            keys.computeIfAbsent(Name.ROLE.checked(key.group(1).strip()), any -> new HashMap<>()).put(name, value);
         }
         return keys;
     }
@@ -150,20 +155,23 @@ final class ChangeParameters {
     static Map<String, Integer> memoryMib(List<String> texts) {
         Map<String, Integer> byRole = new HashMap<>();
         for (String text : bounded(texts)) {
-            Matcher size = MEMORY.matcher(text);
-            long mib = size.matches() ? bytes(size) / MIB : 0;
+            int equals = text.indexOf('=');
+            long mib = equals < 1 ? 0 : bytes(text.substring(equals + 1)) / MIB;
             if (mib < PackageLimits.MIN_MEMORY_MIB || mib > PackageLimits.MAX_MEMORY_MIB) {
                 throw ApiException.invalid("the memory of a role is a size from " + PackageLimits.MIN_MEMORY_MIB + "M to "
                         + PackageLimits.MAX_MEMORY_MIB / 1_024 + "G, such as web=512M, not '" + text + "'");
             }
-            byRole.put(Name.ROLE.checked(size.group(1)), (int) mib);
+            byRole.put(Name.ROLE.checked(text.substring(0, equals)), (int) mib);
         }
         return byRole;
     }
 
-    private static long bytes(Matcher size) {
-        int base = size.group(4).equalsIgnoreCase("b") ? 1_000 : 1_024;
-        return Math.round(Double.parseDouble(size.group(2)) * Math.pow(base, size.group(3).equalsIgnoreCase("m") ? 2 : 3));
+    private static long bytes(String size) {
+        try {
+            return Sizes.ofMemory(size, PackageLimits.MAX_MEMORY_MIB * MIB).orElse(0);
+        } catch (AmbiguousTextException e) {
+            throw ApiException.invalid("the memory of a role: " + e.getMessage());
+        }
     }
 
     private static List<String> bounded(List<String> texts) {

@@ -23,6 +23,7 @@ import io.lazuli.host.WebOptions;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.config.ConfigFile;
 import java.io.File;
 import java.net.URL;
 import java.util.ArrayList;
@@ -91,7 +92,7 @@ final class ServiceConf {
     static PackageManifest parse(String text, DefaultCode defaultCode, Map<String, Map<String, String>> keys)
             throws InvalidPackageException {
         try {
-            ConfigObject root = ConfigFactory.parseString(text, ConfigParseOptions.defaults()
+            ConfigObject root = ConfigFile.parse(text, ConfigParseOptions.defaults()
                             .setSyntax(ConfigSyntax.CONF).setOriginDescription(PATH).setIncluder(new NoIncludes()))
                     .resolve(ConfigResolveOptions.noSystem()).root();
             refuseClashes(text);
