@@ -1,0 +1,3 @@
+module.exports = version => require('http').createServer((request, response) => {
+  request.resume().on('end', () => response.end(version));
+}).listen(process.env.PORT, process.env.HOST);
