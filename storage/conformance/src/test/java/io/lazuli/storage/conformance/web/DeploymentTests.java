@@ -9,6 +9,8 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
@@ -18,6 +20,7 @@ import java.util.Random;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The views of deployments. The one deployment runs shell commands, which start at once. */
 abstract class DeploymentTests extends ConsoleTests {
@@ -139,6 +142,18 @@ abstract class DeploymentTests extends ConsoleTests {
     }
 
     @Test
+    void theRolesOfAChosenFolderAreFoundAndItsEnvFileStaysOut(@TempDir Path directory) throws IOException {
+        Path folder = Files.createDirectory(directory.resolve("Shop-2"));
+        Files.writeString(folder.resolve("Procfile"), "web: ./run");
+        Files.writeString(folder.resolve(".env"), "A=1");
+        open("/deployments");
+        page.waitForFileChooser(() -> button("Choose a folder").click()).setFiles(folder);
+        assertThat(dialog()).containsText("Found a Procfile: web (web role)");
+        assertThat(dialog()).containsText("Left out: .git and .env files");
+        assertThat(dialog().getByLabel("Name")).hasValue("shop-2");
+    }
+
+    @Test
     void theDigestOfAFileIsItsSha256() throws NoSuchAlgorithmException {
         long seed = Long.getLong("seed", System.nanoTime());
         Random random = new Random(seed);
@@ -174,7 +189,7 @@ abstract class DeploymentTests extends ConsoleTests {
     private void choose(String fileName, byte[] bytes) {
         open("/deployments");
         assertThat(heading()).hasText("Deployments");
-        page.locator("input[type=file]").setInputFiles(new FilePayload(fileName, "application/zip", bytes));
+        page.locator("input[type=file][accept]").setInputFiles(new FilePayload(fileName, "application/zip", bytes));
     }
 
     private Locator log() {

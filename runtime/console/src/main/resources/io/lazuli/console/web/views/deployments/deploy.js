@@ -47,8 +47,8 @@ export async function deployFiles(files, name) {
       stored.notes.length > 0 && notice({}, sentences([...stored.notes, ...notes])),
       stored.warnings.length > 0 && notice({ tone: 'warn' }, sentences(stored.warnings)),
       !name && field({
-        label: 'Name', name: 'name', value: stored.name || nameFromFile(file.name), required: true, maxlength: 63,
-        autofocus: true,
+        label: 'Name', name: 'name', value: stored.name || (isFolder(files) ? plainName : nameFromFile)(file.name),
+        required: true, maxlength: 63, autofocus: true,
         hint: 'Lower-case letters, digits and hyphens. If the name exists, you see what would change first.',
       }),
       !name && projectField('operator'),
@@ -99,9 +99,12 @@ function showWarnings({ warnings }) {
   });
 }
 
+const plainName = text => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().replace(/[^a-z0-9]+/g, '-').slice(0, 63)
+  .replace(/^-|-$/g, '');
+
 /** Without what looks like a version, as `lazuli deploy` has it. */
-const nameFromFile = fileName => fileName.toLowerCase().replace(/\.(jar|zip|war|tgz|tar|tar\.gz)$/, '')
-  .replace(/ \(\d+\)$/, '').replace(/-[0-9][0-9a-z.-]*$/, '').replace(/[^a-z0-9]+/g, '-').slice(0, 63).replace(/^-|-$/g, '');
+const nameFromFile = fileName => plainName(fileName.toLowerCase().replace(/\.(jar|zip|war|tgz|tar|tar\.gz)$/, '')
+  .replace(/ \(\d+\)$/, '').replace(/-[0-9][0-9a-z.-]*$/, ''));
 
 /** Gives what the node has found and the name that the package has for itself, or nothing if it was cancelled or refused. */
 async function store(file) {
