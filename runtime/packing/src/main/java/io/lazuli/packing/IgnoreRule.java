@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -17,15 +18,17 @@ import java.util.stream.Collectors;
  *
  * @param depth of the folder that has the file; 0 for the top
  * @param segments a test of each name in a path
+ * @param steps counts the comparisons of all matches
  */
-record IgnoreRule(String text, int depth, boolean negated, boolean onlyFolders, List<Optional<Predicate<String>>> segments) {
+record IgnoreRule(String text, int depth, boolean negated, boolean onlyFolders, List<Optional<Predicate<String>>> segments,
+        LongAdder steps) {
 
     private static final Pattern NAMED_CLASS = Pattern.compile("\\[:([a-z]+):]");
     private static final List<String> CLASSES = List.of(
             "Alnum", "Alpha", "Blank", "Cntrl", "Digit", "Graph", "Lower", "Print", "Punct", "Space", "Upper", "XDigit");
 
     /** Empty for a comment or a blank line. */
-    static Optional<IgnoreRule> parse(String line, int depth) {
+    static Optional<IgnoreRule> parse(String line, int depth, LongAdder steps) {
         String text = withoutTrailingSpaces(line);
         boolean negated = text.startsWith("!");
         boolean onlyFolders = text.endsWith("/");
@@ -39,16 +42,21 @@ record IgnoreRule(String text, int depth, boolean negated, boolean onlyFolders, 
             names.add("*");
         }
         return Optional.of(new IgnoreRule(text, depth, negated, onlyFolders,
-                names.stream().map(name -> isAnyDepth(name) ? Optional.<Predicate<String>>empty() : glob(name)).toList()));
+                names.stream().map(name -> isAnyDepth(name) ? Optional.<Predicate<String>>empty() : glob(name, steps)).toList(),
+                steps));
     }
 
     /** @param path the names from the top of the package */
     boolean matches(List<String> path, boolean folder) {
-        return (folder || !onlyFolders) && matches(segments, path.subList(depth, path.size()));
+        steps.increment();
+        // Most paths fail at their last name.
+        return (folder || !onlyFolders) && segments.getLast().orElseThrow().test(path.getLast())
+                && matches(segments, path.subList(depth, path.size()), steps);
     }
 
     /** An empty part of the pattern is a star. Only the last star has to try again after a mismatch. */
-    private static <T> boolean matches(List<Optional<Predicate<T>>> pattern, List<T> text) {
+    private static <T> boolean matches(List<Optional<Predicate<T>>> pattern, List<T> text, LongAdder steps) {
+        steps.add(pattern.size() + text.size());
         int at = 0;
         int star = -1;
         int afterStar = 0;
@@ -60,6 +68,7 @@ record IgnoreRule(String text, int depth, boolean negated, boolean onlyFolders, 
                 at++;
                 next++;
             } else if (star >= 0) {
+                steps.add(at - star);
                 at = star + 1;
                 next = ++afterStar;
             } else {
@@ -87,7 +96,7 @@ record IgnoreRule(String text, int depth, boolean negated, boolean onlyFolders, 
         return line.substring(0, end);
     }
 
-    private static Optional<Predicate<String>> glob(String name) {
+    private static Optional<Predicate<String>> glob(String name, LongAdder steps) {
         if (name.chars().noneMatch(c -> "*?[\\".indexOf(c) >= 0)) {
             return Optional.of(name::equals);
         }
@@ -98,21 +107,24 @@ record IgnoreRule(String text, int depth, boolean negated, boolean onlyFolders, 
             parts.add(switch (first.intValue()) {
                 case '*' -> Optional.empty();
                 case '?' -> Optional.of(any -> true);
-                case '[' -> Optional.of(bracket(rest));
+                case '[' -> Optional.of(bracket(rest, steps));
                 case '\\' -> Optional.of(Predicate.isEqual(rest.pollFirst()));
                 default -> Optional.of(first::equals);
             });
         }
-        return Optional.of(text -> matches(parts, codePoints(text)));
+        return Optional.of(text -> matches(parts, codePoints(text), steps));
     }
 
     /** Takes what follows an opening bracket. One that is not closed matches nothing. */
-    private static Predicate<Integer> bracket(Deque<Integer> rest) {
+    private static Predicate<Integer> bracket(Deque<Integer> rest, LongAdder steps) {
         boolean inverse = take(rest, '!') || take(rest, '^');
         List<IntPredicate> members = new ArrayList<>();
         while (!rest.isEmpty()) {
             if (!members.isEmpty() && take(rest, ']')) {
-                return c -> members.stream().anyMatch(member -> member.test(c)) != inverse;
+                return c -> {
+                    steps.add(members.size());
+                    return members.stream().anyMatch(member -> member.test(c)) != inverse;
+                };
             }
             members.add(member(rest));
         }

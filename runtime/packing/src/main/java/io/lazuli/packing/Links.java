@@ -11,6 +11,7 @@ public final class Links {
 
     /** As Linux. */
     private static final int MAX_HOPS = 40;
+    private static final int MAX_PATH_CHARS = 4_095;
     private static final int MAX_STEPS = 1_000;
 
     private Links() {}
@@ -27,7 +28,7 @@ public final class Links {
         int hops = 0;
         for (int steps = 0; !ahead.isEmpty(); steps++) {
             String name = ahead.removeFirst();
-            if (steps == MAX_STEPS || (name.equals("..") && here.isEmpty())) {
+            if (steps == MAX_STEPS || here.length() > MAX_PATH_CHARS || (name.equals("..") && here.isEmpty())) {
                 return Optional.empty();
             }
             if (name.equals("..")) {

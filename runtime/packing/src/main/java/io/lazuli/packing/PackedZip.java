@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
@@ -62,16 +63,20 @@ public final class PackedZip {
     public static Tree read(ZipFile zip, Path file) throws IOException, PackingException {
         Tree tree = new ZipReader(zip).read(file);
         TreeCheck.check(tree);
-        List<String> names = new ArrayList<>();
-        tree.walk((path, item) -> names.add(entryName(path, item)));
-        if (!names.equals(zip.stream().map(ZipEntry::getName).toList())) {
-            throw new PackingException("the package has been changed since it was packed; deploy the folder itself");
-        }
+        Iterator<String> names = zip.stream().map(ZipEntry::getName).iterator();
+        tree.walk((path, item) -> requireUnchanged(names.hasNext() && names.next().equals(entryName(path, item))));
+        requireUnchanged(!names.hasNext());
         return tree;
     }
 
+    private static void requireUnchanged(boolean unchanged) throws PackingException {
+        if (!unchanged) {
+            throw new PackingException("the package has been changed since it was packed; deploy the folder itself");
+        }
+    }
+
     static void write(Tree tree, Path file) throws IOException, PackingException {
-        PackedZip zip = new PackedZip(FileChannel.open(file, StandardOpenOption.WRITE));
+        PackedZip zip = new PackedZip(FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING));
         try (ZipOutputStream out = zip.out) {
             out.setLevel(Deflater.BEST_SPEED);
             out.setComment(MARK);

@@ -42,7 +42,7 @@ public final class Packer {
             }
             try (ZipFile zip = ZipReader.open(source).orElse(null)) {
                 Optional<String> kind = zip == null ? Optional.empty() : JavaArchive.kind(zip);
-                return zip == null || kind.isPresent() ? new Packed(source, false, kind, List.of(), false)
+                return zip == null || kind.isPresent() ? new Packed(source, false, false, kind, List.of(), false)
                         : make(scratch, packer -> packer.packZip(zip, source));
             }
         } catch (ZipException | EOFException e) {
@@ -112,7 +112,7 @@ public final class Packer {
         FoundRoles roles = RoleFinder.find(tree);
         PackedZip.write(tree, result);
         selection.note().ifPresent(notes::add);
-        return new Packed(result, true, Optional.of(roles.summary()), notes, selection.leftOutEnv());
+        return new Packed(result, true, true, Optional.of(roles.summary()), notes, selection.leftOutEnv());
     }
 
     /** The one jar or WAR of a build is the package, byte for byte. */
@@ -138,7 +138,7 @@ public final class Packer {
         if (only.isPresent() && !only.get().equals(paths.getLast())) {
             copy(tree, only.get());
         }
-        return only.map(path -> new Packed(result, true, Optional.of(path + ", " + kinds.get(path)), notes, false));
+        return only.map(path -> new Packed(result, true, false, Optional.of(path + ", " + kinds.get(path)), notes, false));
     }
 
     private static PackingException several(List<String> paths) {

@@ -12,6 +12,8 @@ public final class PackingLimits {
     static final int MAX_DEPTH = 100;
     /** What file systems take. */
     static final int MAX_NAME_BYTES = 255;
+    /** With the directory of a node before it, it must stay within the 4,095 bytes that Linux takes. */
+    static final int MAX_PATH_BYTES = 3_000;
     static final int MAX_TARGET_BYTES = 1_023;
     /** Of a file that is read for the roles or for what stays out. */
     static final int MAX_TEXT_BYTES = 256 << 10;

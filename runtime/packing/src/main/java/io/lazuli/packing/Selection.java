@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -16,13 +17,16 @@ final class Selection {
     static final String IGNORE_FILE = ".lazuliignore";
 
     private static final String ENV = ".env";
-    /** Of all files above an item. */
-    private static final int MAX_RULES = 2_000;
+    /** Of the patterns of all files above an item. Each character is an object in the heap. */
+    private static final int MAX_RULE_CHARS = 64 << 10;
+    /** Of all matches together. It is about what 300 patterns with a star need for the largest folder. */
+    private static final long MAX_STEPS = 3_000_000_000L;
     private static final int MAX_NAMED = 5;
 
     private final Tree tree = new Tree();
     private final Predicate<List<String>> entered;
     private final List<String> leftOut = new ArrayList<>();
+    private final LongAdder steps = new LongAdder();
     private int ignored;
     private boolean leftOutEnv;
 
@@ -44,10 +48,18 @@ final class Selection {
 
     private void add(Item.Folder folder, List<String> above, List<IgnoreRule> inherited) throws IOException, PackingException {
         SortedMap<String, Item> items = folder.listing().list();
+        if (items.containsKey("cloud.lock") && items.keySet().stream().anyMatch(name -> name.startsWith("node-"))) {
+            leftOut.add("the data of the cloud in " + Names.join(String.join("/", above), "").replaceFirst("^$", "./"));
+            return;
+        }
         List<IgnoreRule> rules = rules(items.get(IGNORE_FILE), above, inherited);
         for (Map.Entry<String, Item> entry : items.entrySet()) {
             List<String> names = new ArrayList<>(above);
             names.add(entry.getKey());
+            if (steps.sum() > MAX_STEPS) {
+                throw PackingException.tooLarge("the patterns in " + IGNORE_FILE + " take too long for so many files; "
+                        + "write fewer or simpler ones");
+            }
             if (isKept(names, entry.getValue(), rules)) {
                 tree.add(String.join("/", names), entry.getValue());
                 if (entry.getValue() instanceof Item.Folder inner && entered.test(names)) {
@@ -57,7 +69,7 @@ final class Selection {
         }
     }
 
-    private static List<IgnoreRule> rules(Item ignoreFile, List<String> folder, List<IgnoreRule> inherited)
+    private List<IgnoreRule> rules(Item ignoreFile, List<String> folder, List<IgnoreRule> inherited)
             throws IOException, PackingException {
         if (ignoreFile == null) {
             return inherited;
@@ -66,12 +78,14 @@ final class Selection {
         if (!(ignoreFile instanceof Item.File file)) {
             throw new PackingException("'" + path + "' must be a file, not a link or a folder");
         }
-        List<IgnoreRule> rules = Stream.concat(inherited.stream(),
-                Tree.text(path, file).lines().flatMap(line -> IgnoreRule.parse(line, folder.size()).stream())).toList();
-        if (rules.size() > MAX_RULES) {
-            throw PackingException.tooLarge("'" + path + "' has more than " + MAX_RULES + " patterns");
+        List<String> lines = Tree.text(path, file).lines().filter(line -> !line.startsWith("#")).toList();
+        if (Stream.concat(inherited.stream().map(IgnoreRule::text), lines.stream()).mapToInt(String::length).sum()
+                > MAX_RULE_CHARS) {
+            throw PackingException.tooLarge("the patterns in '" + path + "' and above it have more than " + MAX_RULE_CHARS
+                    + " characters");
         }
-        return rules;
+        return Stream.concat(inherited.stream(),
+                lines.stream().flatMap(line -> IgnoreRule.parse(line, folder.size(), steps).stream())).toList();
     }
 
     private boolean isKept(List<String> names, Item item, List<IgnoreRule> rules) {

@@ -3,6 +3,7 @@ package io.lazuli.packing;
 import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 public final class Tree {
 
     private static final Pattern DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
+    private static final int SHOWN_CHARS = 80;
 
     /** All folders by their paths. */
     private final Map<String, SortedMap<String, Item>> folders = new HashMap<>(Map.of("", new TreeMap<>()));
@@ -38,6 +40,10 @@ public final class Tree {
         if (names.size() > PackingLimits.MAX_DEPTH) {
             throw PackingException.tooLarge("'" + names.getFirst() + "' has more than " + PackingLimits.MAX_DEPTH
                     + " levels of folders");
+        }
+        if (given.getBytes(StandardCharsets.UTF_8).length > PackingLimits.MAX_PATH_BYTES) {
+            throw PackingException.tooLarge("a path that begins with '" + given.substring(0, SHOWN_CHARS) + "' has more than "
+                    + PackingLimits.MAX_PATH_BYTES + " bytes");
         }
         String folder = "";
         for (int i = 0; i < names.size(); i++) {

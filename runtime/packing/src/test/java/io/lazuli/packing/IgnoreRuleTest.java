@@ -2,6 +2,7 @@ package io.lazuli.packing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -52,8 +54,10 @@ class IgnoreRuleTest {
 
     @Test
     void manyStarsTakeNoExponentialTime() {
-        IgnoreRule rule = IgnoreRule.parse("**/".repeat(50) + "*a".repeat(100) + "b", 0).orElseThrow();
+        LongAdder steps = new LongAdder();
+        IgnoreRule rule = IgnoreRule.parse("**/".repeat(50) + "*a".repeat(100) + "b/*", 0, steps).orElseThrow();
         assertFalse(rule.matches(Collections.nCopies(50, "a".repeat(200)), false));
+        assertTrue(steps.sum() > 50 * 200 && steps.sum() < 50 * 200 * 200, steps + " steps");
     }
 
     /** It has two stars only between slashes or at an end. Elsewhere Git's versions differ. */

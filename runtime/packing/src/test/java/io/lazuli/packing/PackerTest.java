@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -108,6 +109,21 @@ class PackerTest {
     }
 
     @Test
+    void theDataOfACloudInTheFolderStayOut() throws Exception {
+        Packed packed = Packer.pack(Folders.write(root, "index.html=", "data/cloud.lock=", "data/node-1/node.conf="), scratch);
+        assertEquals(List.of("data/", "index.html"), Folders.names(packed.file()));
+        assertEquals(List.of("Left out: the data of the cloud in data/."), packed.notes());
+    }
+
+    @Test
+    void aLibraryOfABuildLeavesNoBytesInThePackageOfItsFolder() throws Exception {
+        Path folder = Folders.write(root, "index.html=", "target/");
+        String[] classes = IntStream.range(0, 200).mapToObj(i -> "A" + i + ".class=").toArray(String[]::new);
+        Files.copy(Folders.zip(root, false, "", classes), folder.resolve("target/a.jar"));
+        assertEquals(List.of("index.html", "target/", "target/a.jar"), Folders.names(Packer.pack(folder, scratch).file()));
+    }
+
+    @Test
     void whatIsAPackageAlreadyStaysAsItIs() throws Exception {
         for (Path file : List.of(Folders.zip(root, false, "", EXECUTABLE), Folders.zip(root, false, "", "WEB-INF/web.xml=", ".env="),
                 Folders.zip(root, false, "", "META-INF/lazuli/service.conf=", PROCFILE, "out->/etc"))) {
@@ -147,6 +163,9 @@ class PackerTest {
             sparse.setLength(6L << 30);
         }
         assertTrue(assertRefused("most in 'data'", folder).isTooLarge());
+        assertRefused("3000 bytes", Folders.tarGz(root, "", PROCFILE, ("a".repeat(200) + "/").repeat(20)));
+        String rules = ".lazuliignore=" + "*a".repeat(20_000);
+        assertRefused("in 'a/.lazuliignore' and above", Folders.write(root, PROCFILE, rules, "a/" + rules));
         TarArchiveEntry bomb = new TarArchiveEntry("zeros");
         bomb.setSize(2L << 30);
         byte[] header = new byte[TarConstants.DEFAULT_RCDSIZE];

@@ -1,5 +1,6 @@
 package io.lazuli.testing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,7 +8,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.packing.Packer;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,7 +21,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -48,6 +54,7 @@ class FoldersTest {
     void aFolderWithAProcfileRunsStopsInPeaceAndComesBackFromABackup() throws IOException {
         Path app = folder("My Shop", Map.of("Procfile", "release: echo migrated\nmail_worker: cd . && ./work $(pwd)\n",
                 "work", WORK, ".env", "A=1"));
+        Files.createSymbolicLink(Files.createDirectory(app.resolve("lib")).resolve("link.jar"), Path.of("../work"));
         Files.setPosixFilePermissions(app.resolve("work"), PosixFilePermissions.fromString("rwx------"));
         Output first = cloud.command("deploy", app + "/.", "--json", "--min-ready=0");
         assertEquals("my-shop", first.json().path("name").asText());
@@ -71,6 +78,13 @@ class FoldersTest {
         assertRefused("node_modules is missing, with express",
                 folder("a", Map.of("Procfile", "web: node a.js", "package.json", "{\"dependencies\": {\"express\": \"5\"}}")));
         assertRefused(": service.conf: unknown key 'colour'", folder("b", Map.of("service.conf", "colour = red")));
+        Path jar = root.resolve("role.jar");
+        Manifest manifest = new Manifest(new ByteArrayInputStream("Manifest-Version: 1.0\nMain-Class: A\n".getBytes(UTF_8)));
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
+            out.putNextEntry(new ZipEntry("META-INF/services/io.lazuli.role.Role"));
+            out.write('A');
+        }
+        assertRefused("has no META-INF/lazuli/service.conf", jar);
     }
 
     @Test
@@ -86,7 +100,7 @@ class FoldersTest {
         assertEquals(digest, made.path("digest").asText());
         assertEquals("[\"Found index.html: the web role is a static site.\",\"Left out: .env.\"]", made.path("notes").toString());
         send(token, "PUT", "/deployments/site/version?count=web%3D0&package=" + digest, HttpRequest.BodyPublishers.noBody());
-        try (Stream<Path> left = Files.list(cloud.data().resolve("node-1/data/host/transfers"))) {
+        try (Stream<Path> left = Files.list(cloud.data().resolve("node-1/host/transfers"))) {
             assertEquals(List.of(), left.filter(file -> file.getFileName().toString().startsWith("lazuli-")).toList());
         }
     }
@@ -101,7 +115,8 @@ class FoldersTest {
 
     private static String send(String token, String method, String path, HttpRequest.BodyPublisher body) throws Exception {
         try (HttpClient client = HttpClient.newHttpClient()) {
-            HttpResponse<String> answer = client.send(HttpRequest.newBuilder(URI.create(cloud.adminEndpoint("node-1") + "/api/v1" + path))
+            URI address = URI.create(cloud.adminEndpoint("node-1") + "/api/v1" + path);
+            HttpResponse<String> answer = client.send(HttpRequest.newBuilder(address)
                     .header("Authorization", "Bearer " + token).timeout(Await.PATIENCE).method(method, body).build(),
                     HttpResponse.BodyHandlers.ofString());
             assertEquals(201, answer.statusCode(), answer.body());
@@ -109,12 +124,20 @@ class FoldersTest {
         }
     }
 
+    /** Reads the file, because 'lazuli logs' shows no instances that have stopped. */
     private static void awaitLog(String line) {
-        Await.until("the log has " + line, () -> cloud.run("logs", "my-shop").text().contains(line));
+        Path log = cloud.data().resolve("node-1/log/instances/my-shop/mail-worker.0.log");
+        Await.until("the log has " + line, () -> {
+            try {
+                return Files.exists(log) && Files.readString(log).contains(line);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
-    private static void assertRefused(String said, Path folder) {
-        Output output = cloud.run("deploy", folder.toString());
+    private static void assertRefused(String said, Path source) {
+        Output output = cloud.run("deploy", source.toString());
         assertEquals(1, output.status());
         assertTrue(output.error().contains(said), output.error());
     }

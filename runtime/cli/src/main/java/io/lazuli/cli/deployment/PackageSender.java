@@ -17,14 +17,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
-import java.util.regex.Pattern;
 
 /** Brings a package into a cloud, unless the cloud has the same bytes already. */
 final class PackageSender {
 
     private static final int NOT_FOUND = 404;
-    /** What an earlier release says of a package whose roles it cannot find. */
-    private static final Pattern OF_EARLIER_RELEASE = Pattern.compile("the package (has no META-INF/lazuli/|is a WAR, which needs)");
     private static final long PROGRESS_STEP_BYTES = 512 << 10;
 
     private PackageSender() {}
@@ -34,7 +31,9 @@ final class PackageSender {
         try {
             return send(admin, console, local.file(), local.label());
         } catch (AdminException e) {
-            if (local.packed().found().isPresent() && OF_EARLIER_RELEASE.matcher(e.getMessage()).find()) {
+            // Only an earlier release finds no roles in these.
+            if (e.getMessage().contains("the package is a WAR, which needs")
+                    || (local.packed().ofFolder() && e.getMessage().contains("the package has no META-INF/lazuli/"))) {
                 throw new CliException("the cloud's version of Lazuli takes neither folders nor WARs; upgrade it first");
             }
             throw e;

@@ -7,6 +7,7 @@ import io.lazuli.packing.PackedZip;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.PackingLimits;
 import io.lazuli.packing.Tree;
+import io.lazuli.packing.ZipModes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +17,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
@@ -30,11 +34,14 @@ final class PackageArchive implements AutoCloseable {
 
     private static final Pattern LIBRARY = Pattern.compile("lib/[^/]+\\.jar");
     private static final int BUFFER_BYTES = 64 << 10;
+    /** The items of a large folder take much of a node's heap, so the archives of a process take turns. */
+    private static final Lock READING_FOLDER = new ReentrantLock(true);
 
     private final ZipFile zip;
     private final Path file;
     private final long maxUnpackedBytes;
     private Optional<Tree> folder = Optional.empty();
+    private boolean hasTurn;
 
     private PackageArchive(ZipFile zip, Path file, long bytes) {
         this.zip = zip;
@@ -84,9 +91,14 @@ final class PackageArchive implements AutoCloseable {
         }
     }
 
-    /** The checked items of a package that was made of a folder. From then on the other methods follow its links. */
+    /**
+     * The checked items of a package that was made of a folder. From then on the other methods follow its links. The same thread
+     * must close the archive.
+     */
     Optional<Tree> readFolder() throws IOException, PackingException {
-        if (folder.isEmpty() && PackedZip.isPacked(zip)) {
+        if (!hasTurn && PackedZip.isPacked(zip)) {
+            READING_FOLDER.lock();
+            hasTurn = true;
             folder = Optional.of(PackedZip.read(zip, file));
         }
         return folder;
@@ -130,11 +142,12 @@ final class PackageArchive implements AutoCloseable {
         return zip.stream().map(ZipEntry::getName).filter(wanted).findFirst();
     }
 
-    /** Unpacks the libraries of a package that was checked. @param directory exists and is empty */
+    /** Unpacks the libraries of a package that was checked. A link of a folder is none. @param directory exists and is empty */
     List<Path> unpackLibraries(Path directory) throws IOException, InvalidPackageException {
         List<Path> libraries = new ArrayList<>();
+        Set<String> links = PackedZip.isPacked(zip) ? ZipModes.read(file).links() : Set.of();
         List<? extends ZipEntry> entries = zip.stream()
-                .filter(entry -> LIBRARY.matcher(entry.getName()).matches())
+                .filter(entry -> LIBRARY.matcher(entry.getName()).matches() && !links.contains(entry.getName()))
                 .sorted(Comparator.comparing(ZipEntry::getName)).toList();
         for (ZipEntry entry : entries) {
             checkName(entry.getName());
@@ -162,6 +175,11 @@ final class PackageArchive implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        folder = Optional.empty();
+        if (hasTurn) {
+            hasTurn = false;
+            READING_FOLDER.unlock();
+        }
         zip.close();
     }
 }
