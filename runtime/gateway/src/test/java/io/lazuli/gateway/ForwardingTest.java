@@ -208,7 +208,7 @@ class ForwardingTest extends GatewayFixture {
         String sent = "/a|b/100%?q={a}|[b]";
         String encoded = "/a%7Cb/100%?q=%7Ba%7D%7C%5Bb%5D";
         assertEquals(encoded, passed(first.ready(), sent).line().split(" ")[1]);
-        assertEquals(sent, passed(second.ready(Trait.RAW_TARGET), "/.lazuli/roles/shop/web" + sent).line().split(" ")[1]);
+        assertEquals(sent, passed(first.ready(Trait.RAW_TARGET), "/.lazuli/roles/shop/web" + sent).line().split(" ")[1]);
         client().request("GET /a\u0001").expect(400);
 
         Wire.Head ofHandler = passed(first.ready(Trait.RAW_TARGET, Trait.HANDLER), sent);
@@ -219,18 +219,16 @@ class ForwardingTest extends GatewayFixture {
     private Wire.Head passed(WebInstance only, String target) throws IOException {
         list(only);
         Wire client = get(target.startsWith("/.lazuli") ? LOOPBACK : "shop.localhost", target);
-        Wire instance = (only.key().index() == 0 ? first : second).accept();
+        Wire instance = first.accept();
         Wire.Head head = instance.head();
         instance.send("HTTP/1.1 204 OK\nConnection: close\n\n");
         client.expect(204);
-        settle();
         return head;
     }
 
     @Test
     void aFileThatOneVersionOfASiteLacksIsAskedOfTheOtherOnce() throws Exception {
         start("");
-        list();
         List<Route> docs = List.of(Route.parse("/docs"));
         String missing = "HTTP/1.1 404 Not Found\nContent-Length: 2\nConnection: close\n\nno";
         for (boolean found : List.of(true, false)) {

@@ -64,7 +64,6 @@ abstract class GatewayFixture {
             return as(InstanceState.READY);
         }
 
-        /** A gateway learns the traits of an instance when it is first listed. */
         WebInstance ready(Trait... traits) {
             WebInstance plain = ready();
             List<Trait> has = List.of(traits);

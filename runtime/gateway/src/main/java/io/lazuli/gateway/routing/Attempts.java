@@ -18,10 +18,6 @@ public final class Attempts {
     private boolean waiting;
     private long waitingSinceNanos;
 
-    public Upstream acquire(ServedRole role, long nowNanos) {
-        return acquire(role, null, nowNanos);
-    }
-
     /**
      * Returns an instance that the caller must release, or null if none is to be tried now.
      *

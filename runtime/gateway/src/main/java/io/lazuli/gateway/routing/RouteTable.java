@@ -104,7 +104,7 @@ public final class RouteTable {
                         BinaryOperator.minBy(Comparator.comparing(instance -> Upstream.Standing.of(instance.state())))));
         listed.forEach((id, instance) -> {
             Upstream upstream = upstreams.containsKey(id) ? upstreams.get(id) : new Upstream(instance, nowNanos);
-            upstream.stand(Upstream.Standing.of(instance.state()), nowNanos);
+            upstream.list(instance, nowNanos);
             next.upstreams.put(id, upstream);
         });
         upstreams.forEach((id, upstream) -> {

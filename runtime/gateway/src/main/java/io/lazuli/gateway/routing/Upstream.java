@@ -41,8 +41,8 @@ public final class Upstream {
     private final Id id;
     private final String name;
     private final String tag;
-    private final WebInstance listed;
     private final AtomicInteger requests = new AtomicInteger();
+    private volatile WebInstance listed;
     private volatile Standing standing = Standing.DRAINING;
     private volatile long withdrawnAtNanos;
     private volatile long avoidedUntilNanos;
@@ -70,7 +70,7 @@ public final class Upstream {
         return tag;
     }
 
-    /** As it was first listed, for what does not change while it runs. */
+    /** As it was last listed. Another version may follow at the same address. */
     public WebInstance listed() {
         return listed;
     }
@@ -85,6 +85,11 @@ public final class Upstream {
 
     public boolean withdrawnFor(long nanos, long nowNanos) {
         return !ready() && nowNanos - withdrawnAtNanos >= nanos;
+    }
+
+    void list(WebInstance instance, long nowNanos) {
+        listed = instance;
+        stand(Standing.of(instance.state()), nowNanos);
     }
 
     void stand(Standing next, long nowNanos) {

@@ -39,7 +39,7 @@ class RouteTableTest {
     }
 
     private Upstream acquire(long nowNanos) {
-        return new Attempts().acquire(table.role(ROLES.getFirst()), nowNanos);
+        return new Attempts().acquire(table.role(ROLES.getFirst()), null, nowNanos);
     }
 
     private List<Integer> portsAt(String host, String path) {
