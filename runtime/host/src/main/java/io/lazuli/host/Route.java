@@ -14,7 +14,7 @@ public record Route(String host, String pathPrefix) {
 
     public static final int MAX_PER_ROLE = 16;
     public static final String ALL_PATHS = "/";
-    /** Tells a static site the prefix of the route that took a request, unless that takes all paths. */
+    /** Tells a static site the prefix of the route that took a request. */
     public static final String PREFIX_HEADER = "X-Forwarded-Route";
 
     private static final int MAX_HOST_CHARS = 253;

@@ -5,6 +5,8 @@ import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.host.site.SiteFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.zip.ZipException;
 
 /** Checks that a package has what the keys of a static site name. */
 public final class SiteCheck {
@@ -17,14 +19,14 @@ public final class SiteCheck {
         if (!web.servesSite()) {
             return;
         }
-        SiteFiles files = new SiteFiles(jar, web.site());
-        if (!files.exist()) {
-            throw new InvalidPackageException(Code.INVALID_SERVICE_CONF, "the package has no folder '" + web.site()
-                    + "', which 'site' of role '" + role.name() + "' names; build the site before you deploy it");
+        Optional<String> problem;
+        try {
+            problem = new SiteFiles(jar, web).problem();
+        } catch (ZipException e) {
+            problem = Optional.of(e.getMessage());
         }
-        if (!web.fallback().isEmpty() && !files.hasFile(web.fallback())) {
-            throw new InvalidPackageException(Code.INVALID_SERVICE_CONF, "the site of role '" + role.name()
-                    + "' has no file '" + web.fallback() + "', which 'fallback' names; the path begins in the site's folder");
+        if (problem.isPresent()) {
+            throw new InvalidPackageException(Code.INVALID_SERVICE_CONF, "role '" + role.name() + "': " + problem.get());
         }
     }
 }

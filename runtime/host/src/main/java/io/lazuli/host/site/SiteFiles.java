@@ -1,5 +1,6 @@
 package io.lazuli.host.site;
 
+import io.lazuli.host.WebOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -7,12 +8,10 @@ import java.text.Normalizer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 
 /** The files that a site shows of its package, by their paths in the site. Links are followed inside the package. Thread-safe. */
 public final class SiteFiles {
@@ -21,43 +20,44 @@ public final class SiteFiles {
     private static final int MAX_LINKS = 40;
     private static final int MAX_LINK_BYTES = 4 << 10;
 
-    private final Map<String, ZipIndex.Entry> files = new HashMap<>();
-    private final Set<String> folders = new HashSet<>(Set.of(""));
+    /** By path; that of a folder ends with a slash. A zip file need not list its folders. */
+    private final NavigableMap<String, ZipIndex.Entry> entries = new TreeMap<>();
+    private final WebOptions options;
     private final Optional<List<String>> root;
 
-    /** Blocks. @param folder of the site in the package */
-    public SiteFiles(Path zip, String folder) throws IOException {
-        ZipIndex.read(zip, this::add);
-        root = follow(List.of(), names(folder)).filter(path -> folders.contains(String.join("/", path)));
+    /** Blocks. @throws java.util.zip.ZipException if the package is damaged or beyond the limits of a site */
+    public SiteFiles(Path zip, WebOptions options) throws IOException {
+        this.options = options;
+        ZipIndex.read(zip, (name, entry) -> entries.put(String.join("/", names(name)) + (name.endsWith("/") ? "/" : ""), entry));
+        root = follow(List.of(), names(options.site())).filter(path -> isFolder(String.join("/", path)));
     }
 
-    private void add(String name, ZipIndex.Entry entry) {
-        String path = String.join("/", names(name));
-        if (name.endsWith("/")) {
-            folders.add(path);
-        } else {
-            files.put(path, entry);
+    private boolean isFolder(String path) {
+        String next = entries.ceilingKey(path + "/");
+        return path.isEmpty() || (next != null && next.startsWith(path + "/"));
+    }
+
+    /** A sentence, if the package lacks what the keys of the site name. */
+    public Optional<String> problem() throws IOException {
+        if (root.isEmpty()) {
+            return Optional.of("the package has no folder '" + options.site()
+                    + "', which 'site' names; build the site before you deploy it");
         }
-        for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
-            folders.add(path.substring(0, slash));
-        }
+        return options.fallback().isEmpty() || hasFile(options.fallback()) ? Optional.empty()
+                : Optional.of("the site has no file '" + options.fallback()
+                        + "', which 'fallback' names; the path begins in the site's folder");
     }
 
-    /** Whether the package has the site's folder. */
-    public boolean exist() {
-        return root.isPresent();
-    }
-
-    public boolean hasFile(String path) throws IOException {
+    boolean hasFile(String path) throws IOException {
         return file(path).isPresent();
     }
 
     Optional<ZipIndex.Entry> file(String path) throws IOException {
-        return shown(path).map(files::get);
+        return shown(path).map(entries::get);
     }
 
     boolean hasFolder(String path) throws IOException {
-        return shown(path).filter(folders::contains).isPresent();
+        return shown(path).filter(this::isFolder).isPresent();
     }
 
     /** Whether no site shows a file of this name, nor what is in such a folder. */
@@ -86,7 +86,7 @@ public final class SiteFiles {
         int links = 0;
         while (!ahead.isEmpty()) {
             String name = ahead.pop();
-            if (!folders.contains(String.join("/", reached)) || (name.equals("..") && reached.isEmpty())) {
+            if (!isFolder(String.join("/", reached)) || (name.equals("..") && reached.isEmpty())) {
                 return Optional.empty();
             }
             if (name.equals("..")) {
@@ -94,7 +94,7 @@ public final class SiteFiles {
                 continue;
             }
             reached.add(name);
-            ZipIndex.Entry entry = files.get(String.join("/", reached));
+            ZipIndex.Entry entry = entries.get(String.join("/", reached));
             if (entry != null && entry.link()) {
                 String target = new String(entry.head(MAX_LINK_BYTES), StandardCharsets.UTF_8);
                 if (++links > MAX_LINKS || target.startsWith("/")) {

@@ -27,9 +27,12 @@ public final class StaticSite implements HttpHandler {
     private static final int RANGE_NOT_SATISFIABLE = 416;
     private static final long NO_BODY = -1;
     private static final int SNIFFED_BYTES = 4 << 10;
-    /** A hash of the content, as bundlers put it into names. It has letters and digits, so a date or a word is none. */
-    private static final Pattern FINGERPRINTED = Pattern.compile(
-            "[./-](?=[0-9]*[a-f])(?=[a-f]*[0-9])[0-9a-f]{8,64}(\\.chunk|\\.min)?\\.(m?js|css|woff2?|wasm)$");
+    /**
+     * A hash of the content, as bundlers put it into names. It has letters and digits, so a date or a word is none. As a whole
+     * name it must be longer, or {@code face2face.js} would be one.
+     */
+    private static final Pattern FINGERPRINTED = Pattern.compile("([.-]|/(?=[0-9a-f]{16}))(?=[0-9]*[a-f])(?=[a-f]*[0-9])"
+            + "[0-9a-f]{8,64}(\\.chunk|\\.min)?\\.(m?js|css|woff2?|wasm)$");
 
     private record Text(ZipIndex.Entry file, String type) {}
 
@@ -40,10 +43,12 @@ public final class StaticSite implements HttpHandler {
 
     /** Blocks. */
     public StaticSite(Path zip, WebOptions options) throws IOException {
-        files = new SiteFiles(zip, options.site());
+        files = new SiteFiles(zip, options);
         fallback = options.fallback();
-        if (!files.exist()) {
-            throw new IOException("the package has no folder '" + options.site() + "', which 'site' names");
+        // A fallback that was set by hand has not been checked with the package.
+        Optional<String> problem = files.problem();
+        if (problem.isPresent()) {
+            throw new IOException(problem.get());
         }
     }
 
@@ -72,7 +77,7 @@ public final class StaticSite implements HttpHandler {
             say(exchange, HttpURLConnection.HTTP_MOVED_PERM, "The address of a folder ends with a slash.");
         } else if (!path.folder() && files.hasFile(name + ".html")) {
             serve(exchange, name + ".html");
-        } else if (!fallback.isEmpty() && isPage(path, header(exchange, "Accept")) && files.hasFile(fallback)) {
+        } else if (!fallback.isEmpty() && isPage(path, header(exchange, "Accept"))) {
             serve(exchange, fallback);
         } else {
             notFound(exchange);

@@ -24,6 +24,11 @@ import java.util.zip.ZipFile;
  */
 final class ZipIndex {
 
+    /** The names are in the heap, also in that of the node which takes the package. */
+    private static final int MAX_ENTRIES = 250_000;
+    private static final int MAX_ALL_NAMES_BYTES = 32 << 20;
+    /** As Linux has it. */
+    private static final int MAX_NAME_BYTES = 4 << 10;
     private static final int MAX_COMMENT_BYTES = 0xFFFF;
     private static final int ZIP64_END_SIGNATURE = 0x06064b50;
     private static final int ZIP64_END_AND_LOCATOR_BYTES = 56 + 20;
@@ -84,12 +89,18 @@ final class ZipIndex {
             Directory directory = directory(zip);
             in.skipNBytes(directory.start());
             long leftBytes = directory.bytes();
-            while (leftBytes > 0) {
+            long namesBytes = 0;
+            for (int count = 1; leftBytes > 0; count++) {
                 ByteBuffer header = read(in, ZipFile.CENHDR);
                 if (header.getInt(0) != ZipFile.CENSIG) {
                     throw new ZipException("the list of entries is damaged");
                 }
                 byte[] name = read(in, unsignedShort(header, ZipFile.CENNAM)).array();
+                namesBytes += name.length;
+                if (count > MAX_ENTRIES || namesBytes > MAX_ALL_NAMES_BYTES || name.length > MAX_NAME_BYTES) {
+                    throw new ZipException("the package of a site has at most " + MAX_ENTRIES + " entries, with paths of "
+                            + MAX_NAME_BYTES + " bytes each and " + (MAX_ALL_NAMES_BYTES >> 20) + " MiB together");
+                }
                 ByteBuffer extra = read(in, unsignedShort(header, ZipFile.CENEXT));
                 int commentBytes = unsignedShort(header, ZipFile.CENCOM);
                 in.skipNBytes(commentBytes);

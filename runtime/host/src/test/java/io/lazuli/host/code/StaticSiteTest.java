@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.WebOptions;
@@ -60,6 +61,7 @@ class StaticSiteTest {
                 .file("dist/long.js", LONG).stored("dist/stored.js", LONG).file("dist/photo.JPG", LONG).file("dist/empty.css", "")
                 .file("dist/pre.css", "plain").file("dist/pre.css.br", "brotli").file("dist/pre.css.gz", "gzipped")
                 .file("dist/main.3f9a01bc.js", "").file("dist/log-20261227.js", "").file("dist/a b+100%.txt", "odd")
+                .file("dist/docs/face2face.js", "").file("dist/docs/0123456789abcdef.css", "")
                 .file("dist/gru\u0308\u00dfe.txt", "accents").file("dist/old.html", "<meta charset=windows-1250>")
                 .file("dist/.git/config", "secret").file("dist/.well-known/security.txt", "known")
                 .link("dist/latest", "docs").link("dist/shared", "../shared").link("dist/env.txt", "../.env")
@@ -142,6 +144,12 @@ class StaticSiteTest {
     }
 
     @Test
+    void aSiteDoesNotStartWithoutItsFallback() {
+        assertTrue(assertThrows(IOException.class, () -> serve("dist", "index.htm"))
+                .getMessage().contains("no file 'index.htm'"));
+    }
+
+    @Test
     void theEtagFollowsTheContentAndDecidesConditions() throws IOException {
         String etag = get("/long.js").headers().get("ETag");
         assertEquals(etag, get("/stored.js").headers().get("ETag"));
@@ -185,6 +193,8 @@ class StaticSiteTest {
     @Test
     void onlyANameWithAHashIsCachedWithoutAsking() throws IOException {
         assertTrue(get("/main.3f9a01bc.js").headers().get("Cache-Control").contains("immutable"));
+        assertTrue(get("/docs/0123456789abcdef.css").headers().get("Cache-Control").contains("immutable"));
+        assertEquals("no-cache", get("/docs/face2face.js").headers().get("Cache-Control"));
         assertEquals("no-cache", get("/log-20261227.js").headers().get("Cache-Control"));
         assertEquals("GET, HEAD", ask("DELETE", "/").headers().get("Allow"));
     }

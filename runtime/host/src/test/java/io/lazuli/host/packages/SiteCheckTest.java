@@ -28,4 +28,12 @@ class SiteCheckTest {
         assertTrue(assertThrows(InvalidPackageException.class, () -> read("site = dist, fallback = dist/index.html"))
                 .getMessage().contains("no file 'dist/index.html'"));
     }
+
+    @Test
+    void aPathThatNoFileSystemTakesIsRefused() throws Exception {
+        Path zip = new SiteZip().file(ServiceConf.PATH, "roles.web { kind = web, site = a }").file("a/".repeat(2_048) + "b", "")
+                .write(directory.resolve("deep.zip"));
+        assertTrue(assertThrows(InvalidPackageException.class, () -> RolePackage.read(zip, directory))
+                .getMessage().contains("paths of 4096 bytes"));
+    }
 }
