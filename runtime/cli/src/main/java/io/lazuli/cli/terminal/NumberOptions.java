@@ -39,6 +39,10 @@ public final class NumberOptions {
     }
 
     private static long whole(String text, boolean seconds, long max) {
+        // Defaults come here at each start. Plain digits do not wait for the parsers to load.
+        if (text.matches("\\d{1,9}")) {
+            return Long.parseLong(text);
+        }
         BigDecimal number = number(text, seconds).filter(found -> found.stripTrailingZeros().scale() <= 0)
                 .orElseThrow(() -> refusal(text, seconds ? "a number of whole seconds, such as 90 or 2min" : "a whole number"));
         if (number.abs().compareTo(BigDecimal.valueOf(max)) > 0) {

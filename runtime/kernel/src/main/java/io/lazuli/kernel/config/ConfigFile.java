@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
 /** Parses a configuration file in any {@link TextEncoding}. The library by itself reads only UTF-8. */
 public final class ConfigFile {
 
+    /** A string needs no closing quote. Else the search would begin again at each escaped one, in quadratic time. */
     private static final Pattern STRING_COMMENT_OR_NUMBER = Pattern.compile(
-            "\"{3}(?s:.*?)\"{3,}|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|(?:#|//).*+"
+            "\"{3}(?s:.*?)\"{3,}|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"?|(?:#|//).*+"
             + "|([=:]\\h*+)(\\d[\\d.]*+(?:,\\d[\\d.]*+)++(?:\\h*+[A-Za-z]++)?+)(?=\\h*+(?:[,}#\\r\\n]|//|\\z))");
 
     private ConfigFile() {}

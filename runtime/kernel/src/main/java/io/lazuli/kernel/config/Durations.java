@@ -35,7 +35,7 @@ public final class Durations {
         if (given.isEmpty() || given.length() > Numbers.MAX_CHARS) {
             return Optional.empty();
         }
-        if (given.matches("\\d+\\h*M")) {
+        if (given.matches("\\d[\\d.,]*\\h*M")) {
             throw new AmbiguousTextException(given, given.replace("M", "min"), "the months as days");
         }
         String lower = given.toLowerCase(Locale.ROOT);

@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
 public enum Quantity {
     COUNT, DURATION, SIZE;
 
-    /** Most values. They need no closer look at a node's start. */
-    private static final Pattern USUAL = Pattern.compile("\\d+ ?(|ms|s|m|h|d|[KMG]iB)");
+    /** The forms of the defaults, with versions and addresses. A closer look at them would slow each start of a node. */
+    private static final Pattern USUAL =
+            Pattern.compile("\\d+(\\.\\d+)? ?(|b|ms|s|m|h|d|[KMG]iB|(millisecond|second|minute|hour|day)s?)|[\\d.]+\\.\\d\\d?");
 
     /** The kind of a key that has this default. */
     public static Optional<Quantity> ofDefault(ConfigValue value) {
@@ -117,6 +118,9 @@ public enum Quantity {
             return Optional.empty();
         }
         String text = config.getString(path).strip();
+        if (text.length() > Numbers.MAX_CHARS) {
+            return Optional.empty();
+        }
         if (this == DURATION && text.matches("[1-9]\\d*")) {
             return Optional.of("'" + text + "' has no unit and counts as milliseconds; write " + text + " ms or " + text + " s");
         }

@@ -117,6 +117,7 @@ class WrittenValuesTest {
         assertAmbiguous("'1,500' can be read in two ways; write 1500 or 1.5", () -> Durations.parse("1,500 s"));
         assertAmbiguous("'1.024' can be read in two ways; write 1024 or 1.0240", () -> Sizes.ofMemory("1.024M", 64 * GIB));
         assertAmbiguous("'6M' can be read in two ways; write 6min or the months as days", () -> Durations.parse("6M"));
+        assertAmbiguous("'1.5M' can be read in two ways; write 1.5min or the months as days", () -> Durations.parse("1.5M"));
         assertAmbiguous("'01/02/2026' can be read in two ways; write 2026-02-01 or 2026-01-02", () -> Dates.day("01/02/2026"));
     }
 
@@ -173,6 +174,14 @@ class WrittenValuesTest {
                 ConfigWarnings.of(file, config, defaults.resolve()));
         assertThrows(ConfigException.BadValue.class,
                 () -> Quantity.allPlain(ConfigFactory.parseString("lazuli.count = \"20,000\""), defaults::resolve));
+    }
+
+    @Test
+    void theLongestServiceConfIsReadInOnePass() {
+        assertThrows(ConfigException.Parse.class,
+                () -> ConfigFile.parse("a = \"" + "\\\"".repeat(128 << 10), ConfigParseOptions.defaults()));
+        assertEquals(Optional.empty(),
+                Quantity.DURATION.doubt(ConfigFactory.parseMap(Map.of("a", "1" + " ".repeat(256 << 10) + "\ns")), "a"));
     }
 
     private static void assertNone(Function<String, Optional<?>> reader, String... texts) {
