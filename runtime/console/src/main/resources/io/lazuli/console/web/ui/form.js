@@ -36,7 +36,7 @@ function numberInput({ min = -Infinity, max = Infinity, step, ...attributes }) {
       : !Number.isFinite(number) ? 'Write a number.'
         : step !== 'any' && !Number.isInteger(number) ? 'Write a whole number.'
           : number < min ? `The least is ${min}.` : number > max ? `The most is ${max}.` : '';
-    control.setCustomValidity(text && problem);
+    control.setCustomValidity(control.value && problem);
     control.plainValue = problem ? '' : String(number);
   };
   control.addEventListener('input', check);

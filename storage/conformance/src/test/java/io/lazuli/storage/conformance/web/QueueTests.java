@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.options.RequestOptions;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The console's views of queues. */
@@ -33,6 +34,10 @@ abstract class QueueTests extends ConsoleTests {
 
         button("Put message").click();
         dialog().getByLabel("Unit: Delay").selectOption("days");
+        for (String noNumber : List.of(" ", "1.000")) {
+            dialog().locator("input[inputmode=numeric]").first().fill(noNumber);
+            assertThat(dialog().locator("input:invalid")).hasCount(1);
+        }
         dialog().locator("input[inputmode=numeric]").first().fill("1");
         dialogButton("Put").click();
         assertThat(page.getByText("1 of about 2. The others are delayed")).isVisible();

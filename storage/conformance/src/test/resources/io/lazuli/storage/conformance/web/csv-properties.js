@@ -113,6 +113,10 @@ async seed => {
   for (const [cells, expected, options] of [
     [['1.9', '1.10'], 'String 1.9, String 1.10'],
     [['1.10'], 'String 1.10', { heading: 'Version' }],
+    [['2024.1.2'], 'String 2024.1.2', { heading: 'Version' }],
+    [['2024.1.2'], 'DateTime 2024-01-02T00:00:00Z', { heading: 'ReleaseDate' }],
+    [['0.25'], 'Double 0.25', { heading: 'Conversion' }],
+    [['5E-01', '1.25E+03'], 'Double 0.5, Double 1250.0'],
     [['1.10', '1.11'], `1.10? The number 1.1 | ${TEXT}`],
     [['19.90', '5.00'], 'Double 19.9, Double 5.0', { heading: 'Price' }],
     [['1.5', '2.0', '3'], 'Double 1.5, Double 2.0, Double 3.0'],

@@ -7,9 +7,12 @@ const NUMBER_TYPES = ['Int32', 'Int64', 'Double'];
 /** A Double keeps so many digits of every number. */
 const SAFE_DIGITS = 15;
 /** These are codes: 007, +49 170, 1E5, and the 3. of a list. */
-const CODE = /^\+|^[−-]?(0\d|[.,])|^[−-]?\d+e|[.,]$|^-0$/i;
-const OF_VERSIONS = /version|release|revision/i;
+const CODE = /^\+|^[−-]?(0\d|[.,])|^[−-]?\d+e\d|[.,]$|^-0$/i;
+const OF_VERSIONS = /(?<![ck]on)version|release|revision/i;
 const OF_AMOUNTS = /price|amount|cost|total/i;
+const OF_DATES = /(?<!up)date/i;
+/** Such as 2024.1.2. */
+const VERSION_BY_YEAR = /^\d{4}\.\d+\.\d+$/;
 const AS_TEXT = { label: 'Text, as it is written', type: 'String' };
 
 function fits(type, text, form) {
@@ -74,7 +77,8 @@ class Forms {
 
 /** Takes all cells of a column, in bounded memory. */
 export class ColumnGuess {
-  #heading;
+  #ofAmounts;
+  #ofVersions;
   #delimiter;
   #marks = new Forms(DECIMAL_MARKS, plainNumber);
   #orders = new Forms(DATE_ORDERS, plainTime);
@@ -94,7 +98,9 @@ export class ColumnGuess {
   #withoutZone = false;
 
   constructor(heading, delimiter) {
-    [this.#heading, this.#delimiter] = [heading, delimiter];
+    this.#delimiter = delimiter;
+    this.#ofAmounts = OF_AMOUNTS.test(heading);
+    this.#ofVersions = OF_VERSIONS.test(heading) && !this.#ofAmounts && !OF_DATES.test(heading);
   }
 
   /** A cell with its own type. An export has commas between the cells, and points in its Doubles. */
@@ -114,7 +120,8 @@ export class ColumnGuess {
     const is = {
       number: () => numbers.some(Boolean) && !CODE.test(text),
       Boolean: () => fits('Boolean', text),
-      DateTime: () => isTime && DATE_ORDERS.some(order => fits('DateTime', text, { orders: [order] })),
+      DateTime: () => isTime && !(this.#ofVersions && VERSION_BY_YEAR.test(text))
+        && DATE_ORDERS.some(order => fits('DateTime', text, { orders: [order] })),
       Guid: () => text[0] !== '{' && fits('Guid', text),
     };
     this.#kinds.forEach(kind => (text === cell && is[kind]()) || this.#kinds.delete(kind));
@@ -168,7 +175,9 @@ export class ColumnGuess {
   }
 
   #ofNumbers() {
-    if (OF_VERSIONS.test(this.#heading) && (this.#local || [...this.#decimals].some(Boolean))) return { type: 'String' };
+    if (this.#ofVersions && (this.#local || [...this.#decimals].some(Boolean))) {
+      return { type: 'String', remark: 'stays text: its name speaks of versions.' };
+    }
     if (!this.#marks.agree) return { type: 'String', remark: 'stays text: it has decimal points and decimal commas.' };
     const typeWith = mark => {
       const type = NUMBER_TYPES[this.#widths[DECIMAL_MARKS.indexOf(mark)]];
@@ -180,7 +189,7 @@ export class ColumnGuess {
       ask(text, [...some.map(mark => ({ ...numberAnswer(text, mark), type: typeWith(mark) })), AS_TEXT]);
     if (this.#marks.undecided) return { type: 'String', ...askFor(this.#marks.undecided, marks) };
     const [mark] = marks;
-    if (this.#surelyNumbers || OF_AMOUNTS.test(this.#heading)) return { type: typeWith(mark) };
+    if (this.#surelyNumbers || this.#ofAmounts) return { type: typeWith(mark) };
     const shortened = mark === '.' && this.#shortened;
     // Amounts have the same number of decimals in each row. Versions go from 1.9 to 1.10.
     if (shortened && this.#decimals.size > 1) {
