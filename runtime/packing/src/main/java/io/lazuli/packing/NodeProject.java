@@ -35,7 +35,8 @@ public final class NodeProject {
     static Optional<NodeProject> of(Tree tree) throws IOException, PackingException {
         Optional<String> text = tree.text(FILE);
         try {
-            return text.isEmpty() ? Optional.empty() : Optional.of(new NodeProject(tree, new ObjectMapper().readTree(text.get())));
+            return text.isEmpty() ? Optional.empty()
+                    : Optional.of(new NodeProject(tree, new ObjectMapper().readTree(text.get())));
         } catch (JsonProcessingException e) {
             throw new PackingException(FILE + " is no valid JSON"
                     + (e.getLocation() == null ? "" : " in line " + e.getLocation().getLineNr()) + ": " + e.getOriginalMessage());
@@ -81,7 +82,8 @@ public final class NodeProject {
     }
 
     private Optional<String> script(String name) {
-        return Optional.ofNullable(json.path("scripts").path(name).textValue()).map(String::strip).filter(text -> !text.isEmpty());
+        return Optional.ofNullable(json.path("scripts").path(name).textValue()).map(String::strip)
+                .filter(text -> !text.isEmpty());
     }
 
     private void checkModules() throws PackingException {

@@ -46,7 +46,8 @@ public final class Packer {
                         : make(scratch, packer -> packer.packZip(zip, source));
             }
         } catch (ZipException | EOFException e) {
-            throw new PackingException("the archive is damaged or incomplete: " + Objects.toString(e.getMessage(), "it ends early"));
+            throw new PackingException("the archive is damaged or incomplete: "
+                    + Objects.toString(e.getMessage(), "it ends early"));
         }
     }
 
@@ -127,7 +128,8 @@ public final class Packer {
         Map<String, String> kinds = new TreeMap<>();
         for (String path : paths) {
             copy(tree, path);
-            try (ZipFile zip = ZipReader.open(result).orElseThrow(() -> new PackingException(path + " is no jar; build it again"))) {
+            try (ZipFile zip = ZipReader.open(result)
+                    .orElseThrow(() -> new PackingException(path + " is no jar; build it again"))) {
                 JavaArchive.kind(zip).ifPresent(kind -> kinds.put(path, kind));
             }
         }

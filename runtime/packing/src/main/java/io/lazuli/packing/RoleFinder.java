@@ -48,7 +48,8 @@ public final class RoleFinder {
         Optional<NodeProject> node = NodeProject.of(tree);
         Optional<FoundRoles> started = node.isPresent() ? node.get().roles() : Optional.empty();
         return started.or(() -> tree.isFolder("WEB-INF")
-                ? Optional.of(new FoundRoles("WEB-INF", WAR_ROLES, "WEB-INF: the web role is an unpacked WAR")) : Optional.empty());
+                ? Optional.of(new FoundRoles("WEB-INF", WAR_ROLES, "WEB-INF: the web role is an unpacked WAR"))
+                : Optional.empty());
     }
 
     /** The jars and WARs that a build has made, without those that only accompany them. */
@@ -60,7 +61,8 @@ public final class RoleFinder {
     /** The last possibility. All files of a site are public, so it refuses what looks like the sources of a program. */
     static FoundRoles site(Tree tree) throws IOException, PackingException {
         if (tree.file(INDEX).isEmpty()) {
-            throw new PackingException("found no roles: there is no service.conf (at the top or in META-INF/lazuli), no Procfile, "
+            throw new PackingException("found no roles: there is no service.conf (at the top or in META-INF/lazuli), "
+                    + "no Procfile, "
                     + "no package.json with a start script, no executable jar or WAR in target/ or build/libs/, and no " + INDEX
                     + advice(tree).map(advice -> "; " + advice).orElse(""));
         }

@@ -71,7 +71,8 @@ final class Folders {
     /** A hard link is "PATH=>TARGET". */
     static Path tarGz(Path parent, String top, String... items) throws IOException {
         Path file = Files.createTempFile(parent, "app", ".tar.gz");
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(Files.newOutputStream(file)), "UTF-8")) {
+        try (TarArchiveOutputStream tar =
+                new TarArchiveOutputStream(new GZIPOutputStream(Files.newOutputStream(file)), "UTF-8")) {
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             for (String item : items) {
                 String[] parts = item.split("=>|\\*?=|->", 2);

@@ -21,9 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class IgnoreRuleTest {
 
-    private static final List<String> FILES = List.of("a", "ab", "b/a", "b/b/a", "b/b/ab", "b/c.d", "ba/b", "#a", "!a", "a ", "[a", "1");
+    private static final List<String> FILES =
+            List.of("a", "ab", "b/a", "b/b/a", "b/b/ab", "b/c.d", "ba/b", "#a", "!a", "a ", "[a", "1");
     private static final List<String> PARTS = List.of(
-            "a", "b", "a", "b", "/", "/", "*", "*", "?", "/**/", "[a-b]", "[!a]", "[]a]", "[[:digit:]]", ".d", "\\!", "\\#", "#", " ",
+            "a", "b", "a", "b", "/", "/", "*", "*", "?", "/**/", "[a-b]", "[!a]", "[]a]", "[[:digit:]]", ".d",
+            "\\!", "\\#", "#", " ",
             "\\ ", "\\[");
 
     @TempDir
@@ -37,11 +39,13 @@ class IgnoreRuleTest {
         for (int i = 0; i < 150; i++) {
             String folder = "x" + i + "x/";
             FILES.forEach(file -> items.add(folder + file + "="));
-            items.add(folder + ".lazuliignore=" + Stream.generate(() -> pattern(random)).limit(4).collect(Collectors.joining("\n")));
+            items.add(folder + ".lazuliignore="
+                    + Stream.generate(() -> pattern(random)).limit(4).collect(Collectors.joining("\n")));
         }
         Path top = Folders.write(root, items.toArray(String[]::new));
         git(top, "init", "-q");
-        Set<String> byGit = new TreeSet<>(List.of(git(top, "ls-files", "-oz", "--exclude-per-directory=.lazuliignore").split("\0")));
+        Set<String> byGit =
+                new TreeSet<>(List.of(git(top, "ls-files", "-oz", "--exclude-per-directory=.lazuliignore").split("\0")));
         Tree tree = Selection.of(DiskFolder.of(top), any -> true).tree();
         for (String item : items) {
             String path = item.split("=", 2)[0];

@@ -60,14 +60,16 @@ class PackerTest {
                 Packer.pack(folder, root).file())) {
             assertEquals(digest, digest(source), source.toString());
         }
-        assertNotEquals(digest, digest(Folders.write(root, Stream.of(APP).map(item -> item.replace("*", "")).toArray(String[]::new))));
+        assertNotEquals(digest,
+                digest(Folders.write(root, Stream.of(APP).map(item -> item.replace("*", "")).toArray(String[]::new))));
     }
 
     @Test
     void linksAndExecutableBitsAreKeptAsOtherToolsReadThem() throws Exception {
         Path folder = Folders.write(root, PROCFILE, "bin/run*=x", "bin/copy*=x", "tool->bin/run", "gone->bin/nothing");
         Files.createSymbolicLink(folder.resolve("bin/absolute"), folder.resolve("tool"));
-        String[] items = {PROCFILE, "bin/run*=x", "bin/copy=>bin/run", "tool->bin//run", "gone->bin/nothing", "bin/absolute->../tool"};
+        String[] items = {PROCFILE, "bin/run*=x", "bin/copy=>bin/run", "tool->bin//run",
+                "gone->bin/nothing", "bin/absolute->../tool"};
         assertEquals(digest(folder), digest(Folders.tarGz(root, "app/", items)));
         Path file = Packer.pack(folder, scratch).file();
         assertEquals(new ZipModes(Set.of("tool", "gone", "bin/absolute"), Set.of("bin/run", "bin/copy")), ZipModes.read(file));
@@ -103,7 +105,8 @@ class PackerTest {
                 "dist/a.js=", "venv/python->/no/bin/python3", ".lazuliignore=\uFEFF!*\r\nvenv/\r\n!.env.example\r\n");
         assertEquals(0, new ProcessBuilder("mkfifo", folder.resolve("pipe").toString()).start().waitFor());
         Packed packed = Packer.pack(folder, scratch);
-        assertEquals(List.of(".env.example", ".gitignore", "Procfile", "api/", "dist/", "dist/a.js"), Folders.names(packed.file()));
+        assertEquals(List.of(".env.example", ".gitignore", "Procfile", "api/", "dist/", "dist/a.js"),
+                Folders.names(packed.file()));
         assertEquals(List.of("Left out: .env, .git, pipe, api/.env.local, 1 path that .lazuliignore names."), packed.notes());
         assertTrue(packed.leftOutEnv());
     }
@@ -125,7 +128,8 @@ class PackerTest {
 
     @Test
     void whatIsAPackageAlreadyStaysAsItIs() throws Exception {
-        for (Path file : List.of(Folders.zip(root, false, "", EXECUTABLE), Folders.zip(root, false, "", "WEB-INF/web.xml=", ".env="),
+        for (Path file : List.of(Folders.zip(root, false, "", EXECUTABLE),
+                Folders.zip(root, false, "", "WEB-INF/web.xml=", ".env="),
                 Folders.zip(root, false, "", "META-INF/lazuli/service.conf=", PROCFILE, "out->/etc"))) {
             Packer.pack(file, scratch).close();
             assertEquals(FileDigest.of(file), digest(file));

@@ -36,7 +36,8 @@ class RoleFinderTest {
 
     @Test
     void aProcfileIsReadAsWindowsSavesIt() throws Exception {
-        Config conf = conf("Procfile=\uFEFF# all\r\n\r\nWeb:echo \"$(whoami)\" ${PORT}\r\nMail_Queue : java -jar a\r\nrelease: b\r\n");
+        Config conf =
+                conf("Procfile=\uFEFF# all\r\n\r\nWeb:echo \"$(whoami)\" ${PORT}\r\nMail_Queue : java -jar a\r\nrelease: b\r\n");
         assertEquals(Optional.of("echo \"$$(whoami)\" ${PORT}"), ShellLine.of(conf.getStringList("roles.web.command")));
         assertEquals(List.of("web", "worker", "job"),
                 Stream.of("web", "mail-queue", "release").map(role -> conf.getString("roles." + role + ".kind")).toList());
