@@ -1,6 +1,7 @@
 package io.lazuli.service.projects;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A service that keeps something for a deployment in its project's account, where a move would leave it behind. */
@@ -12,4 +13,9 @@ public interface Departure {
      * @param running whether the deployment has instances
      */
     CompletionStage<Optional<String>> prepare(String deployment, boolean running);
+
+    /** Clears away what a deployment that stays would miss. It is called only when no service has refused the move. */
+    default CompletionStage<?> leaveBehind(String deployment) {
+        return CompletableFuture.completedStage(null);
+    }
 }

@@ -45,10 +45,15 @@ record DeploymentSessions(BlobService blobs, ConfiguredAccounts configured, Supp
                         account, container, new ContainerCommand.Delete(BlobConditions.NONE, 0))))));
     }
 
-    /** The instances in the new project cannot read them, and none would be left to sweep them. */
     @Override
     public CompletionStage<Optional<String>> prepare(String deployment, boolean running) {
-        return delete(deployment, () -> CompletableFuture.completedStage(null)).thenApply(deleted -> Optional.empty());
+        return CompletableFuture.completedStage(Optional.empty());
+    }
+
+    /** The instances in the new project cannot read them, and none would be left to sweep them. */
+    @Override
+    public CompletionStage<?> leaveBehind(String deployment) {
+        return delete(deployment, () -> CompletableFuture.completedStage(null));
     }
 
     private CompletionStage<Boolean> inAnyAccount(String deployment, Function<String, CompletionStage<Boolean>> call) {

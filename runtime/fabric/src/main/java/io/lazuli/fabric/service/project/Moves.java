@@ -42,6 +42,9 @@ record Moves(CloudProjects projects, Supplier<List<Departure>> departures) {
         for (Departure departure : departures.get()) {
             ready = ready.thenCompose(possible -> departure.prepare(name, running)).thenAccept(Moves::refuse);
         }
+        for (Departure departure : departures.get()) {
+            ready = ready.thenCompose(possible -> departure.leaveBehind(name));
+        }
         List<String> warnings = new ArrayList<>(List.of("its roles now get the storage account '" + projects.accountOf(to)
                 + "'; their blobs, queues and tables stay in the account of project '" + from + "'"));
         if (!to.sandbox() && deployed.filter(holding -> holding.tenancy().sandbox()).isPresent()) {
