@@ -57,6 +57,7 @@ public final class RolePackage {
         try (PackageArchive archive = PackageArchive.open(jar)) {
             archive.check();
             PackageManifest manifest = manifest(archive);
+            WarCheck.check(manifest.roles(), jar);
             for (RoleManifest role : manifest.roles()) {
                 checkRole(role, archive, jar);
             }
@@ -93,7 +94,6 @@ public final class RolePackage {
     }
 
     private static void checkRole(RoleManifest role, PackageArchive archive, Path jar) throws IOException, InvalidPackageException {
-        WarCheck.check(role, jar);
         SiteCheck.check(role, jar);
         if (role.isolation() == Isolation.PROCESS) {
             if (!role.options().web().runsWar()) {

@@ -12,6 +12,8 @@ enum ServletApi {
 
     private static final Pattern PAGE = Pattern.compile(".*\\.(jsp|jspx|jspf|tag|tagx)");
     private static final String WEB_XML = "WEB-INF/web.xml";
+    /** Each of its versions has an initializer for one API, and is also used with the other. */
+    private static final String LOGBACK = "ch.qos.logback.";
 
     /** Counts the files that speak for each API. */
     private static final class Votes {
@@ -60,7 +62,9 @@ enum ServletApi {
         Votes libraries = new Votes();
         if (classes.winner().isEmpty()) {
             war.readLibraries((name, bytes) -> {
-                frameworks.add(name.equals(JAVAX.initializers()), name.equals(JAKARTA.initializers()));
+                if (!bytes.contains(LOGBACK)) {
+                    frameworks.add(name.equals(JAVAX.initializers()), name.equals(JAKARTA.initializers()));
+                }
                 libraries.addClass(name, bytes);
             });
         }

@@ -5,6 +5,7 @@ import io.lazuli.host.packages.InvalidPackageException.Code;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -57,17 +58,21 @@ final class WarCheck {
 
     private WarCheck() {}
 
-    /** Does nothing for a role without a WAR. */
-    static void check(RoleManifest role, Path packageFile) throws IOException, InvalidPackageException {
-        if (role.options().web().runsWar()) {
-            check(role.name(), role.options().web().war(), packageFile);
+    /** Reads each WAR once, however many roles run it. */
+    static void check(List<RoleManifest> roles, Path packageFile) throws IOException, InvalidPackageException {
+        Map<String, String> firstRoles = new LinkedHashMap<>();
+        roles.stream().filter(role -> role.options().web().runsWar())
+                .forEach(role -> firstRoles.putIfAbsent(role.options().web().war(), role.name()));
+        for (Map.Entry<String, String> war : firstRoles.entrySet()) {
+            check(war.getValue(), war.getKey(), packageFile, firstRoles.size());
         }
     }
 
-    static void check(String role, String path, Path packageFile) throws IOException, InvalidPackageException {
+    /** @param wars how many the package has */
+    static void check(String role, String path, Path packageFile, int wars) throws IOException, InvalidPackageException {
         String who = "the WAR " + (path.equals(WebOptions.WHOLE_PACKAGE) ? "" : "'" + path + "' ") + "of role '" + role + "'";
         try (ZipFile zip = new ZipFile(packageFile.toFile())) {
-            WarEntries war = new WarEntries(zip, path);
+            WarEntries war = new WarEntries(zip, path, wars);
             WarCheck found = new WarCheck();
             war.readOwn(found::note);
             if (found.files == 0 && war.wasWhole()) {

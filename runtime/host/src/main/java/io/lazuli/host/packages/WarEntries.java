@@ -18,7 +18,7 @@ import java.util.zip.ZipInputStream;
 final class WarEntries {
 
     private static final int MAX_HEAD_BYTES = 1 << 20;
-    /** Of all passes together. The check of a package does not bound what is in the archives that it holds. */
+    /** Of all passes and all WARs of a package together. The check of a package does not bound what is in the archives that it holds. */
     private static final long MAX_READ_BYTES = 2L << 30;
     /** An empty entry takes time too. */
     private static final int BYTES_PER_ENTRY = 512;
@@ -29,12 +29,19 @@ final class WarEntries {
 
     private final ZipFile zip;
     private final String path;
+    private final long maxBytes;
     private final byte[] buffer = new byte[MAX_HEAD_BYTES];
     private long readBytes;
     private boolean damaged;
 
     /** @param path as {@link WebOptions#war} has it */
     WarEntries(ZipFile zip, String path) {
+        this(zip, path, 1);
+    }
+
+    /** @param wars how many share the limit */
+    WarEntries(ZipFile zip, String path, int wars) {
+        this.maxBytes = MAX_READ_BYTES / wars;
         this.zip = zip;
         this.path = path;
     }
@@ -55,7 +62,7 @@ final class WarEntries {
 
     /** False if something was left out, because it is too large or no stream can read it. */
     boolean wasWhole() {
-        return !damaged && readBytes < MAX_READ_BYTES;
+        return !damaged && readBytes < maxBytes;
     }
 
     private static boolean isLibrary(String name) {
@@ -72,7 +79,7 @@ final class WarEntries {
         }
         String folder = path.equals(WebOptions.WHOLE_PACKAGE) ? "" : path + "/";
         for (ZipEntry entry : (Iterable<ZipEntry>) () -> zip.stream().map(ZipEntry.class::cast).iterator()) {
-            if (!entry.isDirectory() && entry.getName().startsWith(folder) && readBytes < MAX_READ_BYTES) {
+            if (!entry.isDirectory() && entry.getName().startsWith(folder) && readBytes < maxBytes) {
                 try (InputStream content = zip.getInputStream(entry)) {
                     visitor.visit(entry.getName().substring(folder.length()), content);
                 }
@@ -86,10 +93,10 @@ final class WarEntries {
             for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
                 readBytes += BYTES_PER_ENTRY;
                 visitor.visit(entry.getName(), entries);
-                for (int count = 0; count >= 0 && readBytes < MAX_READ_BYTES; count = entries.read(buffer)) {
+                for (int count = 0; count >= 0 && readBytes < maxBytes; count = entries.read(buffer)) {
                     readBytes += count;
                 }
-                if (readBytes >= MAX_READ_BYTES) {
+                if (readBytes >= maxBytes) {
                     return;
                 }
             }

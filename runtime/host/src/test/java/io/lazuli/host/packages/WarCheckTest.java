@@ -1,6 +1,7 @@
 package io.lazuli.host.packages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -44,6 +45,22 @@ class WarCheckTest {
     }
 
     @Test
+    void logbackIsNoFramework() throws IOException {
+        assertEquals(ServletApi.JAVAX, apiOf("WEB-INF/lib/struts.jar", zip("A.class", JAVAX, "B.class", JAVAX),
+                "WEB-INF/lib/logback.jar", zip("C.class", JAKARTA,
+                        "META-INF/services/jakarta.servlet.ServletContainerInitializer", "ch.qos.logback.classic.Start")));
+    }
+
+    @Test
+    void theWarsOfAPackageShareTheLimitOfWhatIsRead() throws IOException {
+        try (ZipFile zip = new ZipFile(file("a.war", zip("a", "x".repeat(4_096))).toFile())) {
+            WarEntries war = new WarEntries(zip, "a.war", 1 << 20);
+            war.readOwn((name, bytes) -> { });
+            assertFalse(war.wasWhole());
+        }
+    }
+
+    @Test
     void withoutClassesThePagesAndTheDescriptorDecide() throws IOException {
         assertEquals(ServletApi.JAVAX, apiOf("WEB-INF/web.xml", OLD_WEB_XML));
         assertEquals(ServletApi.JAKARTA, apiOf("WEB-INF/web.xml", OLD_WEB_XML, "a.jsp", "uri=\"jakarta.tags.core\""));
@@ -61,8 +78,8 @@ class WarCheckTest {
     @Test
     void whatIsBroughtOrOnlyCalledIsNotRefused() throws Exception {
         WarCheck.check("web", ".", file(OWN, classOf(17, "<init> Ljakarta/jws/WebService;"),
-                "WEB-INF/lib/cxf.jar", zip("org/apache/cxf/Bus.class", "")));
-        WarCheck.check("web", ".", file(OWN, classOf(17, "Ljakarta/ws/rs/Path;")));
+                "WEB-INF/lib/cxf.jar", zip("org/apache/cxf/Bus.class", "")), 1);
+        WarCheck.check("web", ".", file(OWN, classOf(17, "Ljakarta/ws/rs/Path;")), 1);
     }
 
     @Test
@@ -98,7 +115,7 @@ class WarCheckTest {
     }
 
     private String refusal(String path, String... namesAndContents) {
-        return assertThrows(InvalidPackageException.class, () -> WarCheck.check("web", path, file(namesAndContents)))
+        return assertThrows(InvalidPackageException.class, () -> WarCheck.check("web", path, file(namesAndContents), 1))
                 .getMessage();
     }
 
