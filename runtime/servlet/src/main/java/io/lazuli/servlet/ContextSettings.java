@@ -44,6 +44,8 @@ public record ContextSettings(
     public static final int MAX_FORM_KEYS = 10_000;
     /** Jetty's default, which would end quiet WebSockets. They get no limit instead; the gateway has one. */
     public static final long JETTY_WEBSOCKET_IDLE_MILLIS = 30_000;
+    /** Never served. An unpacked WAR may have its {@code service.conf}, with settings, at the top. */
+    public static final List<String> PRIVATE_PATHS = List.of("/WEB-INF", "/META-INF", "/service.conf");
 
     /** Writes into the temporary directory. */
     static ContextSettings of(

@@ -33,6 +33,14 @@ public final class SessionServlet extends HttpServlet implements HttpSessionList
         }
     }
 
+    /** As a class that names one of an optional library. */
+    private static final class Incomplete implements Serializable {
+
+        private Object writeReplace() {
+            throw new NoClassDefFoundError("optional/Library");
+        }
+    }
+
     @Override
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         HttpSession session = request.getSession();
@@ -51,6 +59,7 @@ public final class SessionServlet extends HttpServlet implements HttpSessionList
                 }
             }
             case "/local" -> session.setAttribute(name, Optional.empty());
+            case "/incomplete" -> session.setAttribute(name, new Incomplete());
             case "/outdated" -> session.setAttribute(name, new Outdated());
             case "/large" -> session.setAttribute(name, new byte[SessionBlobs.MAX_SESSION_BYTES]);
             case "/forever" -> session.setMaxInactiveInterval(0);

@@ -91,6 +91,7 @@ class StoredSessionsTest {
                   <servlet><servlet-name>s</servlet-name><servlet-class>NAME</servlet-class></servlet>
                   <servlet-mapping><servlet-name>s</servlet-name><url-pattern>/*</url-pattern></servlet-mapping>
                 </web-app>""".replace("NAME", SessionServlet.class.getName()));
+        Files.writeString(scratch.resolve("war/service.conf"), "");
         one = Instance.start();
         two = Instance.start();
     }
@@ -127,6 +128,11 @@ class StoredSessionsTest {
         assertEquals("{a=2}", two.get("/count?name=a", id).body());
         assertEquals("{a=3}", one.get("/count?name=a", id).body());
         assertEquals("{a=3}", two.get("/show;jsessionid=" + id, "none").body());
+    }
+
+    @Test
+    void theServiceConfOfAnUnpackedWarIsNotServed() {
+        assertEquals(404, one.get("/service.conf", "none").statusCode());
     }
 
     @Test
@@ -206,6 +212,8 @@ class StoredSessionsTest {
         one.get("/local?name=b", id);
         assertEquals("{a=2}", two.get("/count?name=a", id).body());
         assertEquals("{a=2, b=Optional.empty}", one.shows(id));
+        assertEquals(200, one.get("/incomplete?name=b", id).statusCode());
+        assertEquals("{a=2}", two.shows(id));
     }
 
     @Test

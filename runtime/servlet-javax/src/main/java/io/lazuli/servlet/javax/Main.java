@@ -43,6 +43,7 @@ public final class Main implements Environment {
         context.setThrowUnavailableOnStartupException(true);
         context.setMaxFormContentSize(ContextSettings.MAX_FORM_BYTES);
         context.setMaxFormKeys(ContextSettings.MAX_FORM_KEYS);
+        context.setProtectedTargets(ContextSettings.PRIVATE_PATHS.toArray(String[]::new));
         settings.hidden().forEach(context.getHiddenClassMatcher()::add);
         settings.attributes().forEach(context::setAttribute);
         // A WAR with a login-config starts, and lets nobody in until it names its users.

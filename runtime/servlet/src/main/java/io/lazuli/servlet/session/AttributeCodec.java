@@ -39,7 +39,7 @@ final class AttributeCodec {
                     return earlier;
                 }
                 continue;
-            } catch (IOException | RuntimeException | StackOverflowError e) {
+            } catch (IOException | RuntimeException | LinkageError | StackOverflowError e) {
                 warnOnce("the session attribute '" + name + "' is not stored, so it stays with this instance: " + e);
                 return Optional.empty();
             }

@@ -66,6 +66,12 @@ final class StoredSession extends ManagedSession {
         return maxInactiveMillis <= 0 ? 0 : Math.min(MAX_RENEWAL_MILLIS, maxInactiveMillis / RENEWALS_PER_TIMEOUT);
     }
 
+    /** No timer. The sweep ends sessions, and a timer would keep an evicted one in memory until it expires. */
+    @Override
+    public long calculateInactivityTimeout(long now) {
+        return -1;
+    }
+
     /** Takes over what other instances have written. Returns false if the session exists no more. */
     boolean refresh() throws IOException {
         requestedNanos = System.nanoTime();
