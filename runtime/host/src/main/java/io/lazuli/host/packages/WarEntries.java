@@ -18,7 +18,7 @@ import java.util.zip.ZipInputStream;
 final class WarEntries {
 
     private static final int MAX_HEAD_BYTES = 1 << 20;
-    /** Of all passes and all WARs of a package together. The check of a package does not bound what is in the archives that it holds. */
+    /** Of all passes and WARs of a package together. No other limit bounds what is in the archives that a package holds. */
     private static final long MAX_READ_BYTES = 2L << 30;
     /** An empty entry takes time too. */
     private static final int BYTES_PER_ENTRY = 512;
