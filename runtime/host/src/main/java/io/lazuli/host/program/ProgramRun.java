@@ -145,7 +145,7 @@ public final class ProgramRun {
         JavaOptions.warnings(code.key().role(), code.options(), code.memoryMib(), code.grant().secrets())
                 .forEach(warning -> log.write("WARNING", warning));
         String executable = Executables.locate(launch.program(), files, launch.environment().get("PATH"),
-                file -> sandbox.isEmpty() || file.startsWith(files.content()) || sandbox.get().shows(file));
+                file -> sandbox.isEmpty() || files.has(file) || sandbox.get().shows(file));
         return launch.script(executable, !code.grant().secrets().isEmpty());
     }
 

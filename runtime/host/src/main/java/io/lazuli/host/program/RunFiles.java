@@ -2,6 +2,7 @@ package io.lazuli.host.program;
 
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.packages.PackageFiles;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -27,6 +28,15 @@ record RunFiles(Path directory, boolean folder, Optional<Overlay> overlay) imple
     Path find(String path) {
         String inside = directory + "/";
         return PackageFiles.resolve(content(), path.startsWith(inside) ? "./" + path.substring(inside.length()) : path);
+    }
+
+    /** Whether the file exists and is one of the package. Its path may have {@code ..} and links. */
+    boolean has(Path file) {
+        try {
+            return file.toRealPath().startsWith(content().toRealPath());
+        } catch (IOException missing) {
+            return false;
+        }
     }
 
     /** The sweep after the run removes them. */

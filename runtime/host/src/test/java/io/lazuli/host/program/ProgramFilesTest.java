@@ -2,6 +2,7 @@ package io.lazuli.host.program;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.InstanceKey;
@@ -97,6 +98,15 @@ class ProgramFilesTest {
         assertEquals(7, process.waitFor());
         assertEquals("packed\n", Files.readString(overlay.tree().resolve("data/1")));
         WorkDirectories.remove(overlay.scratch());
+    }
+
+    @Test
+    void aPathThatOnlyBeginsInThePackageIsNoFileOfIt() throws Exception {
+        RunFiles files = RunFiles.none(Files.createDirectory(directory.resolve("run")));
+        Files.createFile(directory.resolve("run/own"));
+        Files.createFile(directory.resolve("other"));
+        assertTrue(files.has(files.find("./own")));
+        assertFalse(files.has(files.find("./../other")));
     }
 
     @Test
