@@ -16,6 +16,8 @@ final class ShellCalls {
     /** What is quoted, escaped or expanded, and the redirection of a descriptor. None of it ends a command. */
     private static final Pattern OPAQUE =
             Pattern.compile("'[^']*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"|\\\\.|\\$+\\([\\w.-]++\\)|\\$\\{[^}]*+}|[<>]&");
+    /** How the {@code prestart} script of a {@code package.json} stands before its {@code start} script. */
+    private static final Pattern PRESTART = Pattern.compile("^(trap exit TERM; )?\\(.*\\n\\) \\|\\| exit; ", Pattern.DOTALL);
     private static final Pattern COMPOUND = Pattern.compile("[(){}`'\"\\n#]|\\|\\||<<");
     private static final Pattern PLAIN_WORD = Pattern.compile("[\\p{L}\\p{N}_./@+][\\p{L}\\p{N}_./@+-]*");
     private static final Pattern ASSIGNMENT = Pattern.compile("[A-Za-z_]\\w*=.*");
@@ -35,7 +37,9 @@ final class ShellCalls {
         if (command.size() < 3 || !SHELL.matcher(command.getFirst()).matches() || !command.get(1).equals("-c")) {
             return List.of();
         }
-        String line = OPAQUE.matcher(command.get(2).strip()).replaceAll("?").replaceFirst(";$", "");
+        String start = PRESTART.matcher(command.get(2)).replaceFirst("");
+        boolean first = start.equals(command.get(2));
+        String line = OPAQUE.matcher(start.strip()).replaceAll("?").replaceFirst(";$", "");
         if (COMPOUND.matcher(line).find()) {
             return List.of();
         }
@@ -53,7 +57,7 @@ final class ShellCalls {
                 moved |= name.equals("cd");
                 if (!HARMLESS.contains(name) && !(moved && name.indexOf('/') > 0)) {
                     // An earlier program may install a later one, but hardly Node.js.
-                    calls.add(new Call(name, list == lists.length - 1 && (calls.isEmpty() || name.equals("node"))));
+                    calls.add(new Call(name, list == lists.length - 1 && ((first && calls.isEmpty()) || name.equals("node"))));
                 }
             }
         }

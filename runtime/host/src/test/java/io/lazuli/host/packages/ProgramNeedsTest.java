@@ -64,6 +64,13 @@ class ProgramNeedsTest {
     }
 
     @Test
+    void aStartScriptIsReadBehindItsPrestartScript() throws Exception {
+        String prestart = "trap exit TERM; (a || b # c\n) || exit; ";
+        assertEquals("node", needsOf(List.of("sh", "-c", prestart + "node a.js"), ""));
+        assertEquals("bun?", needsOf(List.of("sh", "-c", prestart + "bun a.js"), ""));
+    }
+
+    @Test
     void aPathThatLeadsIntoThePackageIsSearchedThere() throws Exception {
         assertEquals("", needsOf(List.of("binary"), "/usr/bin:bin"));
         assertEquals("binary", needsOf(List.of("binary"), "/usr/bin"));
