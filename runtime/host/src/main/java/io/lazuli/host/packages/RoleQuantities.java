@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * How a {@code service.conf} writes the counts, durations and sizes of its roles.
  *
  * @param warnings of values that may be meant otherwise; they are not refused, since earlier versions have deployed them
- * @param newForm the first value that versions before format level 12 cannot read, such as {@code timeout = 2 min}
+ * @param newForm the first key or value that versions before format level 12 cannot read, such as {@code timeout = 2 min}
  */
 public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
 
@@ -32,6 +32,9 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
         for (String role : new TreeSet<>(config.getObject("roles").keySet())) {
             for (String key : new TreeSet<>(config.getObject("roles." + role).keySet())) {
                 String path = "roles." + role + "." + key;
+                if (WebConf.KEYS.contains(key)) {
+                    newForms.add(path);
+                }
                 kindOf(key).filter(kind -> config.hasPath(path)).ifPresent(kind -> {
                     if (!kind.isPlain(config, path)) {
                         newForms.add(path + " = " + config.getAnyRef(path));

@@ -31,6 +31,9 @@ final class WebConf {
         if (code.size() > 1) {
             throw role.wrong(code.get(1), "a role is either a '" + code.get(0) + "' or a '" + code.get(1) + "'; remove one of them");
         }
+        if (role.has(SITE) && role.has("heartbeat")) {
+            throw role.wrong("heartbeat", "is only for a class, because a static site cannot give one");
+        }
         requireBeside(role, "sessions", WAR, "is only for a WAR that Lazuli's servlet container runs");
         requireBeside(role, "fallback", SITE, "is only for a static site");
         requireBeside(role, "health-statuses", "health", "needs a path in 'health'");
@@ -56,7 +59,8 @@ final class WebConf {
         if (!role.has("health-statuses")) {
             return "";
         }
-        String text = String.join(",", role.stringOrStrings("health-statuses"));
+        // A list that is set by hand comes as one text.
+        String text = String.join(",", role.stringOrStrings("health-statuses")).replaceAll("^\\[|\"|]$", "");
         try {
             return HealthStatuses.parse(text).toString();
         } catch (IllegalArgumentException e) {

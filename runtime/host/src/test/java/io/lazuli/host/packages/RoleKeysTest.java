@@ -31,8 +31,14 @@ class RoleKeysTest {
     }
 
     @Test
-    void aRoleWithoutTheseKeysRunsOnEarlierReleases() throws InvalidPackageException {
+    void theDefaultsOfTheseKeysAreNoOptions() throws InvalidPackageException {
         assertEquals(WebOptions.NONE, options(PROGRAM + ", health = /up, affinity = none", Map.of()).web());
+    }
+
+    @Test
+    void aNewKeyWaitsForAllNodesEvenWithItsDefault() {
+        assertEquals(Optional.of("roles.web.affinity"),
+                RoleQuantities.of("roles.web { kind = web, " + PROGRAM + ", affinity = none }").newForm());
     }
 
     @Test
@@ -49,6 +55,8 @@ class RoleKeysTest {
                         Map.of()),
                 options(PROGRAM + ", health = /old",
                         Map.of("health", "/up", "health-timeout", "5s", "health-statuses", "401 200", "request-target", "raw")));
+        assertEquals("200-299,401",
+                options(PROGRAM + ", health = /up", Map.of("health-statuses", "[\"2xx\", 401]")).web().healthStatuses());
     }
 
     @Test
@@ -67,6 +75,8 @@ class RoleKeysTest {
     void aKeyThatDoesNotFitIsRefusedWithItsCause() {
         assertRefused("did you mean 'affinity'", PROGRAM, Map.of("afinity", "cookie"));
         assertRefused("only its service.conf", PROGRAM, Map.of("command", "sh"));
+        assertRefused("only its service.conf", "class = Handler", Map.of("heartbeat", "9s"));
+        assertRefused("a static site cannot give one", "site = public, heartbeat = 9s", Map.of());
         assertRefused("--memory", PROGRAM, Map.of("memory", "1G"));
         assertRefused("only for a WAR", PROGRAM, Map.of("sessions", "stored"));
         assertRefused("--unset-key", PROGRAM, Map.of("schedule", "@daily"));
