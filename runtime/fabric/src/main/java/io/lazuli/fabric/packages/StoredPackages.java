@@ -15,12 +15,14 @@ import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.store.RowStore;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,20 +46,32 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
     private static final int MAX_UPLOADS = 2;
     private static final int MAX_DOWNLOADS = 4;
     private static final int MAX_CACHED_DESCRIPTIONS = 32;
+    private static final Duration LEVEL_POLL = Duration.ofMillis(100);
 
     private final PackageRows rows;
     private final PackageBlobs blobs;
     private final Path cache;
     private final Path scratch;
     private final IntSupplier formatLevel;
+    private final Duration levelWait;
     private final ExecutorService uploads = pool(MAX_UPLOADS, "package-upload-");
     private final ExecutorService downloads = pool(MAX_DOWNLOADS, "package-download-");
     private final ExecutorService lookUps = Executors.newVirtualThreadPerTaskExecutor();
     /** Of packages in rows, which have to be downloaded for it. The oldest goes first. Guarded by itself. */
     private final LinkedHashMap<String, PackageDescription> descriptions = new LinkedHashMap<>();
 
-    /** @param hostDirectory gets fetched packages in {@code packages/}, and {@link #scratch} */
     public StoredPackages(RowStore store, BlobService blobService, Path hostDirectory, IntSupplier formatLevel) {
+        this(store, blobService, hostDirectory, formatLevel, Duration.ZERO);
+    }
+
+    /**
+     * @param hostDirectory gets fetched packages in {@code packages/}, and {@link #scratch}
+     * @param levelWait how long a package waits for the format level that it needs. A cloud that has just been started or
+     *     upgraded is about to reach it.
+     */
+    public StoredPackages(
+            RowStore store, BlobService blobService, Path hostDirectory, IntSupplier formatLevel, Duration levelWait) {
+        this.levelWait = levelWait;
         this.rows = new PackageRows(store);
         this.blobs = new PackageBlobs(blobService);
         this.cache = hostDirectory.resolve("packages");
@@ -111,15 +125,27 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
     }
 
     /** An older node would not read its roles, or would unpack it without its links and modes. */
-    private static void refuseNewKind(Path jar, PackageDescription description) throws IOException, InvalidPackageException {
+    private void refuseNewKind(Path jar, PackageDescription description) throws IOException, InvalidPackageException {
         boolean served = description.manifest().roles().stream().map(role -> role.options().web())
                 .anyMatch(web -> web.runsWar() || web.servesSite());
         Optional<String> kind = served || RolePackage.isFolder(jar) ? Optional.of("folders, WARs and static sites")
                 : RoleQuantities.of(description.serviceConf()).newForm().map(form -> "'" + form + "'");
-        if (kind.isPresent()) {
+        if (kind.isPresent() && !reachesSoon(FormatLevel.APPLICATIONS)) {
             throw new InvalidPackageException(InvalidPackageException.Code.OUT_OF_RANGE, "not every node of the cloud is known to "
                     + "support " + kind.get() + " (format level " + FormatLevel.APPLICATIONS + "); finish the upgrade first");
         }
+    }
+
+    private boolean reachesSoon(int level) throws InterruptedIOException {
+        try {
+            for (long polls = levelWait.dividedBy(LEVEL_POLL); polls > 0 && formatLevel.getAsInt() < level; polls--) {
+                Thread.sleep(LEVEL_POLL);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the node stops");
+        }
+        return formatLevel.getAsInt() >= level;
     }
 
     @Override

@@ -61,10 +61,10 @@ public final class NodeFabric implements Service {
     @Override
     public void start(ServiceContext node) {
         LeaderBoard leaders = node.stores().leaderBoard();
-        StoredPackages packages = node.own(new StoredPackages(node.rows(), node.require(Partitions.Services.class).blobs(),
-                NodeRoles.hostDirectory(node), node.formatLevel()::current));
-        RoleState state = new RoleState(node.system(), node.rows(), leaders, () -> node.all(Hooks.DeploymentData.class));
         FabricSettings settings = FabricSettings.of(node.config());
+        StoredPackages packages = node.own(new StoredPackages(node.rows(), node.require(Partitions.Services.class).blobs(),
+                NodeRoles.hostDirectory(node), node.formatLevel()::current, settings.requestTimeout()));
+        RoleState state = new RoleState(node.system(), node.rows(), leaders, () -> node.all(Hooks.DeploymentData.class));
         StoredProjects projects =
                 new StoredProjects(node.documents(), node.formatLevel(), node.clock(), () -> node.all(ProjectData.class));
         FabricService fabric = Fabric.start(node.system(), new Fabric.Needs(

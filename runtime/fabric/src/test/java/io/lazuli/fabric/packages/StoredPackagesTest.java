@@ -70,6 +70,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -249,7 +250,9 @@ class StoredPackagesTest {
         assertTrue(failureOf(packages.store(file)).getMessage().contains("finish the upgrade first"));
         assertEquals(List.of(), await(packages.list()));
 
-        String digest = store(FormatLevel.APPLICATIONS, file);
+        AtomicInteger rising = new AtomicInteger(FormatLevel.APPLICATIONS - 2);
+        String digest = await(storage.own(new StoredPackages(
+                storage.stores.rowStore(), storage.blobs, directory.resolve("host"), rising::getAndIncrement, PATIENCE)).store(file));
         FileTime first = Files.getLastModifiedTime(await(packages.fetch(digest)));
         assertTrue(await(packages.keep(digest)));
         assertEquals(first, Files.getLastModifiedTime(await(packages.fetch(digest))));
