@@ -36,6 +36,7 @@ import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.packages.RoleKeys;
+import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.keys.SecretValues;
 import java.util.Collection;
@@ -265,8 +266,18 @@ final class ClusterUpdateService implements UpdateService {
         return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> preflight(state, cause, checked))
-                        .thenCompose(warnings -> begin(state, cause, checked, current, change)
+                        .thenCompose(warnings -> despiteNote(state, known -> begin(known, cause, checked, current, change))
                                 .thenApply(accepted -> new Accepted(accepted.effect(), accepted.version(), warnings)))));
+    }
+
+    /** The controller may note how a first version has started while the next is checked. That is no reason to refuse it. */
+    private CompletionStage<Accepted> despiteNote(
+            DeploymentState state, Function<DeploymentState, CompletionStage<Accepted>> work) {
+        return work.apply(state).exceptionallyCompose(failure -> state.versions().unjudgedFirst().isPresent()
+                && Failures.cause(failure) instanceof FabricException known && known.code() == FabricErrorCode.UPDATE_CONFLICT
+                ? anyState(state.name()).thenCompose(now -> now.hasOnlyNotedFirstStartSince(state) ? work.apply(now)
+                        : CompletableFuture.failedStage(failure))
+                : CompletableFuture.failedStage(failure));
     }
 
     private CompletionStage<Accepted> begin(

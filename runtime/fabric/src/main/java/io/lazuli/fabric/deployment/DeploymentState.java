@@ -279,6 +279,12 @@ public record DeploymentState(
                 Stopping.stillMissing(missingSettings, current), tenure);
     }
 
+    /** Whether all that has happened since is one note on how the first version has started. */
+    public boolean hasOnlyNotedFirstStartSince(DeploymentState earlier) {
+        return versions.unjudgedFirst()
+                .filter(first -> equals(earlier.apply(new DeploymentEvent.FirstStartNoted(first.error())))).isPresent();
+    }
+
     /** During an update, the version before it. */
     public Version current() {
         return new Version(versions.number(), packageDigest, roles, versions.overrides(), deployedRevision, restarts, endedNodes);

@@ -11,6 +11,7 @@ import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.deployment.CallableRoles;
 import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.host.CallableRole;
@@ -116,6 +117,17 @@ class UpdatesTest {
         assertRuns("v2");
         noteFirstStart(InstanceState.READY, 0, FirstStartJudge.MIN_READY_MILLIS);
         assertEquals("web/0 has failed: no module", cloud.state().versions().history().getFirst().error());
+    }
+
+    @Test
+    void aNoteOfTheFirstStartIsToldFromOtherChanges() {
+        DeploymentState before = cloud.state();
+        assertFalse(before.hasOnlyNotedFirstStartSince(before));
+        noteFirstStart(InstanceState.FAILED, 5, 0);
+        DeploymentState noted = cloud.state();
+        assertTrue(noted.hasOnlyNotedFirstStartSince(before));
+        cloud.ask(new DeploymentRequest.RestartInstance("web", 0));
+        assertFalse(cloud.state().hasOnlyNotedFirstStartSince(noted));
     }
 
     private void noteFirstStart(InstanceState state, int failures, long nowMillis) {
