@@ -131,8 +131,9 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         Optional<String> kind = served || RolePackage.isFolder(jar) ? Optional.of("folders, WARs and static sites")
                 : RoleQuantities.of(description.serviceConf()).newForm().map(form -> "'" + form + "'");
         if (kind.isPresent() && !reachesSoon(FormatLevel.APPLICATIONS)) {
-            throw new InvalidPackageException(InvalidPackageException.Code.OUT_OF_RANGE, "not every node of the cloud is known to "
-                    + "support " + kind.get() + " (format level " + FormatLevel.APPLICATIONS + "); finish the upgrade first");
+            throw new InvalidPackageException(InvalidPackageException.Code.OUT_OF_RANGE,
+                    "not every node of the cloud is known to support " + kind.get() + " (format level "
+                            + FormatLevel.APPLICATIONS + "); finish the upgrade first");
         }
     }
 

@@ -252,7 +252,8 @@ class StoredPackagesTest {
 
         AtomicInteger rising = new AtomicInteger(FormatLevel.APPLICATIONS - 2);
         String digest = await(storage.own(new StoredPackages(
-                storage.stores.rowStore(), storage.blobs, directory.resolve("host"), rising::getAndIncrement, PATIENCE)).store(file));
+                storage.stores.rowStore(), storage.blobs, directory.resolve("host"), rising::getAndIncrement, PATIENCE))
+                .store(file));
         FileTime first = Files.getLastModifiedTime(await(packages.fetch(digest)));
         assertTrue(await(packages.keep(digest)));
         assertEquals(first, Files.getLastModifiedTime(await(packages.fetch(digest))));

@@ -16,7 +16,8 @@ public final class RoleKeys {
 
     /** They were checked against the package's files when it was stored. */
     private static final Set<String> OF_CODE = Set.of(
-            "kind", "class", "command", WebConf.WAR, WebConf.SITE, "isolation", "http", "state", "heartbeat", "required-settings");
+            "kind", "class", "command", WebConf.WAR, WebConf.SITE, "isolation", "http", "state", "heartbeat",
+            "required-settings");
     private static final Map<String, String> WITH_OWN_FLAG =
             Map.of("instances", "--count", "memory", "--memory", "routes", "--route", "settings", "--set");
 

@@ -13,7 +13,8 @@ final class WebConf {
     static final String WAR = "war";
     static final String SITE = "site";
     static final List<String> KEYS = List.of(
-            "health-timeout", "health-interval", "health-statuses", "affinity", "request-target", WAR, "sessions", SITE, "fallback");
+            "health-timeout", "health-interval", "health-statuses", "affinity", "request-target", WAR, "sessions", SITE,
+            "fallback");
 
     private static final long MIN_HEALTH_MILLIS = 100;
     private static final long MAX_HEALTH_MILLIS = 300_000;
@@ -29,7 +30,8 @@ final class WebConf {
         }
         List<String> code = Stream.of("class", "command", WAR, SITE).filter(role::has).toList();
         if (code.size() > 1) {
-            throw role.wrong(code.get(1), "a role is either a '" + code.get(0) + "' or a '" + code.get(1) + "'; remove one of them");
+            throw role.wrong(code.get(1),
+                    "a role is either a '" + code.get(0) + "' or a '" + code.get(1) + "'; remove one of them");
         }
         if (role.has(SITE) && role.has("heartbeat")) {
             throw role.wrong("heartbeat", "is only for a class, because a static site cannot give one");
