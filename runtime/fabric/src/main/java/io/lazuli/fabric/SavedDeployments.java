@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** What a backup keeps of a deployment, and what a restore makes of it. Pure. */
 public final class SavedDeployments {
@@ -38,7 +39,13 @@ public final class SavedDeployments {
                 history.stream().filter(entry -> entry.wasLive() && entry.version() < current.number()).toList());
         versions.add(history.stream().filter(entry -> entry.version() == current.number()).findFirst().orElseThrow()
                 .withOverrides(overridesOf(current)).ended(HistoryEntry.Outcome.SUCCEEDED, ""));
-        return Optional.of(new SavedDeployment(state.createdAtMillis(), versions, state.missingSettings()));
+        return Optional.of(new SavedDeployment(state.createdAtMillis(), withoutRestarted(versions), state.missingSettings()));
+    }
+
+    /** A backup does not mark restarts. So each takes the place of the version before it, or a rollback would change nothing. */
+    private static List<HistoryEntry> withoutRestarted(List<HistoryEntry> versions) {
+        return IntStream.range(0, versions.size()).filter(at -> at == versions.size() - 1 || !versions.get(at + 1).isRestart())
+                .mapToObj(versions::get).toList();
     }
 
     /** An earlier release did not store what was set by hand. Then it is all that may have been. */

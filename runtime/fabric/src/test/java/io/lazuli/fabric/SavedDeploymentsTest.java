@@ -44,6 +44,17 @@ class SavedDeploymentsTest {
     }
 
     @Test
+    void aRestartIsSavedInPlaceOfTheVersionThatItRestarted() {
+        ask(new DeploymentRequest.Deploy("first", Samples.DIGEST, List.of(WORKER), Overrides.NONE));
+        ask(new DeploymentRequest.StartRestart(HistoryEntry.FOR_RESTART + "again", "", UpdatePolicy.DEFAULT));
+        while (state.update().isPresent()) {
+            ask(new DeploymentRequest.AdvanceUpdate(state.revision()));
+        }
+        List<HistoryEntry> saved = SavedDeployments.of(state).orElseThrow().versions();
+        assertEquals(List.of(2), saved.stream().map(HistoryEntry::version).toList());
+    }
+
+    @Test
     void aFirstVersionIsSavedDuringItsMigrationButNotAfterThatHasFailed() {
         ask(new DeploymentRequest.Deploy("first", Samples.DIGEST, List.of(WORKER, MIGRATION), Overrides.NONE));
         assertEquals(List.of(Samples.DIGEST), savedPackages());
