@@ -87,7 +87,9 @@ final class StartJudge {
     private String failure(Instance instance, long steadyMillis) {
         String error = instance.lastError();
         return switch (instance.state()) {
-            case "Ready", "Stopping", "Stopped" -> "";
+            case "Ready", "Stopped" -> "";
+            // A node that has died leaves it so, until the node is removed.
+            case "Stopping" -> steadyMillis < MAX_UNSTARTED_MILLIS ? "" : "has not stopped on " + instance.node();
             case "Failed" -> "has failed: " + error;
             case "Pending" -> steadyMillis < (error.startsWith("waiting") ? MAX_UNSTARTED_MILLIS : MAX_UNPLACEABLE_MILLIS) ? ""
                     : "has no node: " + error;

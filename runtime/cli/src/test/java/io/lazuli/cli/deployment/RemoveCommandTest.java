@@ -2,25 +2,33 @@ package io.lazuli.cli.deployment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.cli.Main;
 import io.lazuli.cli.StubAdmin;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RemoveCommandTest {
 
     private static final String QUESTION = "all entities of the role 'cart'";
+    private static final String ON_TERMINAL = "import pty, sys; sys.exit(pty.spawn(sys.argv[1:]) >> 8)";
+
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @CsvSource({"true, n, --no-wait, true, false", "true, y, --no-wait, true, true", "true, n, --yes, false, true",
         "false, n, --no-wait, false, true"})
     void onlyATerminalIsAskedBeforeStateIsDeleted(boolean terminal, String answer, String option, boolean asks, boolean removes)
-            throws IOException {
+            throws IOException, InterruptedException {
         try (StubAdmin cloud = new StubAdmin()) {
             cloud.answers("DELETE /deployments/shop?state=delete", 202, "{}");
             if (!option.equals("--yes")) {
@@ -28,16 +36,20 @@ class RemoveCommandTest {
             } else {
                 cloud.answers("GET /deployments/shop/state", 200, "{\"stored\":true}");
             }
-            List<String> command = new ArrayList<>(
-                    terminal ? List.of("python3", "-c", "import pty, sys; pty.spawn(sys.argv[1:])") : List.of());
+            List<String> command = new ArrayList<>(terminal ? List.of("python3", "-c", ON_TERMINAL) : List.of());
             command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
                     "-cp", System.getProperty("java.class.path"), Main.class.getName(), "rm", "shop", option,
                     "--endpoint=" + cloud.url()));
-            Process rm = new ProcessBuilder(command).redirectErrorStream(true).start();
+            Path written = folder.resolve("output");
+            Process rm = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(written.toFile()).start();
             rm.getOutputStream().write((answer + "\n").getBytes(UTF_8));
             rm.getOutputStream().flush();
-            String output = new String(rm.getInputStream().readAllBytes(), UTF_8);
+            boolean ended = rm.waitFor(1, TimeUnit.MINUTES);
+            rm.destroy();
+            String output = Files.readString(written);
 
+            assertTrue(ended, output);
+            assertEquals(removes ? 0 : 1, rm.exitValue(), output);
             assertEquals(asks, output.contains(QUESTION), output);
             assertEquals(removes, cloud.requests().stream().anyMatch(request -> request.startsWith("DELETE")), output);
         }

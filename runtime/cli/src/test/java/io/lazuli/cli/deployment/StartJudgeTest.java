@@ -70,6 +70,12 @@ class StartJudgeTest {
     }
 
     @Test
+    void anInstanceThatNeverStopsEndsTheWait() {
+        assertEquals(OPEN, look(0, "Stopping", 0, ""));
+        assertEquals("app/0 has not stopped on node-1", why(look(StartJudge.MAX_UNSTARTED_MILLIS, "Stopping", 0, "")));
+    }
+
+    @Test
     void theLastLinesAreThoseOfTheRunThatFailedAndControlNoTerminal() {
         String log = String.join("\n2030-01-31T10:00:00.000Z ", "", "OUT old", "INFO stopped",
                 "OUT \033[31mError\033[0m\033]0;title\007", "INFO ended: exited with code 1", "OUT old again");
