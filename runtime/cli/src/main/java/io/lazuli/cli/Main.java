@@ -16,11 +16,12 @@ import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.demo.DemoCommand;
 import io.lazuli.cli.deployment.DeploymentCommands;
 import io.lazuli.cli.deployment.RemoveCommand;
+import io.lazuli.cli.deployment.RestartCommand;
 import io.lazuli.cli.distribution.BuildVersion;
 import io.lazuli.cli.distribution.DistributionCommands;
 import io.lazuli.cli.doctor.DoctorCommands;
 import io.lazuli.cli.entity.EntityCommands;
-import io.lazuli.cli.instance.InstanceCommands;
+import io.lazuli.cli.instance.LogsCommand;
 import io.lazuli.cli.job.JobCommands;
 import io.lazuli.cli.job.RunCommand;
 import io.lazuli.cli.key.KeyCommands;
@@ -83,7 +84,7 @@ public final class Main implements Runnable, GlobalOptions {
             JobCommands.ALL,
             EntityCommands.ALL,
             ProjectCommands.ALL,
-            InstanceCommands.ALL,
+            List.of(RestartCommand.class, LogsCommand.class),
             List.of(RemoveCommand.class),
             List.of(AccountCommand.class),
             List.of(QueueCommand.class),

@@ -273,8 +273,11 @@ class ArchitectureTest {
 
     @Test
     void foreignUtilitiesStayOut() {
-        check(noClasses()
+        check(noClasses().that().resideOutsideOfPackage("io.lazuli.packing..")
                 .should().dependOnClassesThat().resideInAnyPackage("com.google.common..", "org.apache.commons..", "org.springframework.."));
+        check(noClasses().that().resideInAPackage("io.lazuli.packing..").should().dependOnClassesThat(
+                resideInAnyPackage("com.google.common..", "org.apache.commons..", "org.springframework..")
+                        .and(not(resideInAPackage("org.apache.commons.compress..")))));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.lazuli.api.fabric;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.InBody;
@@ -59,7 +60,8 @@ public final class ConfigApi {
      * @param secrets each {@code role.key=name of a secret}
      * @param keys each {@code role.key=value}, with one of {@link #KEYS}; {@code unset=role.keys.key} takes one back
      */
-    public record Settings(List<String> settings, List<String> secrets, List<String> keys) {
+    public record Settings(
+            List<String> settings, List<String> secrets, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keys) {
 
         public static final Settings NONE = new Settings(List.of(), List.of(), List.of());
 

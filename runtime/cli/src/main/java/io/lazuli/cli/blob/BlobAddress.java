@@ -1,8 +1,8 @@
 package io.lazuli.cli.blob;
 
 import io.lazuli.cli.terminal.CliException;
-import io.lazuli.security.BlobPaths;
 import io.lazuli.storage.client.BlobCalls;
+import io.lazuli.storage.client.BlobPaths;
 
 /** {@code CONTAINER/NAME} as people write it. @param name empty for the container, or the beginning of names if it ends with a slash */
 record BlobAddress(String container, String name) {

@@ -1,6 +1,5 @@
 package io.lazuli.cli.deployment;
 
-import io.lazuli.cli.project.ProjectName;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.packing.Packed;

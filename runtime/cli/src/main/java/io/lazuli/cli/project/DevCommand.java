@@ -3,6 +3,7 @@ package io.lazuli.cli.project;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.deployment.KeyOptions;
+import io.lazuli.cli.deployment.ProjectName;
 import io.lazuli.cli.instance.InstanceLogPrinter;
 import io.lazuli.cli.instance.LogFollower;
 import io.lazuli.cli.local.LocalNode;

@@ -1,5 +1,6 @@
 package io.lazuli.cli.project;
 
+import io.lazuli.cli.deployment.ProjectName;
 import io.lazuli.cli.terminal.CliException;
 import java.io.IOException;
 import java.net.URI;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.cli.deployment.ProjectName;
 import io.lazuli.cli.terminal.CliException;
 import java.nio.file.Files;
 import java.nio.file.Path;

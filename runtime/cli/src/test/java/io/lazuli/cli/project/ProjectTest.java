@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.cli.deployment.ProjectName;
 import io.lazuli.cli.terminal.CliException;
 import java.io.IOException;
 import java.net.URI;

@@ -1,4 +1,4 @@
-package io.lazuli.cli.project;
+package io.lazuli.cli.deployment;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
@@ -28,7 +28,7 @@ public final class ProjectName {
     private ProjectName() {}
 
     /** "My Café" gives "my-cafe". */
-    static String of(String directoryName) {
+    public static String of(String directoryName) {
         String name = plain(directoryName);
         if (name.isEmpty() || name.length() > MAX_CHARS) {
             throw new CliException(
@@ -51,11 +51,11 @@ public final class ProjectName {
         return name;
     }
 
-    static String of(Path directory) {
+    public static String of(Path directory) {
         return of(Objects.toString(directory.toAbsolutePath().normalize().getFileName(), ""));
     }
 
-    static String javaPackage(String name) {
+    public static String javaPackage(String name) {
         String word = name.replace("-", "");
         return "example." + (SourceVersion.isName(word) ? word : "_" + word);
     }
@@ -72,7 +72,7 @@ public final class ProjectName {
     }
 
     /** The name in the folder's service.conf, or else its own. */
-    static String ofDeployment(Path folder) {
+    public static String ofDeployment(Path folder) {
         Optional<Path> conf = Stream.of(JavaArchive.SERVICE_CONF, "service.conf").map(folder::resolve)
                 .filter(Files::isRegularFile).findFirst();
         try {

@@ -1,5 +1,6 @@
-package io.lazuli.security;
+package io.lazuli.storage.client;
 
+import io.lazuli.security.PercentCoding;
 import java.util.Optional;
 import java.util.stream.Stream;
 

@@ -1,8 +1,9 @@
-package io.lazuli.security;
+package io.lazuli.storage.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.lazuli.security.PercentCoding;
 import java.net.URI;
 import java.util.List;
 import java.util.Random;
