@@ -169,7 +169,8 @@ final class RoleValues {
         return Map.of("health-timeout", unlessZero(web.healthTimeoutMillis(), " ms"),
                 "health-interval", unlessZero(web.healthIntervalMillis(), " ms"), "health-statuses", web.healthStatuses(),
                 "affinity", web.cookieAffinity() ? "cookie" : web.runsWar() ? "none" : "",
-                "request-target", web.rawTarget() ? "raw" : "", "war", web.war(), "sessions", web.storedSessions() ? "stored" : "",
+                "request-target", web.rawTarget() ? "raw" : "", "war", web.war(),
+                "sessions", web.storedSessions() ? "stored" : "",
                 "site", web.site(), "fallback", web.fallback());
     }
 

@@ -21,7 +21,8 @@ public final class HealthStatuses {
         for (String item : text.strip().replaceAll("\\s*(?:[-\u2013]|\\.\\.)\\s*", "-").split("\\s*[,;\\s]\\s*", -1)) {
             Matcher found = ITEM.matcher(item.toLowerCase(Locale.ROOT));
             if (!found.matches()) {
-                throw new IllegalArgumentException("must be statuses from 200 to 599, such as \"200-299, 401\", not '" + text + "'");
+                throw new IllegalArgumentException(
+                        "must be statuses from 200 to 599, such as \"200-299, 401\", not '" + text + "'");
             }
             int first = found.group(1) != null ? 100 * Integer.parseInt(found.group(1)) : Integer.parseInt(found.group(2));
             int last = found.group(1) != null ? first + 99 : found.group(3) != null ? Integer.parseInt(found.group(3)) : first;

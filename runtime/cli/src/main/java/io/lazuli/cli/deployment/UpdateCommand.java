@@ -1,6 +1,5 @@
 package io.lazuli.cli.deployment;
 
-import io.lazuli.cli.admin.Reply;
 import static io.lazuli.cli.admin.Patience.patiently;
 
 import io.lazuli.api.Endpoint;
@@ -77,21 +76,24 @@ abstract class UpdateCommand extends CloudCommand {
     final int awaitCreated(AdminClient admin, String name) {
         Optional<CliException> failure = awaitInstances(admin, name);
         console().clearProgress();
-        Reply<Deployment> deployed = admin.ask(DeploymentApi.SHOW, new OfDeployment(name));
+        if (failFast && failure.isPresent()) {
+            throw failure.get();
+        }
         if (json) {
-            printJson(deployed);
+            printJson(admin.ask(DeploymentApi.SHOW, new OfDeployment(name)));
         } else if (failure.isPresent()) {
             console().print(name + " is not ready. The cloud keeps trying until you deploy it again or remove it.");
         } else {
+            Deployment deployed = admin.call(DeploymentApi.SHOW, new OfDeployment(name));
             List<Instance> instances = InstanceWatch.instances(admin, name);
             console().print("Deployed " + name + ".");
             if (!instances.isEmpty()) {
                 console().print(PsCommand.table(instances));
             }
-            if (deployed.value().roles().stream().anyMatch(role -> role.kind().equals("job"))) {
+            if (deployed.roles().stream().anyMatch(role -> role.kind().equals("job"))) {
                 console().print("'lazuli jobs " + name + "' lists its jobs, 'lazuli run " + name + "/ROLE' starts one.");
             }
-            UpdateWatch.printUrls(console(), deployed.value());
+            UpdateWatch.printUrls(console(), deployed);
         }
         if (failure.isPresent()) {
             throw failure.get();

@@ -4,7 +4,7 @@ import io.lazuli.packing.ZipDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The list of a zip file's entries. {@link java.util.zip.ZipFile} reads it into the heap whole, so its size is looked up first. */
+/** The list of a zip file's entries. {@link java.util.zip.ZipFile} reads it whole, so its size is looked up first. */
 final class CentralDirectory {
 
     private CentralDirectory() {}

@@ -1,8 +1,8 @@
 package io.lazuli.host.packages;
 
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.WebOptions;
-import io.lazuli.host.code.CodeSpec;
 import io.lazuli.storage.client.SessionContainers;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -26,23 +26,23 @@ public record ServletContainer(List<String> arguments, Path libraries) {
     private static final int FIRST_JAVA_THAT_WARNS = 24;
 
     /** Reads the package, so it blocks. A WAR that is the whole package is not expected in the working directory. */
-    public static ServletContainer of(CodeSpec code) throws IOException {
-        WebOptions web = code.options().web();
-        Path packageFile = code.jars().jar().toAbsolutePath();
+    public static ServletContainer of(InstanceKey key, WebOptions web, Path jar, Path workDirectory, long stopTimeoutMillis)
+            throws IOException {
+        Path packageFile = jar.toAbsolutePath();
         ServletApi api;
         try (ZipFile zip = new ZipFile(packageFile.toFile())) {
             api = ServletApi.of(new WarEntries(zip, web.war()));
         }
         Path libraries = find(api);
         Path war = web.war().equals(WebOptions.WHOLE_PACKAGE)
-                ? packageFile : code.place().workDirectory().toAbsolutePath().resolve(web.war());
+                ? packageFile : workDirectory.toAbsolutePath().resolve(web.war());
         List<String> arguments = new ArrayList<>(List.of("-cp", libraries + "/*", "io.lazuli.servlet." + api.word() + ".Main",
-                war.toString(), Long.toString(code.stopTimeoutMillis())));
+                war.toString(), Long.toString(stopTimeoutMillis)));
         if (Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS) {
             arguments.addFirst("--sun-misc-unsafe-memory-access=allow");
         }
         if (web.storedSessions()) {
-            arguments.add(SessionContainers.nameOf(code.key().deployment()) + "/" + code.key().role());
+            arguments.add(SessionContainers.nameOf(key.deployment()) + "/" + key.role());
         }
         return new ServletContainer(List.copyOf(arguments), libraries);
     }

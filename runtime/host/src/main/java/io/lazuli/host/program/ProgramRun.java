@@ -121,8 +121,9 @@ public final class ProgramRun {
     /** @return the script that starts the program in its working directory */
     private String prepare(StorageAccess storage, RoleEnvironment environment, RunFiles files, Optional<Sandbox> sandbox)
             throws IOException {
-        Optional<ServletContainer> container =
-                code.options().web().runsWar() ? Optional.of(ServletContainer.of(code)) : Optional.empty();
+        Optional<ServletContainer> container = !code.options().web().runsWar() ? Optional.empty()
+                : Optional.of(ServletContainer.of(code.key(), code.options().web(), code.jars().jar(),
+                        code.place().workDirectory(), code.stopTimeoutMillis()));
         Launch launch = Launch.of(code, storage.connectionString(), sandbox.isPresent()
                 ? sandbox.get().environment(environment, System.getenv()) : environment.ofProgram(System.getenv()),
                 container.map(ServletContainer::arguments).orElse(List.of()));

@@ -21,7 +21,8 @@ record SitePath(List<String> names, boolean folder, String withSlash) {
                 + uri.getRawPath();
         return new SitePath(
                 Stream.of(raw.split("/", -1)).filter(name -> !name.isEmpty()).map(SitePath::decoded).toList(), raw.endsWith("/"),
-                "./" + raw.substring(raw.lastIndexOf('/') + 1) + "/" + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()));
+                "./" + raw.substring(raw.lastIndexOf('/') + 1) + "/"
+                        + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery()));
     }
 
     /** The server has made a character of each byte that came without an escape. A plus is no space in a path. */

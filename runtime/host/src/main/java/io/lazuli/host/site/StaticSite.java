@@ -100,7 +100,8 @@ public final class StaticSite implements HttpHandler {
         String ifRange = header(exchange, "If-Range");
         Representation plain = new Representation(file, "", false);
         Optional<ByteRange> range = ByteRange.of(header(exchange, "Range"), file.bytes())
-                .filter(asked -> exchange.getRequestMethod().equals("GET") && (ifRange.isEmpty() || ifRange.equals(plain.etag())));
+                .filter(asked -> exchange.getRequestMethod().equals("GET")
+                        && (ifRange.isEmpty() || ifRange.equals(plain.etag())));
         Representation body =
                 range.isPresent() ? plain : Representation.choose(files, name, file, header(exchange, "Accept-Encoding"));
         String ifMatch = header(exchange, "If-Match");

@@ -156,7 +156,8 @@ class WebAndProgramPackageTest {
             zip.setComment("lazuli-folder-1");
             zip.putNextEntry(new ZipEntry("./index.html"));
         }
-        assertTrue(assertThrows(InvalidPackageException.class, () -> RolePackage.read(file)).getMessage().contains("has been changed"));
+        assertTrue(assertThrows(InvalidPackageException.class, () -> RolePackage.read(file))
+                .getMessage().contains("has been changed"));
     }
 
     @Test
