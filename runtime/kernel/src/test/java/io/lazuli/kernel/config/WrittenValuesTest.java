@@ -1,6 +1,7 @@
 package io.lazuli.kernel.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -129,7 +130,7 @@ class WrittenValuesTest {
         for (int round = 0; round < 3_000; round++) {
             String noise = random.ints(random.nextInt(7), 0, pieces.size()).mapToObj(pieces::get).collect(Collectors.joining());
             try {
-                readers.get(round % readers.size()).apply(noise);
+                assertNotNull(readers.get(round % readers.size()).apply(noise), noise);
             } catch (AmbiguousTextException e) {
                 assertTrue(e.getMessage().contains("two ways"), noise);
             }
