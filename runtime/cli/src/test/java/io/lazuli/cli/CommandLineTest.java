@@ -28,6 +28,7 @@ class CommandLineTest {
             {"instances":[
              {"deployment":"wc","role":"counter","index":0,"node":"node-1","pid":11,"state":"Ready","restartCount":0,"sinceMillis":1,"lastError":null},
              {"deployment":"wc","role":"counter","index":1,"node":"node-2","pid":12,"state":"Cycling","restartCount":3,"sinceMillis":1,"lastError":"boom\\nat x"}]}""";
+    private static final String TWO_READY = TWO_INSTANCES.replace("Cycling", "Ready");
 
     private final StubAdmin admin = new StubAdmin();
     private final Socket closed = new Socket();
@@ -51,7 +52,7 @@ class CommandLineTest {
 
     /** Instance 0 runs nowhere: there is no log that would tell more. */
     @Test
-    void psShowsTheWholeReasonWhyAnInstanceHasNoNode() {
+    void psShowsTheWholeReasonWhyAnInstanceHasFailed() {
         String reason = "ended " + "n".repeat(50) + " and " + "m".repeat(50) + " by System.exit; 'lazuli restart' starts it again";
         admin.answers("GET /instances", 200, """
                 {"instances":[
@@ -62,7 +63,7 @@ class CommandLineTest {
         assertEquals(0, lazuli("ps"));
         List<String> lines = out().lines().toList();
         assertTrue(lines.get(1).matches("wc/counter/0 +Failed +- +- +0 +[0-9]+d +" + reason), lines.get(1));
-        assertTrue(lines.get(2).endsWith(reason.substring(0, 79) + "…"), lines.get(2));
+        assertTrue(lines.get(2).endsWith(reason), lines.get(2));
     }
 
     @Test
@@ -128,7 +129,7 @@ class CommandLineTest {
         Path jar = Files.writeString(directory.resolve("My-Roles-1.2.jar"), "jar");
         admin.answers("PUT /deployments/my-roles?count=counter%3D2&set=counter.key%3Da%20b", 201, "{\"name\":\"my-roles\"}")
                 .answers("GET /deployments/my-roles", 200, "{\"roles\":[{\"name\":\"counter\",\"instances\":2,\"ready\":2}]}")
-                .answers("GET /instances?deployment=my-roles", 200, TWO_INSTANCES);
+                .answers("GET /instances?deployment=my-roles", 200, TWO_READY);
         assertEquals(0, lazuli("deploy", jar.toString(), "--count", "counter=2", "--set", "counter.key=a b"));
         assertEquals("PUT /deployments/my-roles?count=counter%3D2&set=counter.key%3Da%20b jar", admin.requests().get(1));
     }
@@ -143,7 +144,7 @@ class CommandLineTest {
     void scaleSendsEveryRole() {
         admin.answers("POST /deployments/wc/scale", 200, "{}")
                 .answers("GET /deployments/wc", 200, "{\"roles\":[{\"instances\":2,\"ready\":2}]}")
-                .answers("GET /instances?deployment=wc", 200, TWO_INSTANCES);
+                .answers("GET /instances?deployment=wc", 200, TWO_READY);
         assertEquals(0, lazuli("scale", "wc", "counter=2", "other=0"));
         assertEquals("POST /deployments/wc/scale {\"counter\":2,\"other\":0}", admin.requests().getFirst());
     }

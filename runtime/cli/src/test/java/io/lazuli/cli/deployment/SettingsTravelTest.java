@@ -51,8 +51,7 @@ class SettingsTravelTest {
     void settingsAreInNoUrl() throws IOException {
         assertEquals(0, set(false, "web.pw=hunter2", "level=a.b", "--secret", "DB=db"), printed::toString);
         assertFalse(urls.toString().contains("hunter2"), urls::toString);
-        assertEquals("{\"settings\":[\"web.pw=hunter2\",\"*.level=a.b\"],\"secrets\":[\"*.DB=db\"],\"keys\":[]}",
-                bodies.getLast());
+        assertEquals("{\"settings\":[\"web.pw=hunter2\",\"*.level=a.b\"],\"secrets\":[\"*.DB=db\"]}", bodies.getLast());
     }
 
     @Test
