@@ -7,6 +7,7 @@ import io.lazuli.host.HostSettings.RoleHostSettings;
 import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.net.client.Trust;
+import io.lazuli.packing.PackingException;
 import io.lazuli.role.Role;
 import io.lazuli.security.SharedKeySigner;
 import io.lazuli.storage.client.StorageClient;
@@ -53,7 +54,7 @@ final class RoleHostCommandLine {
     private static final List<Class<?>> ANCHORS = List.of(
             RoleHostMain.class, Role.class, NodeId.class, SharedKeySigner.class, StorageClient.class, Trust.class, Config.class,
             ActorSystem.class, org.apache.pekko.actor.Actor.class, Slf4jLogger.class, scala.Option.class, Logger.class,
-            LoggerContext.class, Context.class);
+            LoggerContext.class, Context.class, PackingException.class);
 
     /** The same for persistence. By name, since this module is not compiled against all of them. */
     private static final List<String> PERSISTENCE_ANCHORS = List.of(
