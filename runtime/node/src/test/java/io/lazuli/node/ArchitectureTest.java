@@ -21,6 +21,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.kernel.WorkflowPorts;
 import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.ScheduledExecutorService;
@@ -76,7 +77,8 @@ class ArchitectureTest {
     @Test
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
         check(noClasses().that().resideInAPackage("io.lazuli.cli..").should().dependOnClassesThat(resideInAPackage(OURS)
-                .and(not(belongToAnyOf(FormatLevel.class, FormatRange.class, NodeId.class, SettingsException.class)))
+                .and(not(belongToAnyOf(FormatLevel.class, FormatRange.class, NodeId.class, SettingsException.class,
+                        WorkflowPorts.class)))
                 .and(not(resideInAnyPackage("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
                         "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.packing..",
                         CLIENT, NET)))));

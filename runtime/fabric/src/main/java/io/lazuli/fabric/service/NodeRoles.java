@@ -21,7 +21,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
-import io.lazuli.kernel.config.WorkflowPorts;
+import io.lazuli.kernel.WorkflowPorts;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.LoopbackPort;

@@ -4,7 +4,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
-import io.lazuli.kernel.config.WorkflowPorts;
+import io.lazuli.kernel.WorkflowPorts;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.security.AccountKeys;

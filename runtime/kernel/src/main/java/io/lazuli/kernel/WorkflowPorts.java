@@ -1,8 +1,6 @@
-package io.lazuli.kernel.config;
+package io.lazuli.kernel;
 
 import com.typesafe.config.Config;
-import io.lazuli.kernel.SettingsException;
-import io.lazuli.kernel.SettingsReader;
 
 /**
  * The ports at which a node serves workflows. The files of earlier releases lack their keys and are never rewritten, so both
