@@ -13,7 +13,8 @@ public final class NodeAgentProtocol {
     public static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "node-agent");
 
     public sealed interface Command extends WireMessage
-            permits Assign, Report, ReadLog, Suspend, TrySandbox, Purge, JobProtocol.Request, ProgramSearch.Request, LocalCommand {}
+            permits Assign, Report, ReadLog, Suspend, TrySandbox, Purge, ReadUse, JobProtocol.Request, ProgramSearch.Request,
+                    LocalCommand {}
 
     /**
      * The whole list of what this node shall run from now on: what is missing is started, what is not listed is stopped.
@@ -54,6 +55,9 @@ public final class NodeAgentProtocol {
 
     /** Deletes the logs and files that a name has from before this tenure. Answered on success. From format level 11 on. */
     public record Purge(String deployment, long tenure, ActorRef<Done> replyTo) implements Command {}
+
+    /** Answered at once, from a sample that is about a second old. To other nodes from format level 13 on. */
+    public record ReadUse(ActorRef<NodeUse> replyTo) implements Command {}
 
     /** @param nextOffset where the next page starts; @param text whole UTF-8 lines where possible */
     public record LogPage(InstanceKey key, long nextOffset, String text) implements WireMessage {}

@@ -11,15 +11,23 @@ import java.util.List;
  * @param drained whether that assignment said that the node is drained
  * @param leaving whether the node is about to stop; it starts no instance any more
  * @param sandboxProblem why the node cannot run a sandbox; empty if it can, or has not needed one yet
+ * @param capacity what the node offers to roles, whatever runs on it now
  */
 public record NodeReport(
         NodeId node, String faultDomain, long controllerEpoch, int maxInstances, List<InstanceStatus> instances,
-        boolean drained, boolean leaving, String sandboxProblem) implements WireMessage {
+        boolean drained, boolean leaving, String sandboxProblem, NodeCapacity capacity) implements WireMessage {
 
     public NodeReport {
         instances = List.copyOf(instances);
         // A node of an earlier version sends none.
         sandboxProblem = sandboxProblem == null ? "it runs a version of Lazuli without sandboxes" : sandboxProblem;
+        capacity = capacity == null ? NodeCapacity.UNKNOWN : capacity;
+    }
+
+    public NodeReport(
+            NodeId node, String faultDomain, long controllerEpoch, int maxInstances, List<InstanceStatus> instances,
+            boolean drained, boolean leaving, String sandboxProblem) {
+        this(node, faultDomain, controllerEpoch, maxInstances, instances, drained, leaving, sandboxProblem, NodeCapacity.UNKNOWN);
     }
 
     public NodeReport(

@@ -8,7 +8,9 @@ import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.NodeAgentProtocol;
+import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.NodeReport;
+import io.lazuli.host.NodeUse;
 import io.lazuli.host.ProgramSearch;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -26,7 +28,7 @@ import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.wire.WireCatalog;
 import io.lazuli.role.delivery.QueueOptions;
 
-/** Messages of this module that travel between nodes: 1300–1399. A number never changes its meaning. */
+/** Messages of this module that travel between nodes: 1300–1399 and 2120–2139. A number never changes its meaning. */
 public final class HostWireCatalog implements WireCatalog {
 
     @Override
@@ -68,6 +70,10 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1382, ProgramSearch.ReadNeeds.class)
                 .message(1383, ProgramSearch.Needs.class)
                 .message(1384, ProgramSearch.FindMissing.class)
-                .message(1385, ProgramSearch.Missing.class);
+                .message(1385, ProgramSearch.Missing.class)
+                .message(2120, NodeCapacity.class)
+                .message(2121, NodeAgentProtocol.ReadUse.class)
+                .message(2122, NodeUse.class)
+                .message(2123, NodeUse.InstanceUse.class);
     }
 }

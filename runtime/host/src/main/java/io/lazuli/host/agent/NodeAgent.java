@@ -14,6 +14,7 @@ import io.lazuli.host.NodeAgentProtocol.LocalCommand;
 import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
+import io.lazuli.host.NodeUse;
 import io.lazuli.host.PackageFetcher;
 import io.lazuli.host.ProgramSearch;
 import io.lazuli.host.RoleKind;
@@ -231,6 +232,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 .onMessage(Assign.class, this::onAssign)
                 .onMessage(Report.class, this::onReport)
                 .onMessage(ReadLog.class, this::onReadLog)
+                .onMessage(NodeAgentProtocol.ReadUse.class, this::onReadUse)
                 .onMessage(NodeAgentProtocol.Purge.class, this::onPurge)
                 .onMessage(NodeAgentProtocol.TrySandbox.class, this::onTrySandbox)
                 .onMessage(SandboxTried.class, this::onSandboxTried)
@@ -290,6 +292,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private Behavior<Command> onReadLog(ReadLog read) {
         blocking.execute(() -> read.replyTo().tell(hasTenure(read) ? logs.read(read.key(), read.offset(), read.maxBytes())
                 : new NodeAgentProtocol.LogPage(read.key(), Math.max(0, read.offset()), "")));
+        return this;
+    }
+
+    private Behavior<Command> onReadUse(NodeAgentProtocol.ReadUse read) {
+        read.replyTo().tell(new NodeUse(node, List.of()));
         return this;
     }
 
