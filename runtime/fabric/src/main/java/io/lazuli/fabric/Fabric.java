@@ -1,5 +1,6 @@
 package io.lazuli.fabric;
 
+import io.lazuli.fabric.api.Backlogs;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
@@ -36,12 +37,13 @@ public final class Fabric {
 
     /** @param blocking runs the checks of packages, one each, and may block */
     public record Needs(FabricSettings settings, PackageSource packages, StoredState storedState, ProjectBook projects,
-            SecretValues secrets, Clock clock, Executor blocking) {}
+            SecretValues secrets, Clock clock, Executor blocking, Backlogs backlogs) {}
 
     /** Starts a fabric that has only the default project, and no secrets. */
     public static FabricService start(
             ActorSystem<?> system, FabricSettings settings, PackageSource packages, StoredState storedState, Clock clock, Executor blocking) {
-        return start(system, new Needs(settings, packages, storedState, ProjectBook.NONE, SecretValues.NONE, clock, blocking));
+        return start(system, new Needs(
+                settings, packages, storedState, ProjectBook.NONE, SecretValues.NONE, clock, blocking, Backlogs.NONE));
     }
 
     /** Starts this node's share of the deployments' entities and of the controller, which both live as long as the system. */

@@ -61,6 +61,11 @@ public final class Hooks {
         CompletionStage<List<String>> of(String deployment);
     }
 
+    /** Counts the episodes and steps of a workflow role that wait or run. It does not block. */
+    public interface OpenWork {
+        CompletionStage<Long> of(String account, String deployment, String role);
+    }
+
     /** Says which nodes are drained, as far as this node has heard. */
     public interface KnownDrains {
         boolean isDrained(NodeId node);

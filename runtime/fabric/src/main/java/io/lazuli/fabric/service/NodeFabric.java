@@ -3,6 +3,7 @@ package io.lazuli.fabric.service;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.Fabric;
+import io.lazuli.fabric.api.Backlogs;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
@@ -22,6 +23,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebUrls;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Failures;
+import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
@@ -67,9 +69,13 @@ public final class NodeFabric implements Service {
         RoleState state = new RoleState(node.system(), node.rows(), leaders, () -> node.all(Hooks.DeploymentData.class));
         StoredProjects projects =
                 new StoredProjects(node.documents(), node.formatLevel(), node.clock(), () -> node.all(ProjectData.class));
+        Backlogs backlogs = new StoredBacklogs(node.rows(), node.require(ConfiguredAccounts.class).home().account(),
+                (account, deployment, role) -> node.require(Hooks.OpenWork.class).of(account, deployment, role), node.clock());
+        node.provide(Backlogs.class, backlogs);
         FabricService fabric = Fabric.start(node.system(), new Fabric.Needs(
                 settings, packages, new PurgingState(state, projects, new ComputeNodes(node.system())), projects,
-                node.all(SecretValues.class).stream().findAny().orElse(SecretValues.NONE), node.clock(), node.blocking()));
+                node.all(SecretValues.class).stream().findAny().orElse(SecretValues.NONE), node.clock(), node.blocking(),
+                backlogs));
         node.provide(StoredProjects.class, projects);
         node.provide(ComputeNodes.Tenures.class, name -> fabric.tenure(name).thenApply(Tenure::number));
         node.provide(PackageSource.class, packages);

@@ -20,6 +20,7 @@ public record QueueBacklog(long messages, long puts, long oldestAgeMillis) {
 
     private static final int MAX_FRESH_ROWS = 32;
     private static final int MAX_LEASE_ROWS = 1_000;
+    private static final int MAX_CHECKED_MESSAGES = 256;
     private static final int MAX_PAGE_BYTES = 64 << 10;
 
     /** The age is that of the oldest among the messages that are next to be received. Fails as the store does. */
@@ -36,6 +37,32 @@ public record QueueBacklog(long messages, long puts, long oldestAgeMillis) {
                     MAX_LEASE_ROWS, MAX_PAGE_BYTES, false);
             return store.scan(queue, fresh, ReadPoint.latest()).thenCombine(store.scan(queue, leased, ReadPoint.latest()),
                     (rows, leases) -> new QueueBacklog(progress.messageCount(), puts, age(progress, rows, leases, nowMillis)));
+        });
+    }
+
+    /**
+     * Counts the messages, visible or not. Expired ones are left out as far as one page of a short queue shows them. The others
+     * count until a receiver meets and removes them. A long or an empty queue costs the read of one row.
+     */
+    public static CompletionStage<Long> countLive(RowStore store, PartitionId queue, long nowMillis) {
+        return store.get(queue, QueueRows.progressKey(), ReadPoint.latest()).thenApply(Progress::of).thenCompose(progress -> {
+            long count = progress.messageCount();
+            if (count == 0 || count > MAX_CHECKED_MESSAGES) {
+                return CompletableFuture.completedStage(count);
+            }
+            RowRange fresh = new RowRange(QueueRows.messageKey(progress.headSequence()),
+                    QueueRows.messageKey(progress.nextSequence()), MAX_CHECKED_MESSAGES, MAX_PAGE_BYTES, false);
+            RowRange leased = new RowRange(QueueRows.leaseKey(progress.leaseFloorMillis(), 0), QueueRows.leasesEnd(),
+                    MAX_CHECKED_MESSAGES, MAX_PAGE_BYTES, false);
+            CompletionStage<Long> expiredFresh = progress.headSequence() >= progress.nextSequence()
+                    ? CompletableFuture.completedStage(0L)
+                    : store.scan(queue, fresh, ReadPoint.latest()).thenApply(page -> page.rows().stream()
+                            .map(row -> new MessageRow(row.value()))
+                            .filter(message -> !message.leased() && message.expiresAtMillis() <= nowMillis).count());
+            return store.scan(queue, leased, ReadPoint.latest())
+                    .thenApply(page -> page.rows().stream()
+                            .filter(row -> Lease.of(row.key(), row.value()).expiresAtMillis() <= nowMillis).count())
+                    .thenCombine(expiredFresh, (some, others) -> Math.max(0, count - some - others));
         });
     }
 

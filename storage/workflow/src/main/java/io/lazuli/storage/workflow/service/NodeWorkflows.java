@@ -60,6 +60,7 @@ public final class NodeWorkflows implements Service {
         Hubs hubs = new Hubs(new Hubs.Needs(node.system(), node.rows(), directory, region,
                 node.require(Partitions.Services.class).caller(), leaders::groups, node.clock(), executor, random));
         node.provide(Hubs.class, hubs);
+        node.provide(Hooks.OpenWork.class, new RoleBacklogs(hubs, hub -> hubs.client(hub).overview(), node.clock()));
         node.repeat(new Periodic.OnEveryNode("workflow-region", REGION_INTERVAL, region::start));
         node.onStop(StopStage.LEAVE, () -> {
             region.close();
