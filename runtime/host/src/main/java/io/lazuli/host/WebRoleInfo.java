@@ -15,10 +15,11 @@ import java.util.Set;
  *     Empty for all
  * @param entities whether its requests are commands to entities, which a gateway never sends twice
  * @param commands that every version which serves it allows, so that a gateway may pass them on by itself
+ * @param onDemand whether a rule sets its count now. Gateways then count its requests, and hold them while it has no instance
  */
 public record WebRoleInfo(
         String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
-        boolean entities, List<String> commands) {
+        boolean entities, List<String> commands, boolean onDemand) {
 
     /** The role that has the deployment's name for itself. */
     public static final String MAIN_ROLE = "web";
@@ -41,14 +42,25 @@ public record WebRoleInfo(
         this(deployment, role, routes, problem, staged, roleGenerations, false, List.of());
     }
 
-    /** The same role as a part of the staged version. */
+    public WebRoleInfo(
+            String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
+            boolean entities, List<String> commands) {
+        this(deployment, role, routes, problem, staged, roleGenerations, entities, commands, false);
+    }
+
+    /** The same role, with or without a rule that sets its count. */
+    public WebRoleInfo withOnDemand(boolean ruled) {
+        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, ruled);
+    }
+
+    /** The same role as a part of the staged version, which is never on demand. */
     public WebRoleInfo asStaged() {
         return new WebRoleInfo(deployment, role, routes, problem, true, roleGenerations, entities, List.of());
     }
 
     /** The same role, of whose commands a gateway passes none on by itself. */
     public WebRoleInfo withoutCommands() {
-        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, List.of());
+        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, List.of(), onDemand);
     }
 
     private String site() {

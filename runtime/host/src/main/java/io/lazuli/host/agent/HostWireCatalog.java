@@ -2,6 +2,7 @@ package io.lazuli.host.agent;
 
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.EntityOptions;
+import io.lazuli.host.GatewayDemand;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
@@ -28,7 +29,7 @@ import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.wire.WireCatalog;
 import io.lazuli.role.delivery.QueueOptions;
 
-/** Messages of this module that travel between nodes: 1300–1399 and 2120–2139. A number never changes its meaning. */
+/** Messages of this module that travel between nodes: 1300–1399 and 2100–2139. A number never changes its meaning. */
 public final class HostWireCatalog implements WireCatalog {
 
     @Override
@@ -71,6 +72,9 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1383, ProgramSearch.Needs.class)
                 .message(1384, ProgramSearch.FindMissing.class)
                 .message(1385, ProgramSearch.Missing.class)
+                .message(2100, GatewayDemand.Ask.class)
+                .message(2101, GatewayDemand.Report.class)
+                .message(2102, GatewayDemand.RoleRequests.class)
                 .message(2120, NodeCapacity.class)
                 .message(2121, NodeAgentProtocol.ReadUse.class)
                 .message(2122, NodeUse.class)
