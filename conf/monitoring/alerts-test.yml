@@ -309,6 +309,19 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_troubles{kind="scaling", job="lazuli", deployment="shop", role="mail"}'
+        values: _x10 31+0x40 stale
+    alert_rule_test:
+      - {alertname: LazuliScalingHindered, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliScalingHindered
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop", role: "mail"}
+            exp_annotations: {summary: "shop/mail cannot follow its load. See 'lazuli status'."}
+      - {alertname: LazuliScalingHindered, eval_time: 52m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_troubles{kind="poison", job="lazuli", deployment="shop", role="mail"}'
         values: _x10 1+0x40 stale
     alert_rule_test:

@@ -198,6 +198,13 @@ groups:
         annotations:
           summary: "The job {{ $labels.deployment }}/{{ $labels.role }} is over an hour behind its schedule. See 'lazuli jobs'."
 
+      - alert: LazuliScalingHindered
+        expr: max by (job, deployment, role) (lazuli_troubles{kind="scaling"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.deployment }}/{{ $labels.role }} cannot follow its load. See 'lazuli status'."
+
       - alert: LazuliPoisonMessages
         expr: max by (job, deployment, role) (lazuli_troubles{kind="poison"}) > 0
         for: 5m

@@ -32,6 +32,8 @@ public final class FabricJobWireCatalog implements WireCatalog {
                 .message(1932, Work.class)
                 .message(1933, Work.Kind.class)
                 .message(1934, Work.Setback.class)
-                .message(1935, Work.Receiver.class);
+                .message(1935, Work.Receiver.class)
+                .message(2160, Work.Obstacle.class)
+                .message(2161, Work.Scaling.class);
     }
 }

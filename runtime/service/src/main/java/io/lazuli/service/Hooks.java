@@ -7,6 +7,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -64,6 +65,11 @@ public final class Hooks {
     /** Counts the episodes and steps of a workflow role that wait or run. It does not block. */
     public interface OpenWork {
         CompletionStage<Long> of(String account, String deployment, String role);
+    }
+
+    /** Tells the roles whose count follows a rule now, by the names of their deployments. */
+    public interface ScaledRoles {
+        CompletionStage<Map<String, List<String>>> all();
     }
 
     /** Says which nodes are drained, as far as this node has heard. */

@@ -26,7 +26,7 @@ public final class TroubleApi {
 
     /** The gravest comes first. */
     public enum Kind {
-        INSTANCES, JOB, POISON, UPDATE, SCHEDULE, BACKLOG, WORKFLOWS;
+        INSTANCES, JOB, POISON, UPDATE, SCHEDULE, BACKLOG, WORKFLOWS, SCALING;
 
         public boolean isOf(Trouble trouble) {
             return name().equalsIgnoreCase(trouble.kind());

@@ -7,8 +7,19 @@ import java.util.List;
  * What the controller knows of one deployment's work, beyond the states of its instances.
  *
  * @param account that its roles get; empty for the cloud's own
+ * @param scalings of the roles whose count follows a rule now
  */
-public record Work(String deployment, String account, List<Setback> setbacks, List<Receiver> receivers) implements WireMessage {
+public record Work(String deployment, String account, List<Setback> setbacks, List<Receiver> receivers, List<Scaling> scalings)
+        implements WireMessage {
+
+    /** Older nodes send no scalings. */
+    public Work {
+        scalings = scalings == null ? List.of() : List.copyOf(scalings);
+    }
+
+    public Work(String deployment, String account, List<Setback> setbacks, List<Receiver> receivers) {
+        this(deployment, account, setbacks, receivers, List.of());
+    }
 
     /** The names travel between nodes. */
     public enum Kind implements WireMessage {
@@ -39,4 +50,17 @@ public record Work(String deployment, String account, List<Setback> setbacks, Li
      * @param running whether it shall have instances
      */
     public record Receiver(String role, String queue, boolean running) implements WireMessage {}
+
+    /** What keeps a scaler from giving a role the count that it needs. The names travel between nodes. */
+    public enum Obstacle implements WireMessage { NONE, MAX, QUOTA, MISSING_METRIC }
+
+    /**
+     * A role whose rule is neither paused nor stopped.
+     *
+     * @param need the instances that its load asks for, before {@code max} and quotas
+     * @param sinceMillis since when the obstacle has lasted without a break
+     * @param detail one line that names the quota or the missing metric; may be empty
+     */
+    public record Scaling(String role, int min, int max, int need, Obstacle obstacle, long sinceMillis, String detail)
+            implements WireMessage {}
 }

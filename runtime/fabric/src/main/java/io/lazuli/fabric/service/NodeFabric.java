@@ -8,6 +8,7 @@ import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.Tenure;
+import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.backup.DeploymentTransfer;
 import io.lazuli.fabric.packages.StoredPackages;
 import io.lazuli.fabric.project.StoredProjects;
@@ -23,6 +24,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebUrls;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -39,8 +41,10 @@ import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.store.LeaderBoard;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
 /** Deployments: their packages, their controller, and the state of their actors and entities. */
 public final class NodeFabric implements Service {
@@ -85,6 +89,10 @@ public final class NodeFabric implements Service {
                 .filter(info -> info.name().equals(deployment)).flatMap(info -> info.roles().stream())
                 .filter(info -> info.name().equalsIgnoreCase(role)).findAny().map(info -> ApiJson.word(info.kind()))));
         node.provide(Hooks.WorkflowRoles.class, deployment -> workflowRoles(fabric, deployment));
+        node.provide(Hooks.ScaledRoles.class, () -> !node.formatLevel().hasReached(FormatLevel.APPLICATIONS)
+                ? CompletableFuture.completedStage(Map.of())
+                : fabric.work().thenApply(all -> all.stream().collect(Collectors.toMap(
+                        Work::deployment, work -> work.scalings().stream().map(Work.Scaling::role).toList()))));
         node.provide(CloudDomain.class, new CloudDomain(settings.cloudDomain()));
         node.provide(UploadDirectory.class, new UploadDirectory(packages.scratch()));
 

@@ -26,11 +26,23 @@ final class TroubleRules {
     /** The alert LazuliQueueStuck has the same limit. */
     static final long BACKLOG_MILLIS = Duration.ofMinutes(15).toMillis();
 
+    /** A burst that a role works off at its max is ordinary. */
+    static final long OBSTACLE_MILLIS = Duration.ofMinutes(5).toMillis();
+
     private static final Set<InstancePhase> FAILING =
             Set.of(InstancePhase.CYCLING, InstancePhase.FAILED, InstancePhase.UNHEALTHY);
 
-    /** A role that takes the messages of a queue. */
-    record Taker(String deployment, Work.Receiver receiver) {
+    /**
+     * A role that takes the messages of a queue.
+     *
+     * @param scaled whether its count follows a rule
+     */
+    record Taker(String deployment, Work.Receiver receiver, boolean scaled) {
+
+        /** A role with a rule should take them also while it has no instance. */
+        boolean shouldTake() {
+            return scaled || receiver.running();
+        }
 
         String name() {
             return deployment + "/" + receiver.role();
@@ -71,6 +83,32 @@ final class TroubleRules {
                 setback.count(), setback.sinceMillis(), problem, setback.error(), consequence, remedy);
     }
 
+    /** No remedy is to set a count, because that pauses the rule. */
+    static Optional<Trouble> of(String deployment, Work.Scaling scaling, long nowMillis) {
+        if (nowMillis - scaling.sinceMillis() < OBSTACLE_MILLIS) {
+            return Optional.empty();
+        }
+        String role = deployment + "/" + scaling.role();
+        String needs = role + " needs " + count(scaling.need(), "instance");
+        String late = "its work waits longer than its rule intends";
+        return switch (scaling.obstacle()) {
+            case NONE -> Optional.empty();
+            case MAX -> Optional.of(of(deployment, scaling, scaling.need(), needs + ", but its rule allows " + scaling.max(),
+                    late, "raise the max of its rule, or look for what slows it in 'lazuli logs " + deployment + "'"));
+            case QUOTA -> Optional.of(of(deployment, scaling, scaling.need(), needs + ", but a quota of its project allows fewer",
+                    late, "raise the quota, or stop other deployments of the project"));
+            case MISSING_METRIC -> Optional.of(of(deployment, scaling, 1, "the load of " + role + " cannot be measured",
+                    "its count does not follow that load",
+                    "check the nodes with 'lazuli doctor'. A rule reads only the queue that service.conf names"));
+        };
+    }
+
+    private static Trouble of(
+            String deployment, Work.Scaling scaling, int count, String problem, String consequence, String remedy) {
+        return new Trouble(ApiJson.word(Kind.SCALING), deployment, scaling.role(), null, null, count, scaling.sinceMillis(),
+                problem, scaling.detail(), consequence, remedy);
+    }
+
     /** One for each role that has failing instances. A staged version serves no user yet. */
     static List<Trouble> ofInstances(List<InstanceInfo> instances) {
         Map<String, List<InstanceInfo>> byRole = instances.stream().filter(one -> FAILING.contains(one.phase()) && !one.staged())
@@ -100,7 +138,7 @@ final class TroubleRules {
         List<Taker> renamed = takers.stream().filter(taker -> !existing.contains(taker.receiver().queue())).toList();
         new TreeMap<>(backlogs).forEach((name, backlog) -> {
             // A role may read a poison queue, whose messages are then ordinary work.
-            List<Taker> running = byQueue.getOrDefault(name, List.of()).stream().filter(one -> one.receiver().running()).toList();
+            List<Taker> running = byQueue.getOrDefault(name, List.of()).stream().filter(Taker::shouldTake).toList();
             if (!running.isEmpty()) {
                 running.stream().filter(taker -> backlog.oldestAgeMillis() >= BACKLOG_MILLIS)
                         .forEach(taker -> troubles.add(backlog(account, name, taker, backlog, nowMillis)));
@@ -147,8 +185,9 @@ final class TroubleRules {
                 "the queue " + queue + " of " + taker.name() + " holds " + count(backlog.messages(), "message")
                         + ", the oldest for " + Duration.ofMillis(backlog.oldestAgeMillis()).toMinutes() + " minutes",
                 "", "the work is late, and a message is lost when it expires",
-                "look for failures in 'lazuli logs " + taker.deployment() + "'. If the role is only too slow, add instances "
-                        + "with 'lazuli scale " + taker.deployment() + " " + taker.receiver().role() + "=N'");
+                "look for failures in 'lazuli logs " + taker.deployment() + "'. If the role is only too slow, "
+                        + (taker.scaled() ? "raise the max of its rule, or lower its messages-per-instance"
+                        : "add instances with 'lazuli scale " + taker.deployment() + " " + taker.receiver().role() + "=N'"));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.lazuli.monitor.troubles;
 
 import io.lazuli.api.monitor.TroubleApi.Trouble;
+import io.lazuli.fabric.api.Work;
 import io.lazuli.service.Samples;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,9 +25,23 @@ public record TroubleSamples(TroubleSurvey survey, BooleanSupplier responsible, 
     public void accept(Samples samples) {
         if (responsible.getAsBoolean() && survey.isPossible()) {
             List<String> unchecked = new ArrayList<>();
-            add(samples, survey.ofWork(unchecked), maxNames);
+            List<Work> work = survey.work(unchecked);
+            add(samples, survey.ofWork(work, unchecked), maxNames);
+            addScalings(samples, work, maxNames);
             samples.flag("lazuli.troubles.complete", "Whether all jobs, updates and queues were looked at", unchecked.isEmpty());
         }
+    }
+
+    /** Roles beyond the first {@code maxNames} have no series, because a sum of bounds would mean nothing. */
+    static void addScalings(Samples samples, List<Work> all, int maxNames) {
+        all.stream().flatMap(work -> work.scalings().stream().map(scaling -> Map.entry(work.deployment(), scaling)))
+                .limit(maxNames).forEach(entry -> {
+                    Work.Scaling scaling = entry.getValue();
+                    String[] labels = {"deployment", entry.getKey(), "role", scaling.role()};
+                    samples.gauge("lazuli.scale.needed.instances", "What the load of a role asks for", scaling.need(), labels);
+                    samples.gauge("lazuli.scale.min.instances", "The min of a role's rule", scaling.min(), labels);
+                    samples.gauge("lazuli.scale.max.instances", "The max of a role's rule", scaling.max(), labels);
+                });
     }
 
     static void add(Samples samples, List<Trouble> troubles, int maxNames) {

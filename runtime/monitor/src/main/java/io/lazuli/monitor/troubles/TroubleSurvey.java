@@ -53,7 +53,7 @@ public record TroubleSurvey(
         List<String> unchecked = new ArrayList<>();
         var instances = inTime(fabric.instances(Optional.empty()));
         var facts = inTime(hubs.get());
-        List<Trouble> found = ofWork(unchecked);
+        List<Trouble> found = ofWork(work(unchecked), unchecked);
         await(instances, "instances", unchecked).map(TroubleRules::ofInstances).ifPresent(found::addAll);
         List<HubFacts.Hub> notable = await(facts, "workflows", unchecked).map(HubFacts::notable).orElse(List.of());
         if (!notable.isEmpty()) {
@@ -68,18 +68,25 @@ public record TroubleSurvey(
         return store.formatLevel().hasReached(FormatLevel.APPLICATIONS);
     }
 
-    /** Those of jobs, updates and queues. What cannot be looked at is added to {@code unchecked}. */
-    List<Trouble> ofWork(List<String> unchecked) {
+    /** By the names of the deployments. */
+    List<Work> work(List<String> unchecked) {
+        return await(inTime(fabric.work()), "jobs, updates and queues", unchecked).orElse(List.of()).stream()
+                .sorted(Comparator.comparing(Work::deployment)).toList();
+    }
+
+    /** Those of jobs, updates, scaling and queues. What cannot be looked at is added to {@code unchecked}. */
+    List<Trouble> ofWork(List<Work> all, List<String> unchecked) {
+        long nowMillis = clock.epochMillis();
         List<Trouble> found = new ArrayList<>();
         Map<String, List<Taker>> byAccount = new TreeMap<>();
-        for (Work work : await(inTime(fabric.work()), "jobs, updates and queues", unchecked).orElse(List.of()).stream()
-                .sorted(Comparator.comparing(Work::deployment)).toList()) {
+        for (Work work : all) {
+            work.scalings().forEach(scaling -> TroubleRules.of(work.deployment(), scaling, nowMillis).ifPresent(found::add));
             work.setbacks().forEach(setback -> found.add(TroubleRules.of(work.deployment(), setback)));
             work.receivers().forEach(receiver -> byAccount
                     .computeIfAbsent(work.account().isEmpty() ? homeAccount : work.account(), account -> new ArrayList<>())
-                    .add(new Taker(work.deployment(), receiver)));
+                    .add(new Taker(work.deployment(), receiver,
+                            work.scalings().stream().anyMatch(scaling -> scaling.role().equals(receiver.role())))));
         }
-        long nowMillis = clock.epochMillis();
         QueueSurvey survey = new QueueSurvey(store, nowMillis);
         byAccount.forEach((account, takers) -> {
             QueueSurvey.Queues queues =

@@ -46,6 +46,28 @@ class TroubleRulesTest {
     }
 
     @Test
+    void theAdviceForARoleWithARuleIsNeverACount() {
+        List<Taker> atZero = List.of(new Taker("shop", new Work.Receiver("role", "orders", false), true));
+        assertEquals(List.of(), TroubleRules.ofQueues("team", atZero, Set.of("orders"), Map.of("orders", FRESH), 0));
+        assertEquals("look for failures in 'lazuli logs shop'. If the role is only too slow, raise the max of its rule, or lower "
+                + "its messages-per-instance",
+                TroubleRules.ofQueues("team", atZero, Set.of("orders"), Map.of("orders", OLD), 0).getFirst().remedy());
+    }
+
+    @Test
+    void anObstacleOfTheScalerIsATroubleWhenItHasLastedForMinutes() {
+        List<String> problems = new ArrayList<>();
+        for (Work.Obstacle obstacle : Work.Obstacle.values()) {
+            Work.Scaling scaling = new Work.Scaling("worker", 0, 20, 31, obstacle, 1, "");
+            assertEquals(Optional.empty(), TroubleRules.of("shop", scaling, TroubleRules.OBSTACLE_MILLIS));
+            TroubleRules.of("shop", scaling, TroubleRules.OBSTACLE_MILLIS + 1).map(Trouble::problem).ifPresent(problems::add);
+        }
+        assertEquals(List.of("shop/worker needs 31 instances, but its rule allows 20",
+                "shop/worker needs 31 instances, but a quota of its project allows fewer",
+                "the load of shop/worker cannot be measured"), problems);
+    }
+
+    @Test
     void heldWorkflowsAreToldWithoutTheirIds() {
         HubFacts.Hub held = new HubFacts.Hub(
                 "team", "deployment-shop", false, 2, List.of(new HubFacts.Held("id", "reason")), List.of(), List.of());
@@ -81,7 +103,7 @@ class TroubleRulesTest {
     }
 
     private static Taker taker(String deployment, String queue, boolean running) {
-        return new Taker(deployment, new Work.Receiver("role", queue, running));
+        return new Taker(deployment, new Work.Receiver("role", queue, running), false);
     }
 
     private static List<String> found(Map<String, QueueBacklog> queues, Taker... takers) {

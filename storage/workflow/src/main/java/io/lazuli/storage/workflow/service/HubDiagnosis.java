@@ -2,35 +2,69 @@ package io.lazuli.storage.workflow.service;
 
 import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.service.Hooks;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.client.Selection;
 import io.lazuli.storage.workflow.client.Snapshot;
+import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.rows.HubReader;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Gathers the facts of hubs for the doctor, in an answer of bounded size. It blocks. */
-record HubDiagnosis(HubSurvey survey) implements Supplier<Object> {
+record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements Supplier<Object> {
 
     private static final int MAX_HUBS = 30;
     private static final int MAX_EXAMPLES = 3;
     private static final int MAX_NAMES = 5;
     private static final int MAX_REASON_CHARS = 400;
+    /** For so long a role with a rule may take to start its first instance. */
+    static final long WAKING_MILLIS = 120_000;
+    private static final int ROLES_TIMEOUT_MILLIS = 1_000;
+    private static final Logger LOG = LoggerFactory.getLogger(HubDiagnosis.class);
     private static final Selection HELD = new Selection(Set.of(Phase.HELD), 0, Selection.END_OF_TIME, "");
 
     @Override
     public HubFacts get() {
         HubSurvey.Result result = survey.take();
-        List<HubSurvey.Look> notable = result.looks().stream().filter(look -> look.header().getPaused()
+        Map<String, List<String>> scaled = result.looks().stream().allMatch(look -> look.unserved().isEmpty())
+                ? Map.of() : scaled();
+        long nowMillis = survey.clock().epochMillis();
+        List<HubSurvey.Look> notable = result.looks().stream().map(look -> withoutWaking(look, scaled, nowMillis))
+                .filter(look -> look.header().getPaused()
                 || look.count(Phase.HELD) > 0 || !look.unserved().isEmpty() || !longHistories(look).isEmpty()).toList();
         return new HubFacts(result.hubs(), result.hubs() - result.looks().size(), notable.size(),
                 notable.stream().limit(MAX_HUBS).map(this::describe).toList());
+    }
+
+    private Map<String, List<String>> scaled() {
+        return scaledRoles.all().toCompletableFuture().copy().orTimeout(ROLES_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    LOG.debug("the roles with a rule are not known now: {}", failure.toString());
+                    return Map.of();
+                }).join();
+    }
+
+    /** Young work of a role with a rule is about to get a worker. */
+    static HubSurvey.Look withoutWaking(HubSurvey.Look look, Map<String, List<String>> scaled, long nowMillis) {
+        List<String> roles = look.place().name().deployment().map(scaled::get).orElse(List.of());
+        HubReply.Overview work = look.work();
+        List<HubReply.LaneView> lanes = work.lanes().stream()
+                .filter(lane -> (lane.oldestMillis() > 0 && nowMillis - lane.oldestMillis() >= WAKING_MILLIS)
+                        || roles.stream().noneMatch(role -> RoleBacklogs.belongs(lane.episodes(), lane.name(), role))).toList();
+        return new HubSurvey.Look(look.place(), look.header(),
+                new HubReply.Overview(work.paused(), work.workers(), work.openEpisodes(), work.openTasks(), lanes),
+                look.timerLagMillis());
     }
 
     private HubFacts.Hub describe(HubSurvey.Look look) {

@@ -80,7 +80,8 @@ public final class NodeWorkflows implements Service {
 
         HubSurvey survey = new HubSurvey(hubs, node.clock());
         node.metrics("workflows", new HubSamples(survey, node::leadsStore, node.config().getInt("lazuli.metrics.max-names")));
-        node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(HubFacts.TOPIC, new HubDiagnosis(survey)));
+        node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(HubFacts.TOPIC,
+                new HubDiagnosis(survey, () -> node.require(Hooks.ScaledRoles.class).all())));
     }
 
     @Override

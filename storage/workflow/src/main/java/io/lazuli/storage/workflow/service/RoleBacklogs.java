@@ -37,7 +37,7 @@ record RoleBacklogs(Hubs hubs, Function<HubName, CompletionStage<HubReply.Overvi
             }
             HubReader rows = hubs.rows(HubPlace.of(account, entry.get()));
             return rows.header().thenCompose(header -> header.map(Header::getPaused).orElse(true)
-                    ? CompletableFuture.completedStage(0L) : count(hub, rows, role.toLowerCase(Locale.ROOT)));
+                    ? CompletableFuture.completedStage(0L) : count(hub, rows, role));
         });
     }
 
@@ -64,9 +64,9 @@ record RoleBacklogs(Hubs hubs, Function<HubName, CompletionStage<HubReply.Overvi
     }
 
     /** A workflow has the name of its role, and a step is {@code ROLE.STEP}. */
-    private static boolean belongs(boolean episode, String name, String role) {
+    static boolean belongs(boolean episode, String name, String role) {
         String lower = name.toLowerCase(Locale.ROOT);
-        return episode ? lower.equals(role) : lower.startsWith(role + ".");
+        return episode ? lower.equalsIgnoreCase(role) : lower.startsWith(role.toLowerCase(Locale.ROOT) + ".");
     }
 
     private CompletionStage<Boolean> isDue(HubReader rows, byte tag) {

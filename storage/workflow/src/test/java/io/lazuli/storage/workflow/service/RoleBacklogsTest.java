@@ -20,6 +20,7 @@ import io.lazuli.storage.workflow.proto.OpenEpisode;
 import io.lazuli.storage.workflow.proto.OpenTask;
 import io.lazuli.storage.workflow.rows.HubRows;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,16 @@ class RoleBacklogsTest {
             put(HubRows.task("a", i), OpenTask.newBuilder().setName("order.charge").build().toByteArray());
         }
         assertEquals(7, count("orders"));
+    }
+
+    @Test
+    void theWorkOfARoleWithARuleIsUnservedOnlyAfterItsTimeToWake() {
+        HubSurvey.Look look = new HubSurvey.Look(HubPlace.of("team", Blocking.await(hubs.directory().find(HUB)).orElseThrow()),
+                Header.getDefaultInstance(), OVERVIEW, 0);
+        Map<String, List<String>> scaled = Map.of("shop", List.of("Order"));
+        assertEquals(0, HubDiagnosis.withoutWaking(look, scaled, HubDiagnosis.WAKING_MILLIS).unserved().size());
+        assertEquals(1, HubDiagnosis.withoutWaking(look, scaled, HubDiagnosis.WAKING_MILLIS + 1).unserved().size());
+        assertEquals(1, HubDiagnosis.withoutWaking(look, Map.of(), 1).unserved().size());
     }
 
     private long count(String role) {

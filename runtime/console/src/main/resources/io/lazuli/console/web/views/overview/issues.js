@@ -6,6 +6,7 @@ import { troubleLink } from '../deployments/troubles.js';
 
 const FAILING = ['Cycling', 'Failed', 'Unhealthy'];
 const HEADLINES = {
+  scaling: 'a role that cannot follow its load',
   job: 'a job that fails', poison: 'poison messages', update: 'an update that has failed', schedule: 'a job that is late',
   backlog: 'messages that wait', workflows: 'workflows that do not go on',
 };
