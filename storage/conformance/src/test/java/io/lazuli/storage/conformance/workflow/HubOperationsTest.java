@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.monitor.HubFacts;
+import io.lazuli.fabric.api.Backlogs;
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -43,6 +45,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -285,6 +288,32 @@ class HubOperationsTest {
 
     private static HubClient client(String hub) {
         return hubs().client(new HubName(Cloud.ACCOUNT, hub));
+    }
+
+    @Test
+    void theBacklogOfARoleIsKnownWithoutAWorkerAndATimerAddsToIt() {
+        Backlogs backlogs = node.require(Backlogs.class);
+        LongSupplier open = () -> Blocking.await(backlogs.openWork(Tenancy.DEFAULT, "idle", "order"));
+        assertEquals(0, open.getAsLong());
+        Blocking.await(hubs().create(HubName.ofDeployment(Cloud.ACCOUNT, "idle"), 0));
+        try (RawHub hub = connect("deployment-idle")) {
+            hub.start("sleeper", "order");
+            assertEquals(1, open.getAsLong());
+            RawHub.Worker worker = hub.work();
+            hub.answer(worker.next(), timer(0, Duration.ofDays(1)));
+            worker.close();
+            assertEquals(0, open.getAsLong());
+            pass(Duration.ofDays(1));
+            Await.until("the timer has made work", () -> open.getAsLong() == 1);
+            hub.terminate("sleeper");
+            assertEquals(0, open.getAsLong());
+        }
+        Blocking.await(hubs().delete(HubName.ofDeployment(Cloud.ACCOUNT, "idle")));
+
+        assertEquals(new Backlogs.QueueLoad(false, 0), Blocking.await(backlogs.queue(Tenancy.DEFAULT, "pictures")));
+        cloud.command("queue", "create", "pictures");
+        cloud.command("queue", "put", "pictures", "one");
+        assertEquals(new Backlogs.QueueLoad(true, 1), Blocking.await(backlogs.queue(Tenancy.DEFAULT, "pictures")));
     }
 
     private static RawHub connect(String hub) {
