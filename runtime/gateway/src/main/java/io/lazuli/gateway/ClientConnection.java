@@ -47,6 +47,8 @@ final class ClientConnection extends Connection {
     private boolean keepAlive;
     private boolean answerEndsByClose;
     private boolean decodingScheduled;
+    /** Whether it counts among {@link SharedState#extraConnections}, and not among those of the port. */
+    private boolean extra;
     private Exchange exchange;
 
     ClientConnection(ProxyLoop loop, Channel channel, boolean requiresTls) {
@@ -146,6 +148,24 @@ final class ClientConnection extends Connection {
         state = State.LINGERING;
     }
 
+    /** A held request leaves the port's connections to the roles that can answer. */
+    void beginHold() {
+        ClientAcceptor.placeOf(channel).leave();
+    }
+
+    /** Closes the connection if there is no room for it any more. */
+    void endHold() {
+        if (extra || !channel.isActive() || ClientAcceptor.placeOf(channel).tryReturn()) {
+            return;
+        }
+        extra = loop.shared.extraConnections.tryAcquire();
+        if (extra) {
+            channel.closeFuture().addListener(closed -> loop.shared.extraConnections.release());
+        } else {
+            channel.eventLoop().execute(() -> TlsChannels.abort(channel));
+        }
+    }
+
     boolean requestComplete() {
         return requestComplete;
     }
@@ -171,7 +191,7 @@ final class ClientConnection extends Connection {
 
     /** @param endsByClose whether nothing but the end of the connection shows the end of the body */
     void beginAnswer(HttpResponse head, boolean endsByClose) {
-        keepAlive = requestComplete && request.keepAlive() && !endsByClose && !loop.shared.stopping;
+        keepAlive = requestComplete && request.keepAlive() && !endsByClose && !loop.shared.stopping && !extra;
         if (!keepAlive || request.http10()) {
             head.headers().add("Connection", keepAlive ? "keep-alive" : "close");
         }

@@ -5,6 +5,7 @@ import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.RequestHead;
 import io.lazuli.gateway.routing.Affinity;
 import io.lazuli.gateway.routing.Attempts;
+import io.lazuli.gateway.routing.RoleDemand;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
@@ -34,8 +35,11 @@ final class Exchange {
     /** A larger command is not read on the event loop. */
     private static final int MAX_SHORTCUT_BYTES = 16 << 10;
 
-    /** A command to an entity is read whole in READING_COMMAND, and is with its entity in SHORTCUT. */
-    private enum State { READING_COMMAND, SHORTCUT, CHOOSING, WAITING, CONNECTING, SENT, ENDED }
+    /**
+     * A command to an entity is read whole in READING_COMMAND, and is with its entity in SHORTCUT. A request without an instance
+     * is HELD if its role is on demand, and else WAITING.
+     */
+    private enum State { READING_COMMAND, SHORTCUT, CHOOSING, WAITING, HELD, CONNECTING, SENT, ENDED }
 
     private final ProxyLoop loop;
     private final SharedState shared;
@@ -57,6 +61,12 @@ final class Exchange {
     /** Both are set while CONNECTING and SENT. */
     private Upstream upstream;
     private UpstreamConnection connection;
+    /** Where this request is counted; null if nowhere. */
+    private RoleDemand counted;
+    /** The table of the last review. */
+    private RouteTable reviewedTable;
+    /** Set from HELD until an answer begins. */
+    private Hold hold;
     private boolean connectionWasKept;
     private boolean askedOtherVersion;
     private String lastInstance = "";
@@ -86,6 +96,7 @@ final class Exchange {
     }
 
     void begin() {
+        countIn(role.demand(), startNanos);
         if (request.bodyBytes() > loop.limits.bodyBytes()) {
             fail(Page.bodyTooLarge(loop.limits.bodyBytes()));
         } else if (!role.info().commands().isEmpty() && request.method().equals(HttpMethod.POST) && request.bodyBytes() > 0
@@ -93,6 +104,18 @@ final class Exchange {
             enter(State.READING_COMMAND);
         } else {
             dispatch(startNanos);
+        }
+    }
+
+    private void countIn(RoleDemand demand, long nowNanos) {
+        if (demand != counted) {
+            if (counted != null) {
+                counted.ended(nowNanos);
+            }
+            counted = demand;
+            if (demand != null) {
+                demand.began(nowNanos);
+            }
         }
     }
 
@@ -164,11 +187,66 @@ final class Exchange {
     }
 
     private void awaitInstance(long nowNanos) {
+        if (role.demand() != null) {
+            holdOrRefuse(nowNanos);
+            return;
+        }
         long limitNanos = loop.stoppingQuickly() ? 0 : role.waitNanos(loop.times.instanceWaitNanos(), nowNanos);
         if (attempts.waitedNanos(nowNanos) < limitNanos && (state == State.WAITING || shared.waitingRequests.tryAcquire())) {
-            state = State.WAITING;
+            if (state != State.WAITING) {
+                enter(State.WAITING);
+            }
         } else {
             fail(shared.pages.unavailable(role));
+        }
+    }
+
+    private void holdOrRefuse(long nowNanos) {
+        Optional<HoldRefusal> refusal = holdRefusal(nowNanos);
+        if (refusal.isPresent()) {
+            refuseHold(refusal.get());
+        } else if (state != State.HELD || !hold.isFor(role.demand())) {
+            enter(State.CHOOSING);
+            hold = Hold.tryTake(loop, role, this, request.headers(),
+                    (long) request.target().rawBelow("").length() + replay.content().readableBytes());
+            if (hold == null) {
+                refuseHold(HoldRefusal.NO_ROOM);
+            } else {
+                enter(State.HELD);
+                client.beginHold();
+            }
+        }
+    }
+
+    private Optional<HoldRefusal> holdRefusal(long nowNanos) {
+        if (!shared.majority && !role.expectsInstance()) {
+            return Optional.of(HoldRefusal.NO_MAJORITY);
+        }
+        long limitNanos = loop.stoppingQuickly() ? 0 : role.holdNanos(shared.settings.hold().timeoutNanos(), nowNanos);
+        return attempts.waitedNanos(nowNanos) < limitNanos ? Optional.empty() : Optional.of(HoldRefusal.TIMEOUT);
+    }
+
+    private void refuseHold(HoldRefusal reason) {
+        shared.holdRoom.refused(role.demand(), reason);
+        fail(shared.pages.notHeld(role, reason));
+    }
+
+    /** It is the turn of this held request. A failure closes its connection, and does not keep the others in their line. */
+    void release() {
+        try {
+            if (state == State.HELD) {
+                dispatchAgain();
+            }
+        } catch (RuntimeException e) {
+            client.channel().pipeline().fireExceptionCaught(e);
+        }
+    }
+
+    /** A request that can be held no longer does not wait for its turn: a Ready instance is better than a refusal. */
+    private void reviewHold(ServedRole current, long nowNanos) {
+        role = current;
+        if (!hold.isFor(role.demand()) || holdRefusal(nowNanos).isPresent()) {
+            dispatchAgain();
         }
     }
 
@@ -225,6 +303,10 @@ final class Exchange {
         answer.received(content.readableBytes());
         if (bodyBytes > loop.limits.bodyBytes()) {
             fail(Page.bodyTooLarge(loop.limits.bodyBytes()));
+            return;
+        }
+        if (state == State.HELD && !hold.tryGrow(content.readableBytes())) {
+            refuseHold(HoldRefusal.NO_ROOM);
             return;
         }
         replay.add(content);
@@ -293,6 +375,10 @@ final class Exchange {
 
     private void headReceived(HttpResponse head, int status) {
         answeredNanos = loop.nowNanos();
+        if (hold != null) {
+            hold.answered();
+            hold = null;
+        }
         // A 100 tells the client nothing that another instance could contradict.
         if (status != HttpResponseStatus.CONTINUE.code()) {
             replay.discard();
@@ -353,7 +439,16 @@ final class Exchange {
         answer.reportTraffic(role.info().deployment());
         askForBodyIfDue(nowNanos);
         long silentNanos = client.silentNanos(nowNanos);
-        if (state == State.WAITING) {
+        ServedRole current = role;
+        if (reviewedTable != shared.table) {
+            reviewedTable = shared.table;
+            current = reviewedTable.role(role.info());
+            // A WebSocket can be older than its role's rule.
+            countIn(current.demand(), nowNanos);
+        }
+        if (state == State.HELD) {
+            reviewHold(current, nowNanos);
+        } else if (state == State.WAITING) {
             dispatchAgain();
         } else if (state == State.READING_COMMAND || state == State.SHORTCUT) {
             if (silentNanos >= loop.times.silenceNanos()) {
@@ -410,7 +505,9 @@ final class Exchange {
             return;
         }
         answer.reportTraffic(role.info().deployment());
-        RequestObserver.Times times = times(loop.nowNanos());
+        long nowNanos = loop.nowNanos();
+        RequestObserver.Times times = times(nowNanos);
+        countIn(null, nowNanos);
         enter(State.ENDED);
         replay.discard();
         LoggedRequest logged = new LoggedRequest(
@@ -443,6 +540,9 @@ final class Exchange {
     private void enter(State next) {
         if (state == State.WAITING) {
             shared.waitingRequests.release();
+        } else if (state == State.HELD) {
+            hold.leave();
+            client.endHold();
         }
         state = next;
     }

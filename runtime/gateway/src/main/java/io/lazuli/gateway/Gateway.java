@@ -1,6 +1,8 @@
 package io.lazuli.gateway;
 
+import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.host.EntityShortcut;
+import io.lazuli.host.GatewayDemand;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
@@ -137,7 +139,27 @@ public final class Gateway implements AutoCloseable {
     public void update(List<WebRoleInfo> roles, List<WebInstance> instances) {
         shared.log.keepOnly(roles.stream().map(WebRoleInfo::deployment).collect(Collectors.toSet()));
         shared.table = shared.table.update(roles, instances, shared.clock.nanos());
+        shared.holdRoom.keepOnly(shared.table.onDemand().stream().map(ServedRole::demand).collect(Collectors.toSet()));
         loops.values().forEach(ProxyLoop::reviewSoon);
+    }
+
+    /** Without a majority nobody can start an instance, so no request is held for one that has yet to be started. */
+    public void setMajority(boolean exists) {
+        shared.majority = exists;
+    }
+
+    /** Replaces the listener. It is called on an event loop when a role that had no held request gets one. */
+    public void onHolding(Runnable listener) {
+        shared.holdRoom.onHolding(listener);
+    }
+
+    /** Of all roles on demand, sorted by name. */
+    public List<RoleLoad> loads() {
+        long nowNanos = shared.clock.nanos();
+        return shared.table.onDemand().stream().map(role -> new RoleLoad(
+                new GatewayDemand.RoleRequests(role.info().deployment(), role.info().role(), role.demand().meanUnderWay(nowNanos),
+                        shared.holdRoom.held(role.demand()), role.demand().arrivedTotal()),
+                shared.holdRoom.refused(role.demand()))).toList();
     }
 
     /** Completes when the instance is not listed as Ready and has no request. Until then every call returns the same stage. */

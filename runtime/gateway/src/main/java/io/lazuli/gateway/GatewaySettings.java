@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 public record GatewaySettings(
         int eventLoops, List<AddressRange> trustedProxies, Limits limits, Times times, PortSecurity security,
-        Optional<Relays> relays, Optional<String> roleHost) {
+        Optional<Relays> relays, Optional<String> roleHost, Hold hold) {
 
     private static final String ROLE_ENDPOINT = "lazuli.node.role-gateway-endpoint";
     private static final int MAX_DEFAULT_EVENT_LOOPS = 8;
@@ -26,6 +26,9 @@ public record GatewaySettings(
     public record Limits(
             int connections, int headBytes, long bodyBytes, long bufferMemoryBytes, int replayBodyBytes, long replayMemoryBytes,
             int waitingRequests, int logEntriesPerDeployment, int logEntries) {}
+
+    /** For the requests to roles on demand that wait for an instance. */
+    public record Hold(long timeoutNanos, int requests, long memoryBytes) {}
 
     public record Times(
             long instanceWaitNanos, long headNanos, long clientIdleNanos, long connectNanos, long silenceNanos,
@@ -71,7 +74,11 @@ public record GatewaySettings(
                         nanos(keys, "upstream-idle-timeout"),
                         TimeUnit.MILLISECONDS.toNanos(keys.millisIn("continue-timeout", 0, MAX_CONTINUE_MILLIS)),
                         TimeUnit.MILLISECONDS.toNanos(keys.millisIn("handler-continue-timeout", 0, MAX_CONTINUE_MILLIS))),
-                security, relays, roleHost(config));
+                security, relays, roleHost(config),
+                new Hold(
+                        TimeUnit.MILLISECONDS.toNanos(keys.millisIn("hold.timeout", 0, TimeUnit.MINUTES.toMillis(10))),
+                        keys.intIn("hold.max-requests", 0, MAX_COUNT),
+                        keys.bytesIn("hold.memory", 0, 1L << 40)));
     }
 
     private static Optional<String> roleHost(Config config) {

@@ -97,7 +97,17 @@ final class Pages {
     }
 
     Page unavailable(ServedRole role) {
-        String text = subject(role) + " " + whyUnavailable(role) + ".";
+        return unavailable(role, whyUnavailable(role));
+    }
+
+    /** The states of instances say more than that time has run out. */
+    Page notHeld(ServedRole role, HoldRefusal reason) {
+        return reason == HoldRefusal.TIMEOUT && !role.instances().isEmpty() ? unavailable(role)
+                : unavailable(role, reason.explanation());
+    }
+
+    private Page unavailable(ServedRole role, String why) {
+        String text = subject(role) + " " + why + ".";
         if (place.development()) {
             List<String> lines = new ArrayList<>();
             if (!role.info().problem().isEmpty()) {

@@ -1,6 +1,8 @@
 package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.MessageEncoder;
+import io.lazuli.gateway.routing.RoleDemand;
+import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.TlsChannels;
 import io.netty.channel.Channel;
@@ -8,9 +10,12 @@ import io.netty.channel.EventLoop;
 import io.vertx.core.internal.VertxInternal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +48,7 @@ final class ProxyLoop {
     private final EventLoop eventLoop;
     private final SplittableRandom random;
     private final Set<ClientConnection> clients = new LinkedHashSet<>();
+    private final Map<RoleDemand, HeldLine> lines = new HashMap<>();
     private final Semaphore refusedConnections = new Semaphore(MAX_REFUSED_CONNECTIONS);
     private final AtomicBoolean reviewRequested = new AtomicBoolean();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -67,6 +73,10 @@ final class ProxyLoop {
 
     boolean stoppingQuickly() {
         return stoppingQuickly;
+    }
+
+    HeldLine lineOf(ServedRole role) {
+        return lines.computeIfAbsent(role.demand(), demand -> new HeldLine(this, role.info(), demand));
     }
 
     String newRequestId() {
@@ -144,6 +154,8 @@ final class ProxyLoop {
             review(client, nowNanos);
             bufferedBytes += client.bufferedBytes();
         }
+        lines.values().removeIf(HeldLine::isEmpty);
+        List.copyOf(lines.values()).forEach(line -> line.release(nowNanos));
         long excessBytes = bufferedBytes - limits.bufferMemoryBytes() / shared.settings.eventLoops();
         if (excessBytes > 0) {
             shed(excessBytes, nowNanos);

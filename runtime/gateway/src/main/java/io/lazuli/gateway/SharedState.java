@@ -16,11 +16,15 @@ final class SharedState {
     final Pages pages;
     final RequestLog log;
     final Semaphore waitingRequests;
+    final HoldRoom holdRoom;
+    /** For connections that were held, found the port full afterwards, and end with their answer. */
+    final Semaphore extraConnections;
     final AtomicLong replayBytes = new AtomicLong();
     volatile RequestObserver observer = RequestObserver.NONE;
     volatile EntityShortcut entities = EntityShortcut.NONE;
     volatile RouteTable table;
     volatile boolean stopping;
+    volatile boolean majority = true;
     volatile TrafficListener traffic = (deployment, requests, bytesIn, bytesOut) -> { };
 
     SharedState(GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
@@ -29,6 +33,8 @@ final class SharedState {
         pages = new Pages(place, settings.security(), () -> !stopping && nodeReady.getAsBoolean());
         log = new RequestLog(settings.limits().logEntriesPerDeployment(), settings.limits().logEntries());
         waitingRequests = new Semaphore(settings.limits().waitingRequests());
+        holdRoom = new HoldRoom(settings.hold());
+        extraConnections = new Semaphore(settings.hold().requests());
         table = new RouteTable(
                 place.cloudDomain(), Stream.concat(Stream.of(place.host()), settings.roleHost().stream()).toList());
     }

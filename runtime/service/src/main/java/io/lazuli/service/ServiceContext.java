@@ -14,6 +14,7 @@ import io.lazuli.storage.store.wiring.Stores;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -91,6 +92,11 @@ public final class ServiceContext {
     /** Whether this node leads group 0 of the store now. That is a hint: only the store's fencing makes a single writer. */
     public boolean leadsStore() {
         return core.leadsStore().getAsBoolean();
+    }
+
+    /** As last heard, which is a hint. It is empty before the first word of the group. */
+    public Optional<StoreVoters> storeVoters() {
+        return stores().leaderBoard().replicasOf(0).map(replicas -> new StoreVoters(replicas.nodes(), replicas.majority()));
     }
 
     /** Runs short work that may wait. */

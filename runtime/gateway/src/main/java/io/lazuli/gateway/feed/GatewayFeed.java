@@ -4,6 +4,7 @@ import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.RequestPage;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.BroadcastPace;
@@ -15,12 +16,14 @@ import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.wire.WireMessage;
+import io.lazuli.service.StoreVoters;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -31,6 +34,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
+import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 
@@ -70,6 +74,8 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private final Gateway gateway;
     private final EdgeState state;
     private final NodeWarnings warnings;
+    private final Supplier<Optional<StoreVoters>> voters;
+    private final MajorityWatch majority = new MajorityWatch();
     private final Cluster cluster;
     private final ActorRef<WebReport> subscriber;
     private final WebReports reports = new WebReports();
@@ -77,19 +83,23 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private final BroadcastPace pace = new BroadcastPace();
     private long ticksAsMember;
     private boolean boundOrBinding;
+    private boolean reportsDemand;
 
-    public static Behavior<Command> create(Gateway gateway, EdgeState state, NodeWarnings warnings) {
+    public static Behavior<Command> create(Gateway gateway, EdgeState state, NodeWarnings warnings,
+            Supplier<Optional<StoreVoters>> voters) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.NOW, TICK);
-            return new GatewayFeed(context, gateway, state, warnings);
+            return new GatewayFeed(context, gateway, state, warnings, voters);
         }));
     }
 
-    private GatewayFeed(ActorContext<Command> context, Gateway gateway, EdgeState state, NodeWarnings warnings) {
+    private GatewayFeed(ActorContext<Command> context, Gateway gateway, EdgeState state, NodeWarnings warnings,
+            Supplier<Optional<StoreVoters>> voters) {
         super(context);
         this.gateway = gateway;
         this.state = state;
         this.warnings = warnings;
+        this.voters = voters;
         this.cluster = Cluster.get(context.getSystem());
         // No adapter: all adapters of an actor are one reference, and the receptionist fails if one registers and subscribes.
         ActorRef<Command> self = context.getSelf();
@@ -138,6 +148,9 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
 
     private void onTick() {
         ticksAsMember += isMember() ? 1 : 0;
+        if (reportsDemand) {
+            gateway.setMajority(majority.look(voters.get(), reachableNodes()));
+        }
         if (pace.isDue(isMember(), reports.reachablePublishers(), Clock.system().nanos())) {
             reports.reachablePublishers().forEach(this::poll);
         }
@@ -157,6 +170,11 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
         List<WebInstance> instances = reports.instances();
         gateway.update(reports.catalog().roles(), instances);
         state.heard(reports.catalog(), instances);
+        // Not earlier: nodes of earlier versions do not know its messages, and a cloud without rules needs none.
+        if (!reportsDemand && reports.catalog().roles().stream().anyMatch(WebRoleInfo::onDemand)) {
+            reportsDemand = true;
+            getContext().watch(getContext().spawnAnonymous(DemandReporter.create(gateway, state.node())));
+        }
     }
 
     private void release(WebReport report) {
@@ -199,6 +217,14 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private Set<NodeId> computeNodes() {
         return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
                 .filter(member -> member.status() == MemberStatus.up() && member.hasRole(MemberFacts.COMPUTE))
+                .map(member -> MemberFacts.ofClusterRoles(member.getRoles()).node())
+                .collect(Collectors.toSet());
+    }
+
+    private Set<NodeId> reachableNodes() {
+        ClusterEvent.CurrentClusterState now = cluster.state();
+        return StreamSupport.stream(now.getMembers().spliterator(), false)
+                .filter(member -> !now.getUnreachable().contains(member))
                 .map(member -> MemberFacts.ofClusterRoles(member.getRoles()).node())
                 .collect(Collectors.toSet());
     }

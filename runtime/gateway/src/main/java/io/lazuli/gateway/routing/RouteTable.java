@@ -169,6 +169,11 @@ public final class RouteTable {
         return roles.values().stream().map(ServedRole::info).toList();
     }
 
+    /** Sorted by name. */
+    public List<ServedRole> onDemand() {
+        return roles.values().stream().filter(role -> role.demand() != null).toList();
+    }
+
     public CompletionStage<Void> idle(WebInstance instance) {
         Upstream upstream = upstreams.get(Upstream.Id.of(instance));
         return upstream == null ? CompletableFuture.completedFuture(null) : upstream.idle();

@@ -16,10 +16,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param crashed whether an instance has ended by itself and is not Ready again
  * @param turn counts choices, so that instances with equal load take turns
  * @param cookieName of its {@link Affinity}; empty unless one of its instances asks for that
+ * @param demand null unless the role is on demand
  */
 public record ServedRole(
         WebRoleInfo info, List<WebInstance> instances, List<Upstream> ready, OptionalLong servedAtNanos, boolean crashed,
-        AtomicInteger turn, String cookieName) {
+        AtomicInteger turn, String cookieName, RoleDemand demand) {
 
     /** The longest wait for an instance that has crashed or refuses connections. It may never serve again. */
     static final long FAULT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -27,7 +28,7 @@ public record ServedRole(
     private static final long GAP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     static ServedRole withoutInstances(WebRoleInfo info) {
-        return new ServedRole(info, List.of(), List.of(), OptionalLong.empty(), false, new AtomicInteger(), "");
+        return new ServedRole(info, List.of(), List.of(), OptionalLong.empty(), false, new AtomicInteger(), "", null);
     }
 
     ServedRole update(WebRoleInfo nextInfo, List<WebInstance> nextInstances, List<Upstream> nextReady, long nowNanos) {
@@ -35,7 +36,25 @@ public record ServedRole(
         boolean affinity =
                 nextInstances.isEmpty() ? !cookieName.isEmpty() : nextInstances.stream().anyMatch(WebInstance::cookieAffinity);
         return new ServedRole(nextInfo, nextInstances, nextReady, serves() ? OptionalLong.of(nowNanos) : servedAtNanos,
-                nextInstances.stream().anyMatch(this::showsCrash), turn, affinity ? Affinity.cookieName(nextInfo) : "");
+                nextInstances.stream().anyMatch(this::showsCrash), turn, affinity ? Affinity.cookieName(nextInfo) : "",
+                nextDemand(nextInfo, nowNanos));
+    }
+
+    private RoleDemand nextDemand(WebRoleInfo nextInfo, long nowNanos) {
+        if (!nextInfo.onDemand() || nextInfo.staged()) {
+            return null;
+        }
+        return demand != null ? demand : new RoleDemand(nowNanos);
+    }
+
+    /** Whether an instance is Ready, or can become so without the controller. */
+    public boolean expectsInstance() {
+        return !ready.isEmpty() || has(InstanceState.STARTING);
+    }
+
+    /** As {@link #waitNanos} for a role on demand. It expects an instance unless one has crashed. */
+    public long holdNanos(long maxNanos, long nowNanos) {
+        return crashed ? waitNanos(maxNanos, nowNanos) : maxNanos;
     }
 
     private boolean showsCrash(WebInstance instance) {

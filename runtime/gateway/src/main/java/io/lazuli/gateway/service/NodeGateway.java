@@ -70,11 +70,13 @@ public final class NodeGateway implements Service {
             state.leave();
             return CompletableFuture.completedStage(null);
         });
-        node.onStop(StopStage.UNBIND, () -> gateway.stop(!state.hasInstances()));
+        node.onStop(StopStage.UNBIND, () -> gateway.stop(
+                !state.hasInstances() && gateway.loads().stream().allMatch(load -> load.requests().held() == 0)));
         gateway.onTraffic(node.require(TrafficListener.class));
         gateway.observe(node.require(RequestObserver.class));
         gateway.shortcut(node.require(EntityShortcut.class));
-        node.spawn(GatewayFeed.create(gateway, state, node.warnings()), "gateway");
+        node.spawn(GatewayFeed.create(gateway, state, node.warnings(), node::storeVoters), "gateway");
+        node.metrics("gateway", samples -> DemandSamples.addTo(samples, gateway.loads()));
         node.provide(Hooks.KnownDrains.class, state::isDrained);
         GatewayView view = new View(node.system(), place, security.mode(), state);
         node.provide(Hooks.RoutedHosts.class, gateway::hosts);

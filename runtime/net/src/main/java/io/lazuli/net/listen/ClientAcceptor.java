@@ -26,6 +26,35 @@ public final class ClientAcceptor implements Acceptor {
     private static final byte HANDSHAKE_RECORD = 0x16;
     private static final AttributeKey<RequestPace> PACE = AttributeKey.valueOf(RequestPace.class, "pace");
 
+    private static final AttributeKey<Place> PLACE = AttributeKey.valueOf(Place.class, "place");
+
+    /** The place of one connection among those of its port. For the connection's event loop only. */
+    public static final class Place {
+
+        private final AddressShares connections;
+        private final InetAddress client;
+        private boolean taken = true;
+
+        private Place(AddressShares connections, InetAddress client) {
+            this.connections = connections;
+            this.client = client;
+        }
+
+        /** Frees it for others. The caller must then count the connection against a limit of its own. */
+        public void leave() {
+            if (taken) {
+                taken = false;
+                connections.release(client);
+            }
+        }
+
+        /** Returns whether the connection, which must be open, has its place again. */
+        public boolean tryReturn() {
+            taken = taken || connections.tryAcquire(client);
+            return taken;
+        }
+    }
+
     private final PortSecurity security;
     private final AddressShares connections;
     private final HandshakeSlots handshakes;
@@ -73,13 +102,20 @@ public final class ClientAcceptor implements Acceptor {
             log.refused(remote, "the port is full, or this address has its share");
             return false;
         }
-        channel.closeFuture().addListener(closed -> connections.release(client));
+        Place place = new Place(connections, client);
+        channel.attr(PLACE).set(place);
+        channel.closeFuture().addListener(closed -> place.leave());
         RequestPace pace = new RequestPace(security.limits(),
                 () -> (connections.isNearlyFull() || busy.getAsBoolean()) && !connections.isProxy(client),
                 () -> log.refused(remote, "its request is too slow while the port is nearly full"));
         channel.attr(PACE).set(pace);
         channel.pipeline().addLast(new FirstByte(client, pace));
         return true;
+    }
+
+    /** Of a connection that an acceptor has admitted. */
+    public static Place placeOf(Channel channel) {
+        return channel.attr(PLACE).get();
     }
 
     /**

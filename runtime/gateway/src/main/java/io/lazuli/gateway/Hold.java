@@ -1,0 +1,61 @@
+package io.lazuli.gateway;
+
+import io.lazuli.gateway.routing.RoleDemand;
+import io.lazuli.gateway.routing.ServedRole;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.Map;
+
+/** The place of one held request, in the {@link HoldRoom} and in its {@link HeldLine}. */
+final class Hold {
+
+    /** About what the objects of one header take beside its text. */
+    private static final int BYTES_PER_HEADER = 96;
+
+    private final HoldRoom room;
+    private final HeldLine line;
+    private final Exchange exchange;
+    private long bytes;
+
+    private Hold(HoldRoom room, HeldLine line, Exchange exchange, long bytes) {
+        this.room = room;
+        this.line = line;
+        this.exchange = exchange;
+        this.bytes = bytes;
+        line.add(exchange);
+    }
+
+    /**
+     * Null if there is no room.
+     *
+     * @param otherBytes of the target, and of the body so far
+     */
+    static Hold tryTake(ProxyLoop loop, ServedRole role, Exchange exchange, HttpHeaders headers, long otherBytes) {
+        long bytes = otherBytes;
+        for (Map.Entry<String, String> header : headers) {
+            bytes += header.getKey().length() + header.getValue().length() + BYTES_PER_HEADER;
+        }
+        HoldRoom room = loop.shared.holdRoom;
+        return room.tryEnter(role.demand(), bytes) ? new Hold(room, loop.lineOf(role), exchange, bytes) : null;
+    }
+
+    boolean isFor(RoleDemand demand) {
+        return line.demand() == demand;
+    }
+
+    boolean tryGrow(int moreBytes) {
+        boolean fits = room.tryGrow(line.demand(), moreBytes);
+        bytes += fits ? moreBytes : 0;
+        return fits;
+    }
+
+    /** To be called once. */
+    void leave() {
+        line.remove(exchange);
+        room.leave(line.demand(), bytes);
+    }
+
+    /** After {@link #leave}: the instance has begun its answer. */
+    void answered() {
+        line.answered();
+    }
+}
