@@ -13,6 +13,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
 import io.lazuli.host.SecretRef;
+import io.lazuli.host.Sizing;
 import io.lazuli.host.WebOptions;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.InvalidPackageException;
@@ -98,6 +99,10 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (roles.stream().anyMatch(role -> !role.options().sizing().equals(Sizing.NONE))
+                || overrides.keys().values().stream().anyMatch(keys -> keys.containsKey("rebalance"))) {
+            return FormatLevel.SCALING;
+        }
         if (!overrides.keys().isEmpty() || roles.stream().anyMatch(role -> !role.options().web().equals(WebOptions.NONE))) {
             return FormatLevel.APPLICATIONS;
         }
@@ -121,6 +126,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.SCALING) {
+            return "the keys scale, resources and rebalance, which need format level " + FormatLevel.SCALING;
+        }
         if (formatLevel() == FormatLevel.APPLICATIONS) {
             return "what this package or its keys use, which needs format level " + FormatLevel.APPLICATIONS;
         }

@@ -3,6 +3,7 @@ package io.lazuli.fabric.deployment;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.host.ScaleRule;
 import io.lazuli.host.SecretRef;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +48,11 @@ public record RoleSpec(
 
     private RoleSpec withoutCountAndRoutes() {
         return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, 0,
-                options.withRoutes(List.of()), secrets);
+                options.withRoutes(List.of()).withSizing(options.sizing().ofInstances()), secrets);
+    }
+
+    public ScaleRule scaleRule() {
+        return options.sizing().scale();
     }
 
     public RoleSpec withInstances(int count) {

@@ -291,6 +291,7 @@ final class DurableFormat {
         QueueFormat.writeOptions(json, options.queue());
         EntityFormat.writeOptions(json, options.entity());
         WebFormat.writeOptions(json, options.web());
+        SizingFormat.writeOptions(json, options.sizing());
         if (options.maxSteps() != 0) {
             json.put("maxSteps", options.maxSteps());
         }
@@ -305,7 +306,7 @@ final class DurableFormat {
                 command, text(json, "healthPath"), number(json, "startTimeoutMillis"), number(json, "heartbeatTimeoutMillis"), routes,
                 field(json, "ownHeap").asBoolean(), json.path("maxUnavailable").asInt(), json.path("beforeUpdate").asInt(),
                 JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json), json.path("maxSteps").asInt(),
-                WebFormat.options(json));
+                WebFormat.options(json), SizingFormat.options(json));
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

@@ -112,6 +112,12 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         if (formatLevel.getAsInt() < FormatLevel.APPLICATIONS) {
             refuseNewKind(jar, description);
         }
+        if (formatLevel.getAsInt() < FormatLevel.SCALING && RoleQuantities.hasSizing(description.serviceConf())
+                && !reachesSoon(FormatLevel.SCALING)) {
+            throw new InvalidPackageException(InvalidPackageException.Code.OUT_OF_RANGE,
+                    "not every node of the cloud is known to support the keys scale, resources and rebalance (format level "
+                            + FormatLevel.SCALING + "); finish the upgrade first");
+        }
         if (formatLevel.getAsInt() >= FormatLevel.UPDATES) {
             blobs.write(digest, jar, description);
         } else if (Files.size(jar) <= PackageRows.MAX_PACKAGE_BYTES) {

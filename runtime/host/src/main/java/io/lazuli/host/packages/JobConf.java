@@ -58,7 +58,7 @@ final class JobConf {
         }
     }
 
-    private static String timeZone(SettingsReader role) {
+    static String timeZone(SettingsReader role) {
         String name = role.string("time-zone").strip();
         try {
             return ZoneId.getAvailableZoneIds().stream().filter(name::equalsIgnoreCase).findFirst()

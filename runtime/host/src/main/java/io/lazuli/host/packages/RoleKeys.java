@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The keys of a role in {@code service.conf} that can be set by hand, in the place of the package's values. Pure. */
 public final class RoleKeys {
@@ -23,7 +24,10 @@ public final class RoleKeys {
 
     /** In alphabetical order. */
     public static final List<String> SETTABLE = ServiceConf.ROLE_KEYS.stream()
-            .filter(key -> !OF_CODE.contains(key) && !WITH_OWN_FLAG.containsKey(key)).sorted().toList();
+            .filter(key -> !OF_CODE.contains(key) && !WITH_OWN_FLAG.containsKey(key))
+            .flatMap(key -> SizingConf.BLOCKS.containsKey(key)
+                    ? SizingConf.BLOCKS.get(key).stream().map(inner -> key + "." + inner) : Stream.of(key))
+            .sorted().toList();
 
     private RoleKeys() {}
 
@@ -33,7 +37,7 @@ public final class RoleKeys {
         for (Map.Entry<String, Map<String, String>> role : new TreeMap<>(keys).entrySet()) {
             for (Map.Entry<String, String> key : new TreeMap<>(role.getValue()).entrySet()) {
                 checkName(key.getKey());
-                result = result.toConfig().withValue(ConfigUtil.joinPath("roles", role.getKey(), key.getKey()),
+                result = result.toConfig().withValue(ConfigUtil.joinPath("roles", role.getKey()) + "." + key.getKey(),
                         ConfigValueFactory.fromAnyRef(key.getValue(), "--key")).root();
             }
         }
@@ -49,6 +53,9 @@ public final class RoleKeys {
             problem = "belongs to the code of a role, so only its service.conf can set it";
         } else if (WITH_OWN_FLAG.containsKey(key)) {
             problem = "has an option of its own: " + WITH_OWN_FLAG.get(key);
+        } else if (SizingConf.BLOCKS.containsKey(key)) {
+            problem = "is a block of keys; these can be set: "
+                    + String.join(", ", SETTABLE.stream().filter(inner -> inner.startsWith(key + ".")).toList());
         } else {
             Optional<String> meant = Spelling.nearest(key, SETTABLE);
             problem = "is no key of a role"

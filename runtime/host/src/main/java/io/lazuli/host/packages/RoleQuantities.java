@@ -11,6 +11,7 @@ import io.lazuli.kernel.config.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -35,6 +36,13 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
                 if (WebConf.KEYS.contains(key)) {
                     newForms.add(path);
                 }
+                for (String inner : new TreeSet<>(SizingConf.BLOCKS.getOrDefault(key, Set.of()))) {
+                    String innerPath = path + "." + inner;
+                    if (config.hasPath(innerPath) && kindOf(key + "." + inner).isPresent()) {
+                        doubt(key + "." + inner, config.getString(innerPath))
+                                .ifPresent(doubt -> warnings.add(innerPath + ": " + doubt));
+                    }
+                }
                 kindOf(key).filter(kind -> config.hasPath(path)).ifPresent(kind -> {
                     if (!kind.isPlain(config, path)) {
                         newForms.add(path + " = " + config.getAnyRef(path));
@@ -52,6 +60,14 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
         return new RoleQuantities(List.copyOf(warnings), newForms.stream().findFirst());
     }
 
+    /** Whether the text has a key that versions before format level 13 do not know. Only for a text as {@link #of} takes it. */
+    public static boolean hasSizing(String serviceConf) {
+        Config config = ConfigFile.parse(serviceConf, ConfigParseOptions.defaults()).resolve(ConfigResolveOptions.noSystem());
+        return config.getObject("roles").keySet().stream().map(role -> config.getObject("roles." + role))
+                .anyMatch(keys -> keys.containsKey(SizingConf.REBALANCE)
+                        || SizingConf.BLOCKS.keySet().stream().anyMatch(keys::containsKey));
+    }
+
     /** Why this value of a role's key may be meant otherwise than it is read. */
     public static Optional<String> doubt(String key, String value) {
         return kindOf(key).filter(kind -> !key.equals(MEMORY))
@@ -61,7 +77,8 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
     private static Optional<Quantity> kindOf(String key) {
         return Optional.ofNullable(switch (key) {
             case "instances", "max-unavailable", "retries", "concurrency", "max-attempts", "max-live" -> Quantity.COUNT;
-            case "heartbeat", "retry-delay", "health-interval" -> Quantity.DURATION;
+            case "heartbeat", "retry-delay", "health-interval", "scale.shrink-after" -> Quantity.DURATION;
+            case "scale.messages-per-instance", "scale.requests-per-instance", "scale.work-per-instance" -> Quantity.COUNT;
             case MEMORY -> Quantity.SIZE;
             default -> key.endsWith("timeout") ? Quantity.DURATION : null;
         });

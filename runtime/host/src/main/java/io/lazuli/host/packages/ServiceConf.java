@@ -55,7 +55,8 @@ final class ServiceConf {
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
             "schedule", "time-zone", "retries", "overlap", "timeout",
             "queue", "concurrency", "max-attempts", "encoding", "retry-delay", "visibility-timeout",
-            "http", "state", "idle-timeout", "max-live", "writes")).collect(Collectors.toUnmodifiableSet());
+            "http", "state", "idle-timeout", "max-live", "writes",
+            SizingConf.SCALE, SizingConf.RESOURCES, SizingConf.REBALANCE)).collect(Collectors.toUnmodifiableSet());
     private static final Config DEFAULTS = ConfigFactory.parseMap(Map.of(
             "instances", 1, "stop-timeout", PackageLimits.DEFAULT_STOP_TIMEOUT_MILLIS + " ms", "required-settings", List.of()));
     private static final long MIB = 1L << 20;
@@ -180,6 +181,14 @@ final class ServiceConf {
             throw invalid("'before-update' belongs at the top, beside 'roles', and lists the names of jobs");
         }
         refuseUnknownKeys(object, ROLE_KEYS, "in role '" + name + "'");
+        for (String block : new TreeSet<>(SizingConf.BLOCKS.keySet())) {
+            if (object.get(block) instanceof ConfigObject keys) {
+                refuseUnknownKeys(keys, SizingConf.BLOCKS.get(block), "in '" + block + "' of role '" + name + "'");
+            } else if (object.containsKey(block)) {
+                throw invalid("'" + block + "' of role '" + name + "' must be an object with some of "
+                        + String.join(", ", new TreeSet<>(SizingConf.BLOCKS.get(block))));
+            }
+        }
         SettingsReader reader = new SettingsReader(object.toConfig().withFallback(DEFAULTS).atPath("roles." + name))
                 .under("roles." + name);
         RoleKind kind = RoleKind.valueOf(
@@ -197,11 +206,17 @@ final class ServiceConf {
         for (String setting : required) {
             RoleSettings.checkName(name, setting);
         }
+        Isolation isolation = isolation(reader, !command.isEmpty());
+        int memoryMib = memoryMib(reader, command);
+        RoleOptions options = EntityConf
+                .added(RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)), reader, kind, name)
+                .withMaxSteps(WorkflowConf.maxSteps(reader, kind));
+        options = SizingConf.added(options, reader, kind);
+        if (isolation == Isolation.NODE && options.sizing().scale().cpuPercent() > 0) {
+            throw reader.wrong(SizingConf.SCALE, "cannot follow the CPU with isolation = node, where that is not measured");
+        }
         return new RoleManifest(
-                name, kind, roleClass, (int) instances, isolation(reader, !command.isEmpty()), memoryMib(reader, command),
-                stopTimeoutMillis, settings, required,
-                EntityConf.added(RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)), reader, kind, name)
-                        .withMaxSteps(WorkflowConf.maxSteps(reader, kind)));
+                name, kind, roleClass, (int) instances, isolation, memoryMib, stopTimeoutMillis, settings, required, options);
     }
 
     /** Empty if the role is a class. */
