@@ -13,10 +13,13 @@ import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.NodeUse;
 import io.lazuli.host.ProgramSearch;
+import io.lazuli.host.Resources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
+import io.lazuli.host.ScaleRule;
 import io.lazuli.host.SecretRef;
+import io.lazuli.host.Sizing;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebInstance;
@@ -66,6 +69,9 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1335, NodeAgentProtocol.TrySandbox.class)
                 .message(1336, NodeAgentProtocol.Purge.class)
                 .message(1337, WebOptions.class)
+                .message(2180, Sizing.class)
+                .message(2181, ScaleRule.class)
+                .message(2182, Resources.class)
                 .message(1380, ProgramSearch.Program.class)
                 .message(1381, ProgramSearch.Need.class)
                 .message(1382, ProgramSearch.ReadNeeds.class)
