@@ -11,9 +11,11 @@ import java.util.Set;
  * @param roles all web roles of the cloud, those of older deployments first
  * @param drainedNodes that a person has drained
  * @param callableRoles for the nodes themselves
+ * @param keptPackages the digests of packages that may be needed at any moment, although no instance uses them now
  */
 public record WebCatalog(
-        long controllerEpoch, long version, List<WebRoleInfo> roles, Set<NodeId> drainedNodes, List<CallableRole> callableRoles) {
+        long controllerEpoch, long version, List<WebRoleInfo> roles, Set<NodeId> drainedNodes, List<CallableRole> callableRoles,
+        Set<String> keptPackages) {
 
     /** Until a controller has been heard. */
     public static final WebCatalog UNKNOWN = new WebCatalog(0, 0, List.of(), Set.of());
@@ -22,10 +24,11 @@ public record WebCatalog(
         roles = List.copyOf(roles);
         drainedNodes = Set.copyOf(drainedNodes);
         callableRoles = List.copyOf(callableRoles);
+        keptPackages = Set.copyOf(keptPackages);
     }
 
     public WebCatalog(long controllerEpoch, long version, List<WebRoleInfo> roles, Set<NodeId> drainedNodes) {
-        this(controllerEpoch, version, roles, drainedNodes, List.of());
+        this(controllerEpoch, version, roles, drainedNodes, List.of(), Set.of());
     }
 
     public boolean isNewerThan(WebCatalog other) {
@@ -33,9 +36,10 @@ public record WebCatalog(
     }
 
     /** This one if it says the same, otherwise its next version. */
-    public WebCatalog with(long epoch, List<WebRoleInfo> currentRoles, Set<NodeId> drained, List<CallableRole> callable) {
+    public WebCatalog with(
+            long epoch, List<WebRoleInfo> currentRoles, Set<NodeId> drained, List<CallableRole> callable, Set<String> kept) {
         boolean same = epoch == controllerEpoch && roles.equals(currentRoles) && drainedNodes.equals(drained)
-                && callableRoles.equals(callable);
-        return same ? this : new WebCatalog(epoch, version + 1, currentRoles, drained, callable);
+                && callableRoles.equals(callable) && keptPackages.equals(kept);
+        return same ? this : new WebCatalog(epoch, version + 1, currentRoles, drained, callable, kept);
     }
 }

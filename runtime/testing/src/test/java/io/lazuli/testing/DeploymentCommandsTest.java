@@ -136,4 +136,13 @@ class DeploymentCommandsTest {
                 cloud.command("logs", "shop", "--since", last.split(" ")[0]).text().lines().toList());
         assertHas("has no role 'wep'", cloud.run("logs", "shop/wep").error());
     }
+
+    @Test
+    void aRoleAtZeroShowsWhatItsLastInstanceWrote() throws IOException {
+        cloud.command("deploy", folder("nap", WEB, SERVER + "console.log('good night')"));
+        cloud.command("scale", "nap", "web=0");
+        Await.until("the instance has gone", () -> cloud.command("ps", "nap", "--json").json().get("instances").isEmpty());
+        assertHas("good night", cloud.command("logs", "nap").text());
+        assertHas("good night", cloud.command("logs", "nap/web/0").text());
+    }
 }

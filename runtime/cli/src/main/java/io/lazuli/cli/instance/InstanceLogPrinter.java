@@ -4,7 +4,9 @@ import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.DeploymentApi.Instance;
 import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.Console;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,6 +37,19 @@ public final class InstanceLogPrinter {
     List<String> instances() {
         return admin.call(DeploymentApi.INSTANCES, ListInstances.of(deployment)).instances().stream()
                 .map(Instance::shortName).distinct().toList();
+    }
+
+    /** Whether the cloud knows where the log of this instance is, which need not run any more. */
+    boolean hasLog(String instance) {
+        try {
+            page(instance, -1);
+            return true;
+        } catch (AdminException e) {
+            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     void skipWritten(String instance) {

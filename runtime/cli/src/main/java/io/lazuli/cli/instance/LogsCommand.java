@@ -15,6 +15,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -45,7 +46,8 @@ public final class LogsCommand extends CloudCommand {
         InstanceAddress address = InstanceAddress.parse(name);
         LogWindow window = window();
         AdminClient admin = admin();
-        requireRole(admin.call(DeploymentApi.SHOW, new OfDeployment(address.deployment())), address);
+        Deployment deployment = admin.call(DeploymentApi.SHOW, new OfDeployment(address.deployment()));
+        requireRole(deployment, address);
         RequestLogPrinter requestLog = new RequestLogPrinter(admin, console(), address, window);
         InstanceLogPrinter logs = new InstanceLogPrinter(admin, console(), address.deployment());
         while (true) {
@@ -54,7 +56,8 @@ public final class LogsCommand extends CloudCommand {
                     requestLog.printNew();
                 } else {
                     List<String> instances = address.index() != null ? List.of(address.role() + "/" + address.index())
-                            : logs.instances().stream().filter(address::covers).toList();
+                            : Stream.concat(logs.instances().stream().filter(address::covers),
+                                    lastOfRolesAtZero(deployment, address, logs)).distinct().toList();
                     instances.forEach(each -> logs.printNew(each, instances.size() > 1 ? each + " | " : "", window));
                 }
             } catch (AdminException | CliException e) {
@@ -69,6 +72,12 @@ public final class LogsCommand extends CloudCommand {
             LockSupport.parkNanos(FOLLOW_INTERVAL_NANOS);
             Processes.pause();
         }
+    }
+
+    /** The instance with the index 0 is the last to stop. */
+    private static Stream<String> lastOfRolesAtZero(Deployment deployment, InstanceAddress address, InstanceLogPrinter logs) {
+        return deployment.roles().stream().filter(role -> role.instances() == 0 && !role.kind().equals("job"))
+                .map(role -> role.name() + "/0").filter(address::covers).filter(logs::hasLog);
     }
 
     private LogWindow window() {

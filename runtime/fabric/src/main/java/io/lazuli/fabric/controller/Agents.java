@@ -61,7 +61,7 @@ final class Agents {
 
     /** Tells each agent its part of the plan, if that is news to it. */
     void assign(long epoch, Reconciler.Plan plan) {
-        catalog = catalog.with(epoch, fleet.webRoles(), fleet.drained(), fleet.callableRoles());
+        catalog = catalog.with(epoch, fleet.webRoles(), fleet.drained(), fleet.callableRoles(), fleet.keptPackages());
         // Without its report the plan does not know what a node has to keep running.
         Set<NodeId> unheard = fleet.nodesWithoutReport();
         plan.assignments().forEach((node, instances) -> {

@@ -318,7 +318,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     }
 
     private ControllerReply locate(InstanceKey instance) {
-        Optional<ActorRef<NodeAgentProtocol.Command>> agent = fleet.nodeOf(instance).map(agents.byNode()::get);
+        Optional<ActorRef<NodeAgentProtocol.Command>> agent = fleet.nodeOfLog(instance).map(agents.byNode()::get);
         if (agent.isPresent()) {
             return new ControllerReply.Located(agent.get());
         }

@@ -9,6 +9,7 @@ import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.DesiredCopy;
+import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.fabric.job.JobBooks;
 import io.lazuli.host.CallableRole;
@@ -19,6 +20,7 @@ import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
 import io.lazuli.host.NodeReport;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.NodeId;
 import java.util.ArrayList;
@@ -43,6 +45,9 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 final class Fleet {
 
+    /** Their digests travel with every assignment. */
+    private static final int MAX_KEPT_PACKAGES = 200;
+
     private final Map<String, DeploymentState> deployments = new TreeMap<>();
     private final Map<NodeId, ComputeNode> nodes = new TreeMap<>();
     private final Map<NodeId, NodeReport> reports = new TreeMap<>();
@@ -54,6 +59,7 @@ final class Fleet {
     /** Nodes that have not reported yet to a controller which did not wait for them any longer. */
     private final Set<NodeId> silent = new TreeSet<>();
     private Set<NodeId> drained = Set.of();
+    private final LastNodes lastNodes = new LastNodes();
     private Plan plan = Plan.empty();
 
     /** Takes note of a deployment's state unless a newer one is known; tells whether it was news. */
@@ -112,6 +118,7 @@ final class Fleet {
             return false;
         }
         statuses.put(report.node(), report.instances().stream().collect(Collectors.groupingBy(InstanceStatus::key)));
+        lastNodes.saw(report.node(), statuses.get(report.node()).keySet());
         if (silent.remove(report.node())) {
             adoptFrom(report);
         }
@@ -285,6 +292,25 @@ final class Fleet {
     Optional<NodeId> nodeOf(InstanceKey key) {
         return Optional.ofNullable(plan.placement().get(key)).or(() -> statuses.entrySet().stream()
                 .filter(there -> there.getValue().containsKey(key)).map(Map.Entry::getKey).findFirst());
+    }
+
+    /** As {@link #nodeOf}. For a role at zero it is the node on which the instance ran last. */
+    Optional<NodeId> nodeOfLog(InstanceKey key) {
+        return nodeOf(key).or(() -> lastNodes.of(key).filter(node -> Optional.ofNullable(deployments.get(key.deployment()))
+                .filter(state -> state.phase() == Phase.ACTIVE).flatMap(state -> state.current().role(key.role()))
+                .filter(Fleet::isAtZero).isPresent()));
+    }
+
+    /** Those of roles at zero, which shall wake fast. Older deployments come first. */
+    Set<String> keptPackages() {
+        return deployments.values().stream().filter(state -> state.phase() == Phase.ACTIVE && !state.stopped())
+                .filter(state -> state.current().roles().stream().anyMatch(Fleet::isAtZero))
+                .sorted(Comparator.comparingLong(DeploymentState::createdAtMillis))
+                .map(state -> state.current().packageDigest()).distinct().limit(MAX_KEPT_PACKAGES).collect(Collectors.toSet());
+    }
+
+    private static boolean isAtZero(RoleSpec role) {
+        return role.instances() == 0 && role.kind() != RoleKind.JOB;
     }
 
     boolean wants(InstanceKey key) {

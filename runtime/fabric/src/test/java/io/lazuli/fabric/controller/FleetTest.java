@@ -17,6 +17,7 @@ import io.lazuli.fabric.api.FabricService.RoleInfo;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.deployment.DeploymentEvent;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
 import java.util.List;
@@ -162,6 +163,24 @@ class FleetTest {
         assertEquals(node(1), fleet.plan().placement().get(key("shop/cart/0")));
         assertEquals(expected, fleet.peers(node(2)));
         assertEquals(3, fleet.peers(node(1)).size());
+    }
+
+    @Test
+    void aRoleAtZeroKeepsItsPackageAndTheWayToItsLogs() {
+        InstanceKey second = key("words/counter/1");
+        DeploymentState one = words.apply(new DeploymentEvent.Scaled(Map.of("counter", 1), 1));
+        fleet.update(one);
+        fleet.report(report(2, 1));
+        fleet.replan();
+        assertEquals(Optional.empty(), fleet.nodeOfLog(second));
+        assertEquals(Set.of(), fleet.keptPackages());
+
+        fleet.update(one.apply(new DeploymentEvent.Scaled(Map.of("counter", 0), 2)));
+        fleet.report(report(1, 1));
+        fleet.replan();
+        assertEquals(Optional.of(node(1)), fleet.nodeOfLog(key("words/counter/0")));
+        assertEquals(Optional.of(node(2)), fleet.nodeOfLog(second));
+        assertEquals(Set.of(words.current().packageDigest()), fleet.keptPackages());
     }
 
     @Test

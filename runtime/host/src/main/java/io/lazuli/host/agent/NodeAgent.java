@@ -178,7 +178,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         context.watch(publisher);
         this.blocking = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
         PackageCache packages = new PackageCache(dataDirectory.resolve("host/packages"), source, blocking);
-        this.packageSweeper = new PackageSweeper(packages, blocking);
+        this.packageSweeper = new PackageSweeper(packages, disk, blocking);
         timers.startTimerWithFixedDelay(Timeout.PACKAGES, Duration.ofMillis(settings.packageSweepIntervalMillis()));
         Path logDirectory = dataDirectory.resolve("log/instances");
         this.logs = new InstanceLogs(logDirectory, settings.logMaxBytes());
@@ -383,7 +383,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         switch (timeout) {
             case CONTROLLER -> workload.leave(spec -> false);
             case LAST_REQUESTS -> publisher.tell(new WebPublisher.CutShort());
-            case PACKAGES -> packageSweeper.sweep(jobs::withPackagesOfRuns);
+            case PACKAGES -> packageSweeper.sweep(jobs::withPackagesOfRuns, catalog.keptPackages());
             case SANDBOX -> sandboxes.tryOne();
             case SUSPENSION -> workload.suspend(false);
         }
@@ -399,6 +399,9 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                     running.put(changed.status().copy(),
                             new Running(instance.spec(), instance.instance(), changed.status(), instance.stopping()));
                     changed();
+                    if (changed.status().state() == InstanceState.READY && instance.status().state() != InstanceState.READY) {
+                        publishIfAwaited(instance.spec().key());
+                    }
                 }
             }
             case RoleInstance.Finished finished -> {
@@ -445,11 +448,23 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onReportNow(ReportNow now) {
-        publisher.tell(new WebPublisher.Publish(catalog, running.values().stream()
-                .filter(instance -> instance.spec().servesHttp()).map(instance -> instance.published(host)).toList()));
+        publish();
         NodeReport report = report();
         subscribers.forEach(subscriber -> subscriber.tell(report));
         return this;
+    }
+
+    /** Gateways may hold requests for this instance, so they hear of it without the delay of reports. */
+    private void publishIfAwaited(InstanceKey key) {
+        if (catalog.roles().stream().anyMatch(
+                role -> role.onDemand() && role.deployment().equals(key.deployment()) && role.role().equals(key.role()))) {
+            publish();
+        }
+    }
+
+    private void publish() {
+        publisher.tell(new WebPublisher.Publish(catalog, running.values().stream()
+                .filter(instance -> instance.spec().servesHttp()).map(instance -> instance.published(host)).toList()));
     }
 
     private Behavior<Command> onReconcile(Reconcile reconcile) {

@@ -4,7 +4,6 @@ import io.lazuli.host.Countdown;
 import io.lazuli.host.HostSettings.HealthSettings;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
-import io.lazuli.kernel.pacing.Backoff;
 import java.util.List;
 
 /**
@@ -13,8 +12,10 @@ import java.util.List;
  */
 final class RunHealth {
 
-    /** The wait after the first check of a starting instance. It doubles up to the interval. */
+    /** The shortest wait between the checks of a starting instance. */
     static final long FIRST_POLL_MILLIS = 20;
+    /** Later it is this part of all waits so far, up to the interval. So the checks delay a start by that part at most. */
+    private static final int POLL_PARTS = 8;
     /** One failure proves nothing: the node may have been paused within that check. */
     private static final int MIN_FAILURES = 2;
     private static final long SECOND_MILLIS = 1_000;
@@ -40,7 +41,7 @@ final class RunHealth {
     private boolean started;
     private boolean hostSilent;
     private long waitMillis;
-    private int polls;
+    private long polledMillis;
     private int failures;
     private long failingMillis;
 
@@ -123,7 +124,8 @@ final class RunHealth {
         if (started) {
             waitMillis = failures == 0 ? intervalMillis() : retryMillis();
         } else {
-            waitMillis = Backoff.exponential(FIRST_POLL_MILLIS, retryMillis()).delayMillis(++polls);
+            waitMillis = Math.min(Math.max(FIRST_POLL_MILLIS, polledMillis / POLL_PARTS), retryMillis());
+            polledMillis += waitMillis;
         }
         return new Verdict.Check(waitMillis);
     }

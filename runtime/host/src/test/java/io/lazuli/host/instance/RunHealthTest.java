@@ -25,9 +25,13 @@ class RunHealthTest {
     @Test
     void aStartingInstanceIsPolledQuicklyAndOnlyItsStartTimeoutRecyclesIt() {
         assertEquals(List.of(new Verdict.Check(0)), health.codeReady());
-        for (long millis : new long[] {20, 40, 80, 160, 320, 640}) {
-            assertEquals(List.of(new Verdict.Check(millis)), health.checked(REFUSED));
+        int checks = 0;
+        for (long waitedMillis = 0; waitedMillis < 8_000; checks++) {
+            long millis = ((Verdict.Check) health.checked(REFUSED).getLast()).afterMillis();
+            assertTrue(millis <= Math.max(20, waitedMillis / 8), millis + " ms after " + waitedMillis);
+            waitedMillis += millis;
         }
+        assertTrue(checks < 50, checks + " checks");
         for (int i = 0; i < 100; i++) {
             assertEquals(AGAIN, health.checked(REFUSED).getLast());
         }
