@@ -301,10 +301,11 @@ final class Fleet {
                 .filter(Fleet::isAtZero).isPresent()));
     }
 
-    /** Those of roles at zero, which shall wake fast. Older deployments come first. */
+    /** Those of roles that are at zero or have a scale rule, which shall start fast. Older deployments come first. */
     Set<String> keptPackages() {
         return deployments.values().stream().filter(state -> state.phase() == Phase.ACTIVE && !state.stopped())
-                .filter(state -> state.current().roles().stream().anyMatch(Fleet::isAtZero))
+                .filter(state -> state.current().roles().stream()
+                        .anyMatch(role -> isAtZero(role) || role.options().sizing().scale().isSet()))
                 .sorted(Comparator.comparingLong(DeploymentState::createdAtMillis))
                 .map(state -> state.current().packageDigest()).distinct().limit(MAX_KEPT_PACKAGES).collect(Collectors.toSet());
     }
