@@ -45,10 +45,11 @@ class ViewTest {
         routes.findOwnersBy(() -> CompletableFuture.failedStage(new IllegalStateException("no majority")));
         StatusApi.Status all = new StatusApi.Status("c", "production", true, List.of(
                 new StatusApi.Node("a", 7, "up", List.of("edge", "storage"), "rack", 1,
-                        Map.of("blob", "http://a:1", "raft", "a:2"), List.of("ledger is too large")),
-                new StatusApi.Node("b", 8, "up", List.of("compute"), "rack", 1, Map.of(), List.of())),
+                        Map.of("blob", "http://a:1", "raft", "a:2"), List.of("ledger is too large"), null),
+                new StatusApi.Node("b", 8, "up", List.of("compute"), "rack", 1, Map.of(), List.of(), null)),
                 List.of(new StatusApi.Group(0, "a", 1, 2, List.of())), List.of("1 of 3 copies"));
-        StatusApi.Node edge = new StatusApi.Node("a", 0, "up", List.of("edge"), "", 0, Map.of("blob", "http://a:1"), List.of());
+        StatusApi.Node edge =
+                new StatusApi.Node("a", 0, "up", List.of("edge"), "", 0, Map.of("blob", "http://a:1"), List.of(), null);
 
         assertEquals(Optional.of(new StatusApi.Status("c", "production", true, List.of(edge), List.of(), List.of())),
                 routes.visible(all, TEAM, Optional.empty()).toCompletableFuture().join());

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 public record HostSettings(
         int maxInstances, long reportDelayMillis, RestartSettings restart, long interruptAfterMillis, long logMaxBytes,
         RoleHostSettings roleHost, QueueSettings queue, PortSettings ports, HealthSettings health, long packageSweepIntervalMillis,
-        long diskCheckIntervalMillis, RoleEnvironment environment, SandboxSettings sandbox, boolean overlays) {
+        long diskCheckIntervalMillis, RoleEnvironment environment, SandboxSettings sandbox, boolean overlays,
+        RoomSettings room) {
 
     private static final long SECOND = 1_000;
     private static final long MINUTE = 60 * SECOND;
@@ -62,7 +63,8 @@ public record HostSettings(
                 reader.millisIn("disk-check-interval", 10, MINUTE),
                 new RoleEnvironment(reader.strings("environment.inherit"), reader.strings("environment.withhold"), trust),
                 SandboxSettings.of(config),
-                reader.bool("overlays"));
+                reader.bool("overlays"),
+                RoomSettings.of(config));
     }
 
     private static PortSettings ports(SettingsReader reader) {

@@ -1,13 +1,14 @@
 package io.lazuli.monitor;
 
 import io.lazuli.api.monitor.HubFacts;
-import io.lazuli.monitor.diagnosis.NodeReport;
-import io.lazuli.monitor.diagnosis.Informant;
-import io.lazuli.monitor.diagnosis.Informants;
-import io.lazuli.monitor.diagnosis.DiagnosisRoutes;
 import io.lazuli.cluster.ClusterView;
 import io.lazuli.cluster.PeerPorts;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.NodeUses;
+import io.lazuli.monitor.diagnosis.DiagnosisRoutes;
+import io.lazuli.monitor.diagnosis.Informant;
+import io.lazuli.monitor.diagnosis.Informants;
+import io.lazuli.monitor.diagnosis.NodeReport;
 import io.lazuli.monitor.metrics.Monitoring;
 import io.lazuli.monitor.status.StatusRoutes;
 import io.lazuli.monitor.troubles.SharedReading;
@@ -46,7 +47,7 @@ public final class NodeDiagnosis implements Service {
                 new TroubleSamples(troubles, node::leadsStore, node.config().getInt("lazuli.metrics.max-names")));
         node.routes(routes -> {
             new TroubleRoutes(new SharedReading<>(troubles::all, node.blocking(), node.machineClock())).addTo(routes);
-            new StatusRoutes(view, informants, node.require(FabricService.class)).addTo(routes);
+            new StatusRoutes(view, informants, node.require(FabricService.class), NodeUses.of(node.system())).addTo(routes);
             new DiagnosisRoutes(informants).addTo(routes);
         });
     }

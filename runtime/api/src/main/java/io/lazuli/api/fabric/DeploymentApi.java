@@ -151,10 +151,13 @@ public final class DeploymentApi {
     /**
      * @param version null for an instance that only stops
      * @param state such as {@code Pending}, {@code Ready} or {@code Cycling}
+     * @param cpuMillicores thousandths of a core that its processes use; null if that is not known, as with the next
+     * @param sharedBy how many instances have equal shares of one role host's use; null unless there are several
      */
     public record Instance(
             @Omittable Integer version, String deployment, String role, int index, @Nullable String node, @Nullable Long pid,
-            String state, int restartCount, long sinceMillis, String lastError) {
+            String state, int restartCount, long sinceMillis, String lastError, @Omittable Integer cpuMillicores,
+            @Omittable Long residentBytes, @Omittable Integer sharedBy) {
 
         /** How {@code lastError} begins after a run that did not become Ready in time. */
         public static final String START_TIMEOUT_EXCEEDED = "exceeded 'start-timeout'";

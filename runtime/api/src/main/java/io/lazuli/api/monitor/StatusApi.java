@@ -80,10 +80,11 @@ public final class StatusApi {
      * @param pid 0 if unknown, so also {@code startedAtMillis}
      * @param state {@code up, joining, leaving, unreachable, down}; {@code waiting} for the asked node while it is no member
      * @param endpoints URL or {@code host:port} by {@code blob, queue, table, admin, console, gateway, cluster, raft}
+     * @param room null unless it is a compute node that has told it
      */
     public record Node(
             String id, long pid, String state, List<String> roles, String faultDomain, long startedAtMillis,
-            Map<String, String> endpoints, List<String> warnings) {
+            Map<String, String> endpoints, List<String> warnings, @Omittable Room room) {
 
         private static final String EDGE = "edge";
         private static final Set<String> FOR_CLIENTS =
@@ -92,9 +93,17 @@ public final class StatusApi {
         private Node forClients() {
             Map<String, String> open = new TreeMap<>(endpoints);
             open.keySet().retainAll(FOR_CLIENTS);
-            return new Node(id, 0, state, List.of(EDGE), "", 0, open, List.of());
+            return new Node(id, 0, state, List.of(EDGE), "", 0, open, List.of(), null);
         }
     }
+
+    /**
+     * What a compute node offers to roles, and what its instances use. CPU is in thousandths of a core.
+     *
+     * @param limitProblem which limits of its instances the kernel does not enforce, and why; null if it enforces all
+     */
+    public record Room(
+            long memoryBytes, int cpuMillicores, long usedMemoryBytes, int usedCpuMillicores, @Omittable String limitProblem) {}
 
     /** One Raft group of the store. */
     public record Group(int group, @Nullable String leader, long term, long appliedIndex, List<Replica> replicas) {}

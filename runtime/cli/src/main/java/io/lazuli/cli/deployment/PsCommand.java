@@ -1,20 +1,22 @@
 package io.lazuli.cli.deployment;
 
 import io.lazuli.api.Resource;
-import io.lazuli.api.project.ProjectApi;
-import io.lazuli.cli.admin.Reply;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.DeploymentApi.Instance;
 import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.project.ProjectApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.Age;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Cores;
 import io.lazuli.cli.terminal.Table;
 import io.lazuli.kernel.config.Spelling;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "ps", description = "Lists role instances with their state, node, restarts and last error.")
+@Command(name = "ps", description = "Lists role instances with their state, node, restarts, CPU, memory and last error.")
 public final class PsCommand extends CloudCommand {
 
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only this deployment.")
@@ -94,19 +96,29 @@ public final class PsCommand extends CloudCommand {
         Map<String, Set<Integer>> versions = instances.stream().filter(instance -> instance.version() != null)
                 .collect(Collectors.groupingBy(Instance::deployment, Collectors.mapping(Instance::version, Collectors.toSet())));
         long nowMillis = System.currentTimeMillis();
-        Table table = new Table("INSTANCE", "STATE", "NODE", "PID", "RESTARTS", "SINCE",
-                projects.isEmpty() ? "LAST ERROR" : "PROJECT", projects.isEmpty() ? "" : "LAST ERROR");
+        boolean measured = instances.stream().anyMatch(instance -> instance.residentBytes() != null);
+        List<String> header = new ArrayList<>(List.of("INSTANCE", "STATE", "NODE", "PID", "RESTARTS", "SINCE"));
+        header.addAll(projects.isEmpty() ? List.of() : List.of("PROJECT"));
+        header.addAll(measured ? List.of("CPU", "MEMORY", "LAST ERROR") : List.of("LAST ERROR"));
+        Table table = new Table(header.toArray(String[]::new));
         for (Instance instance : instances) {
             boolean mixed = instance.version() != null && versions.get(instance.deployment()).size() > 1;
-            table.row(
+            List<Object> row = new ArrayList<>(List.of(
                     instance.deployment() + "/" + instance.shortName(),
                     instance.state() + (mixed ? "(v" + instance.version() + ")" : ""),
                     Objects.requireNonNullElse(instance.node(), "-"),
                     instance.pid() == null || instance.pid() == 0 ? "-" : instance.pid(), instance.restartCount(),
-                    instance.sinceMillis() == 0 ? "-" : Age.of(nowMillis - instance.sinceMillis()),
-                    projects.isEmpty() ? lastError(instance)
-                            : projects.getOrDefault(instance.deployment(), Resource.DEFAULT_PROJECT),
-                    projects.isEmpty() ? "" : lastError(instance));
+                    instance.sinceMillis() == 0 ? "-" : Age.of(nowMillis - instance.sinceMillis())));
+            if (!projects.isEmpty()) {
+                row.add(projects.getOrDefault(instance.deployment(), Resource.DEFAULT_PROJECT));
+            }
+            if (measured) {
+                // One word each, so that scripts can count the columns.
+                row.add(instance.cpuMillicores() == null ? "-" : Cores.of(instance.cpuMillicores()));
+                row.add(instance.residentBytes() == null ? "-" : Math.ceilDiv(instance.residentBytes(), 1 << 20) + "MiB");
+            }
+            row.add(lastError(instance));
+            table.row(row.toArray());
         }
         return table.toString();
     }

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Gathers the facts: from every node that answers, and from the directories of the others. What fails becomes a fact. */
 final class Examination {
@@ -196,7 +197,8 @@ final class Examination {
         }
         return new Facts.Cloud(
                 status.mode().equals("production"), contacts.areAllOlder(), notServing, status.groups(), status.problems(),
-                chunks);
+                chunks, status.nodes().stream().filter(node -> node.room() != null && node.room().limitProblem() != null)
+                        .collect(Collectors.toMap(StatusApi.Node::id, node -> node.room().limitProblem(), (one, same) -> one)));
     }
 
     private static Facts.Chunks chunks(PartitionApi.NodeChunks told) {

@@ -52,10 +52,11 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
      * @param notServing why requests are not served
      * @param problems the cloud's own sentences on copies of rows
      * @param chunks empty if the cloud did not tell
+     * @param limitProblems by node: which limits of its instances the kernel does not enforce, and why
      */
     record Cloud(
             boolean production, boolean older, String notServing, List<Group> groups, List<String> problems,
-            Optional<List<Chunks>> chunks) {}
+            Optional<List<Chunks>> chunks, Map<String, String> limitProblems) {}
 
     /** Of a node that did not answer, nothing else is known. */
     record Chunks(String node, boolean answered, String notWritable, long chunks, long missingChunks, long damagedChunks) {}

@@ -1,15 +1,17 @@
 package io.lazuli.cli.status;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.api.monitor.TroubleApi;
-import io.lazuli.cli.admin.Reply;
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.LocalNode;
+import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.cli.terminal.Cores;
 import io.lazuli.cli.terminal.Table;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -62,6 +64,7 @@ public final class StatusCommand extends CloudCommand {
             printJson(status);
         } else {
             printForPeople(status.value());
+            printRoom(status.value().nodes().stream().filter(node -> node.room() != null).toList());
             troubles.map(Reply::value).ifPresent(this::printTroubles);
         }
         return 0;
@@ -158,5 +161,19 @@ public final class StatusCommand extends CloudCommand {
         }
         console().print("");
         console().print(groups.toString());
+    }
+
+    private void printRoom(List<StatusApi.Node> nodes) {
+        if (nodes.isEmpty()) {
+            return;
+        }
+        Table table = new Table("ROLES ON", "CORES USED", "OFFERED", "MEMORY USED", "OFFERED");
+        for (StatusApi.Node node : nodes) {
+            StatusApi.Room room = node.room();
+            table.row(node.id(), Cores.of(room.usedCpuMillicores()), Cores.of(room.cpuMillicores()),
+                    ByteCount.of(room.usedMemoryBytes()), ByteCount.of(room.memoryBytes()));
+        }
+        console().print("");
+        console().print(table.toString());
     }
 }

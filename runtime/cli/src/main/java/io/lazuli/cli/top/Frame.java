@@ -37,7 +37,7 @@ record Frame(
     record Queue(String name, long messages, double growthPerSecond, long oldestSeconds) {}
 
     /** The name is {@code DEPLOYMENT/ROLE}. */
-    record Role(String name, String kind, int ready, int instances, Requests requests) {}
+    record Role(String name, String kind, int ready, int instances, Requests requests, Double cpuPercent, Long residentBytes) {}
 
     static Frame between(Reading before, Reading now) {
         Interval interval = new Interval(before.scrapes(), now.scrapes());
@@ -107,14 +107,18 @@ record Frame(
     }
 
     private static List<Role> roles(List<Deployment> deployments, Interval interval) {
-        Map<String, Requests> requests =
-                interval.requests(WEB, sample -> sample.label("deployment") + "/" + sample.label("role"));
+        Function<Sample, String> byRole = sample -> sample.label("deployment") + "/" + sample.label("role");
+        Map<String, Requests> requests = interval.requests(WEB, byRole);
+        Map<String, Double> cores = sums(interval.levels("lazuli_instance_cpu_cores"), byRole);
+        Map<String, Double> resident = sums(interval.levels("lazuli_instance_resident_bytes"), byRole);
         List<Role> roles = new ArrayList<>();
         for (Deployment deployment : deployments) {
             for (Deployment.Role role : deployment.roles()) {
                 String name = deployment.name() + "/" + role.name();
                 roles.add(new Role(name, role.kind(), role.ready(), role.instances(),
-                        requests.getOrDefault(name, new Requests(0, 0, 0))));
+                        requests.getOrDefault(name, new Requests(0, 0, 0)),
+                        cores.containsKey(name) ? cores.get(name) * 100 : null,
+                        resident.containsKey(name) ? Math.round(resident.get(name)) : null));
             }
         }
         roles.sort(Comparator.<Role>comparingDouble(role -> -role.requests().perSecond())
@@ -132,6 +136,10 @@ record Frame(
 
     /** Rates of the nodes that answered both times. */
     private record Interval(Map<String, Scrape> before, Map<String, Scrape> now) {
+
+        List<Sample> levels(String gauge) {
+            return now.values().stream().flatMap(scrape -> scrape.samples(gauge).stream()).toList();
+        }
 
         List<Sample> rates(String counter) {
             return new TreeSet<>(now.keySet()).stream().filter(before::containsKey)

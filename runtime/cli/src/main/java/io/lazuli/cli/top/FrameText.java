@@ -35,8 +35,9 @@ final class FrameText {
         }, "QUEUE", "MESSAGES", "GROWTH/S", "OLDEST S"));
         text.append(table(frame.roles(), rows, role -> new Object[] {
             role.name(), role.kind(), role.ready() + "/" + role.instances(), number(role.requests().perSecond()),
-            number(role.requests().errorsPerSecond()), mean(role.requests())
-        }, "ROLE", "KIND", "READY", "REQ/S", "5XX/S", "MEAN MS"));
+            number(role.requests().errorsPerSecond()), mean(role.requests()), number(role.cpuPercent()),
+            bytes(role.residentBytes())
+        }, "ROLE", "KIND", "READY", "REQ/S", "5XX/S", "MEAN MS", "CPU %", "MEMORY"));
         return Console.plain(text.toString());
     }
 

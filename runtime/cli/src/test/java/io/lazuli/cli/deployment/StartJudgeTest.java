@@ -21,7 +21,8 @@ class StartJudgeTest {
         Deployment shop = new Deployment(
                 "shop", "", 0, false, List.of(new Deployment.Role("app", kind, 1, 0, null)), null, null, null);
         return judge.judge(
-                shop, List.of(new Instance(1, "shop", "app", 0, "node-1", 7L, state, restarts, 0, error)), nowMillis, nowMillis);
+                shop, List.of(new Instance(1, "shop", "app", 0, "node-1", 7L, state, restarts, 0, error, null, null, null)),
+                nowMillis, nowMillis);
     }
 
     private static String why(Verdict verdict) {

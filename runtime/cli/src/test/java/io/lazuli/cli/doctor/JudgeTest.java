@@ -34,6 +34,7 @@ class JudgeTest {
     private boolean older;
     private StatusApi.Group group = group("a", replica("a", 0), replica("b", 0), replica("c", 0));
     private List<String> problems = List.of();
+    private Map<String, String> limitProblems = Map.of();
     private Facts.Chunks chunks = new Facts.Chunks("c", true, "", 10, 0, 0);
     private List<Facts.Certificate> certificates = List.of(certificate(-10, 80));
 
@@ -285,6 +286,12 @@ class JudgeTest {
         assertOnly("failure nodes ", "queues cannot be served yet");
     }
 
+    @Test
+    void limitsThatAreOnlyWatchedAreNoted() {
+        limitProblems = Map.of("b", "memory is only watched: the node may not write /sys/fs/cgroup/lazuli");
+        assertOnly("note memory b", "only watched: the node may not write");
+    }
+
     private Finding assertOnly(String kind, String words) {
         List<Finding> findings = judge().findings();
         assertEquals(List.of(kind), findings.stream()
@@ -296,7 +303,8 @@ class JudgeTest {
     }
 
     private Diagnosis judge() {
-        Facts.Cloud cloud = new Facts.Cloud(true, older, notServing, List.of(group), problems, Optional.of(List.of(chunks)));
+        Facts.Cloud cloud =
+                new Facts.Cloud(true, older, notServing, List.of(group), problems, Optional.of(List.of(chunks)), limitProblems);
         return Judge.judge(new Facts(NOW, Optional.of(cloud), "", List.of(a.node(), b.node(), c.node()), certificates));
     }
 

@@ -26,6 +26,8 @@ class FrameTest {
             lazuli_gateway_request_duration_seconds_count{deployment="shop",role="web",status="5xx"} %1$d
             lazuli_queue_messages{account="a",queue="short"} 1.0
             lazuli_queue_messages{account="a",queue="long"} %1$d
+            lazuli_instance_cpu_cores{deployment="shop",role="web"} 0.25
+            lazuli_instance_resident_bytes{deployment="shop",role="web"} 4096.0
             system_cpu_usage NaN
             """;
 
@@ -35,7 +37,9 @@ class FrameTest {
         assertEquals(20.0, frame.nodes().getFirst().storagePerSecond());
         assertEquals(10, frame.services().getFirst().requests().meanMillis(), 1e-6);
         assertEquals(new Frame.Queue("a/long", 140, 20, 0), frame.queues().getFirst());
-        assertEquals(new Frame.Role("shop/web", "web", 1, 2, new Frame.Requests(20, 20, 0)), frame.roles().getFirst());
+        assertEquals(new Frame.Role("shop/web", "web", 1, 2, new Frame.Requests(20, 20, 0), 25.0, 4096L),
+                frame.roles().getFirst());
+        assertNull(frame.roles().getLast().residentBytes());
         String text = FrameText.of(frame, 1);
         assertTrue(text.matches("(?s).*a/long +140 +20.0 +0\nand 1 more.*"), text);
     }

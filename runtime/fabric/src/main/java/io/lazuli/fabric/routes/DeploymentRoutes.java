@@ -16,13 +16,18 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
+import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.NodeUse;
+import io.lazuli.host.NodeUse.InstanceUse;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -33,7 +38,11 @@ import java.util.function.Function;
  *
  * @param urls where clients reach a role, its default address first
  */
-public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<String>> urls) {
+public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<String>> urls, NodeUses uses) {
+
+    public DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<String>> urls) {
+        this(fabric, urls, NodeUses.none());
+    }
 
     public void addTo(Routes routes) {
         FabricErrors.addTo(routes);
@@ -56,8 +65,8 @@ public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<
         routes.serve(DeploymentApi.LOG, this::log);
         routes.serve(DeploymentApi.INSTANCES, (request, call) -> fabric.on(call)
                 .instances(Optional.ofNullable(request.deployment()))
-                .thenApply(all -> new DeploymentApi.Instances(all.stream().filter(info -> info.staged() == request.staged())
-                        .map(DeploymentRoutes::instance).toList())));
+                .thenCombine(uses.read(), (all, used) -> instances(
+                        all.stream().filter(info -> info.staged() == request.staged()).toList(), used)));
     }
 
     private CompletionStage<DeploymentApi.Removal> remove(DeploymentApi.Remove request, Call call) {
@@ -111,10 +120,22 @@ public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<
                 .stream().map(site -> site + role.name() + "/").toList();
     }
 
-    private static DeploymentApi.Instance instance(InstanceInfo info) {
+    /** An instance has two copies while it is updated or moved. Their processes tell them apart. */
+    private static DeploymentApi.Instances instances(List<InstanceInfo> infos, List<NodeUse> used) {
+        record Copy(InstanceKey key, String node, long pid) {}
+        Map<Copy, InstanceUse> byCopy = new HashMap<>();
+        used.forEach(node -> node.instances().forEach(
+                use -> byCopy.put(new Copy(use.key(), node.node().value(), use.pid()), use)));
+        return new DeploymentApi.Instances(infos.stream().map(info -> instance(info, Optional.ofNullable(
+                byCopy.get(new Copy(info.key(), info.node().orElse(""), info.pid().orElse(0L)))))).toList());
+    }
+
+    private static DeploymentApi.Instance instance(InstanceInfo info, Optional<InstanceUse> use) {
         InstanceKey key = info.key();
         return new DeploymentApi.Instance(
                 info.version() == 0 ? null : info.version(), key.deployment(), key.role(), key.index(), info.node().orElse(null),
-                info.pid().orElse(null), info.phase().word(), info.restartCount(), info.sinceMillis(), info.lastError());
+                info.pid().orElse(null), info.phase().word(), info.restartCount(), info.sinceMillis(), info.lastError(),
+                use.map(InstanceUse::cpuMillicores).orElse(null), use.map(InstanceUse::residentBytes).orElse(null),
+                use.map(InstanceUse::sharedBy).filter(count -> count > 1).orElse(null));
     }
 }

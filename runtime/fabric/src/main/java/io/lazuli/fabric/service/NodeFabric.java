@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.Backlogs;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.backup.DeploymentTransfer;
@@ -102,7 +103,7 @@ public final class NodeFabric implements Service {
         node.health(storeServes -> Hooks.HealthCheck.probe("roles", fabric.deployments()));
         node.routes(routes -> {
             WebUrls urls = node.require(WebUrls.class);
-            new DeploymentRoutes(fabric, urls::of).addTo(routes);
+            new DeploymentRoutes(fabric, urls::of, NodeUses.of(node.system())).addTo(routes);
             new UpdateRoutes(fabric, packages, urls::of).addTo(routes);
             new PackageRoutes(packages, fabric).addTo(routes);
             new JobRoutes(fabric).addTo(routes);

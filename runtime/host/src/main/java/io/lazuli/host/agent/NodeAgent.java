@@ -44,6 +44,8 @@ import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.ProgramFinder;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.queue.QueueClient;
+import io.lazuli.host.room.NodeRoom;
+import io.lazuli.host.room.RoomWatch;
 import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
@@ -89,6 +91,7 @@ import org.slf4j.LoggerFactory;
  *  │   └─ RoleActorSupervisor (actor roles with isolation node) ─ the role's actor
  *  ├─ WebPublisher: tells gateways of web instances, and drains those that are to stop
  *  ├─ JobRunner: the runs of jobs
+ *  ├─ RoomWatch: measures programs and role hosts, and ends those that overrun their memory
  *  ├─ DiskWatch: finds the roles whose files fill the disk
  *  └─ RoleHost, one per generation of a role with isolation service: owns the role-host process
  * </pre>
@@ -155,6 +158,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final LinkServer links;
     private final NodeJobs jobs;
     private final DiskHolds diskHolds;
+    private final NodeRoom room;
     private final ActorRef<RoleInstance.Event> instanceEvents;
     private final Map<CopyId, Running> running = new TreeMap<>();
     private final Set<ActorRef<NodeReport>> subscribers = new LinkedHashSet<>();
@@ -167,8 +171,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private NodeAgent(
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
             Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network, NodeServices services,
-            RunListener runs, DiskNeeds disk, Supplies supplies) {
+            RunListener runs, DiskNeeds disk, Supplies supplies, NodeRoom room) {
         super(context);
+        this.room = room;
+        context.watch(context.spawn(RoomWatch.create(room), "room", DispatcherSelector.blocking()));
         this.timers = timers;
         this.settings = settings;
         this.node = node;
@@ -196,10 +202,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places,
                 storage, runs, new Grants(supplies, sandboxes, files, blocking),
                 new RoleHostNames(context.getSystem().settings().config()),
-                new ProgramFiles(packages.trees(), settings.overlays()));
+                new ProgramFiles(packages.trees(), settings.overlays()), room);
         this.programFinder = new ProgramFinder(node, packages, sandboxes, settings.environment(), blocking);
-        this.roleHosts = new RoleHosts(
-                context, new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work")));
+        this.roleHosts = new RoleHosts(context,
+                new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work"), room));
         this.jobs = new NodeJobs(context, node, instanceSurroundings, dataDirectory, blocking);
         this.diskHolds = new DiskHolds(context, node, settings, dataDirectory.resolve("host"), disk, jobs);
         this.instanceEvents = context.messageAdapter(RoleInstance.Event.class, InstanceHeard::new);
@@ -221,9 +227,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services, RunListener runs, DiskNeeds disk,
             Supplies supplies) {
+        NodeRoom room = new NodeRoom(settings.room(), dataDirectory);
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
                 context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network,
-                services, runs, disk, supplies)));
+                services, runs, disk, supplies, room)));
     }
 
     @Override
@@ -296,7 +303,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onReadUse(NodeAgentProtocol.ReadUse read) {
-        read.replyTo().tell(new NodeUse(node, List.of()));
+        read.replyTo().tell(new NodeUse(
+                node, room.useOf(running.values().stream().map(Running::status).toList()), room.capacity(), room.limitProblem()));
         return this;
     }
 
@@ -549,6 +557,6 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         return new NodeReport(
                 node, faultDomain, controllerEpoch, settings.maxInstances(),
                 Stream.concat(running.values().stream().map(Running::shown), held).toList(),
-                catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem);
+                catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem, room.capacity());
     }
 }

@@ -46,7 +46,8 @@ final class RoleHosts {
 
     /** The role's own memory, or else the sum of what the roles of its deployment with instances here ask for. */
     static int heapMib(InstanceSpec spec, List<InstanceSpec> assigned) {
-        if (spec.options().ownHeap()) {
+        // A limit that is set by hand has room only for the own heap.
+        if (spec.options().ownHeap() || spec.options().sizing().resources().memoryMib() > 0) {
             return spec.memoryMib();
         }
         Map<String, Integer> byRole = new HashMap<>();

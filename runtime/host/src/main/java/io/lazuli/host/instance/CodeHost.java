@@ -7,6 +7,7 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
+import io.lazuli.host.room.NodeRoom;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -18,8 +19,9 @@ public interface CodeHost {
 
     /** For a program. The events come from other threads. */
     static CodeHost ofProgram(
-            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, Consumer<CodeEvent> events) {
-        return new ProgramCodeHost(logs, storage, environment, files, events);
+            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeRoom room,
+            Consumer<CodeEvent> events) {
+        return new ProgramCodeHost(logs, storage, environment, files, room, events);
     }
 
     /** For a class in that role host. */

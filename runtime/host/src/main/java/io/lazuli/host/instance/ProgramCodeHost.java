@@ -7,6 +7,7 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.ProgramRun;
+import io.lazuli.host.room.NodeRoom;
 import java.util.function.Consumer;
 
 /** Isolation {@code process}: the code is a program in a process group of its own. */
@@ -16,23 +17,25 @@ final class ProgramCodeHost implements CodeHost {
     private final StorageAccess storage;
     private final RoleEnvironment environment;
     private final ProgramFiles files;
+    private final NodeRoom room;
     private final Consumer<CodeEvent> events;
     private ProgramRun running;
 
     /** @param events is called from other threads */
     ProgramCodeHost(
-            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
+            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeRoom room,
             Consumer<CodeEvent> events) {
         this.logs = logs;
         this.storage = storage;
         this.environment = environment;
         this.files = files;
+        this.room = room;
         this.events = events;
     }
 
     @Override
     public void start(CodeSpec code) {
-        running = ProgramRun.start(code, logs, storage, environment, files, events);
+        running = ProgramRun.start(code, logs, storage, environment, files, room, events);
     }
 
     @Override

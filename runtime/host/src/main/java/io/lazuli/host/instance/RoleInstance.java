@@ -23,6 +23,7 @@ import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.place.Places;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
+import io.lazuli.host.room.NodeRoom;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import java.time.Duration;
@@ -95,7 +96,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     /** What the instances of a node have in common. */
     public record Surroundings(
             HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, Places places,
-            StorageAccess storage, RunListener runs, Grants grants, RoleHostNames hostNames, ProgramFiles programFiles) {}
+            StorageAccess storage, RunListener runs, Grants grants, RoleHostNames hostNames, ProgramFiles programFiles,
+            NodeRoom room) {}
 
     private static final DispatcherSelector ROLE_DISPATCHER = DispatcherSelector.fromConfig("lazuli.host.role-dispatcher");
     private static final long NO_PID = 0;
@@ -158,7 +160,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         return create(spec, surroundings, agent, context -> {
             ActorRef<Command> self = context.getSelf();
             return new ProgramCodeHost(surroundings.logs(), surroundings.storage(), surroundings.settings().environment(),
-                    surroundings.programFiles(), event -> self.tell(new CodeHeard(event)));
+                    surroundings.programFiles(), surroundings.room(), event -> self.tell(new CodeHeard(event)));
         });
     }
 

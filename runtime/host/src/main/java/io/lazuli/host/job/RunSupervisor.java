@@ -183,11 +183,11 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         ActorRef<CodeEvent> events = getContext().messageAdapter(CodeEvent.class, Heard::new);
         if (spec.isolation() == Isolation.PROCESS) {
             return CodeHost.ofProgram(logs, node.shared().storage(), node.shared().settings().environment(),
-                    node.shared().programFiles(), events::tell);
+                    node.shared().programFiles(), node.shared().room(), events::tell);
         }
         RoleHost.Surroundings surroundings = new RoleHost.Surroundings(
                 node.shared().settings(), node.shared().storage(), logs, node.logs().directory(key, spec.generation()),
-                node.workDirectory());
+                node.workDirectory(), node.shared().room());
         ActorRef<RoleHost.Command> roleHost =
                 getContext().spawn(RoleHost.create(key.deployment(), key.role(), spec.memoryMib(), surroundings), "host");
         getContext().watch(roleHost);

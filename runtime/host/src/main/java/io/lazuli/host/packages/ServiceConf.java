@@ -212,6 +212,9 @@ final class ServiceConf {
                 .added(RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)), reader, kind, name)
                 .withMaxSteps(WorkflowConf.maxSteps(reader, kind));
         options = SizingConf.added(options, reader, kind);
+        if (isolation == Isolation.SERVICE || ProgramCommand.isJava(command)) {
+            memoryMib = HeapConf.fitted(reader, memoryMib, options.sizing().resources().memoryMib());
+        }
         if (isolation == Isolation.NODE && options.sizing().scale().cpuPercent() > 0) {
             throw reader.wrong(SizingConf.SCALE, "cannot follow the CPU with isolation = node, where that is not measured");
         }

@@ -3,6 +3,7 @@ package io.lazuli.host.process;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
+import io.lazuli.host.Resources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.code.CodeEvent;
@@ -10,6 +11,7 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.room.NodeRoom;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -72,7 +74,8 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
     private record StartTimeout(int number) implements Command {}
 
     /** What this node's role hosts have in common. @param workDirectory holds one working directory per deployment */
-    public record Surroundings(HostSettings settings, StorageAccess access, InstanceLogs logs, Path logDirectory, Path workDirectory) {}
+    public record Surroundings(
+            HostSettings settings, StorageAccess access, InstanceLogs logs, Path logDirectory, Path workDirectory, NodeRoom room) {}
 
     private record Hosted(long run, ActorRef<CodeEvent> replyTo) {}
 
@@ -188,7 +191,14 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         if (relaysLogs(start.code())) {
             process.relay(start.code().key(), surroundings.logs().of(start.code().key()).masking(start.code().grant().mask()));
         }
+        process.allow(limits(start.code(), hosted.size()));
         process.tell(new RoleHostMessage.StartCode(start.code()));
+    }
+
+    /** The sum of its instances, which are all of one generation of the role. */
+    private static Resources limits(CodeSpec code, int instances) {
+        Resources each = code.options().sizing().resources();
+        return new Resources(each.memoryMib() * instances, each.cpuMillicores() * instances);
     }
 
     /** Code in a sandbox must not write a file that the node reads. Secrets are hidden on the way. */
@@ -215,6 +225,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         process = RoleHostProcess.start(
                 new RoleHostLaunch(RoleHostCommandLine.of(settings.roleHost(), heapMib, code.kind()), settings.environment(),
                         surroundings.workDirectory().resolve(deployment), code),
+                surroundings.room().admit(code.key(), code.options().sizing().resources()),
                 log, code.kind() == RoleKind.JOB ? surroundings.logs().of(code.key()).masking(code.grant().mask()) : log,
                 new RoleHostExit(code.memoryMib(), heapMib),
                 new RoleHostProcess.Listener() {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How one role host is started. Blocks.
@@ -20,8 +21,11 @@ record RoleHostLaunch(List<String> command, RoleEnvironment environment, Path di
     /** The empty line tells the node that the sandbox stands. The answer tells that the node has found the process. */
     private static final List<String> GREETING = List.of("/bin/sh", "-c", "echo; read -r found && exec \"$@\"", "role-host");
 
-    ProcessBuilder plain() throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(Files.createDirectories(directory).toFile());
+    /** @param greeting whether the process first prints an empty line, and waits for one */
+    ProcessBuilder plain(boolean greeting) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                greeting ? Stream.concat(GREETING.stream(), command.stream()).toList() : command)
+                .directory(Files.createDirectories(directory).toFile());
         builder.environment().entrySet()
                 .removeIf(variable -> !environment.reachesRoleHost(variable.getKey(), variable.getValue()));
         return builder;

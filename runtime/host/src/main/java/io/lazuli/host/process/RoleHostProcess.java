@@ -3,8 +3,10 @@ package io.lazuli.host.process;
 import io.lazuli.host.Exits;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.OomScore;
+import io.lazuli.host.Resources;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.log.InstanceLog;
+import io.lazuli.host.room.Occupant;
 import io.lazuli.host.sandbox.Sandbox;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,6 +44,7 @@ final class RoleHostProcess {
     }
 
     private final RoleHostLaunch launch;
+    private final Occupant occupant;
     /** Of the instances whose records it sends, by index. It can write to no other log. */
     private final Map<Integer, InstanceLog> relayed = new ConcurrentHashMap<>();
     private final InstanceLog log;
@@ -55,10 +58,12 @@ final class RoleHostProcess {
     private volatile Optional<String> killedBecause = Optional.empty();
     /** Which memory the JVM has said that it lacks; empty if none. */
     private volatile String lacking = "";
+    private volatile Resources allowed = Resources.NONE;
 
     private RoleHostProcess(
-            RoleHostLaunch launch, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
+            RoleHostLaunch launch, Occupant occupant, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
         this.launch = launch;
+        this.occupant = occupant;
         this.log = log;
         this.output = output;
         this.exit = exit;
@@ -67,8 +72,8 @@ final class RoleHostProcess {
 
     /** @param log closed when the process has ended */
     static RoleHostProcess start(
-            RoleHostLaunch launch, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
-        RoleHostProcess host = new RoleHostProcess(launch, log, output, exit, listener);
+            RoleHostLaunch launch, Occupant occupant, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
+        RoleHostProcess host = new RoleHostProcess(launch, occupant, log, output, exit, listener);
         thread("role-host", host::live);
         return host;
     }
@@ -76,6 +81,11 @@ final class RoleHostProcess {
     /** Takes the records of this instance from now on. The log is closed when the process has ended. */
     void relay(InstanceKey key, InstanceLog to) {
         relayed.putIfAbsent(key.index(), to);
+    }
+
+    /** Raises its limits before it is told anything more. */
+    void allow(Resources limits) {
+        allowed = limits;
     }
 
     void tell(RoleHostMessage.ToRoleHost message) {
@@ -105,8 +115,8 @@ final class RoleHostProcess {
 
     /** This thread outlives the process, because a sandbox ends with the thread that has started it. */
     private void live() {
-        try (Sandbox sandbox = launch.code().openSandbox()) {
-            ProcessBuilder builder = sandbox == null ? launch.plain() : launch.in(sandbox);
+        try (occupant; Sandbox sandbox = launch.code().openSandbox()) {
+            ProcessBuilder builder = sandbox == null ? launch.plain(occupant.isLimited()) : launch.in(sandbox);
             Process started;
             synchronized (this) {
                 if (killedBecause.isPresent()) {
@@ -116,7 +126,7 @@ final class RoleHostProcess {
                 started = builder.start();
                 process = started;
             }
-            ProcessHandle jvm = sandbox == null ? started.toHandle() : enter(sandbox, started);
+            ProcessHandle jvm = enter(Optional.ofNullable(sandbox), started);
             OomScore.raise(jvm);
             listener.started(jvm.pid());
             Thread errors = thread("role-host-stderr", () -> keepErrors(started.getErrorStream()));
@@ -129,11 +139,17 @@ final class RoleHostProcess {
         }
     }
 
-    private static ProcessHandle enter(Sandbox sandbox, Process started) throws IOException {
+    /** In a sandbox or with limits, a shell waits for the node before it becomes the JVM. */
+    private ProcessHandle enter(Optional<Sandbox> sandbox, Process started) throws IOException {
+        if (sandbox.isEmpty() && !occupant.isLimited()) {
+            occupant.enter(started.toHandle(), started.toHandle());
+            return started.toHandle();
+        }
         if (started.getInputStream().read() != '\n') {
             throw new IOException(new LineReader(started.getErrorStream(), MAX_ERROR_LINE_BYTES).next());
         }
-        ProcessHandle jvm = sandbox.enter(started);
+        ProcessHandle jvm = sandbox.isPresent() ? sandbox.get().enter(started) : started.toHandle();
+        occupant.enter(started.toHandle(), jvm);
         started.getOutputStream().write('\n');
         started.getOutputStream().flush();
         return jvm;
@@ -142,6 +158,7 @@ final class RoleHostProcess {
     private void write(OutputStream toRoleHost) {
         try (toRoleHost) {
             for (String line = waiting.take(); !line.equals(END); line = waiting.take()) {
+                occupant.raise(allowed);
                 toRoleHost.write((line + "\n").getBytes(StandardCharsets.UTF_8));
                 toRoleHost.flush();
             }
@@ -197,9 +214,10 @@ final class RoleHostProcess {
             errors.join(LAST_WORDS_MILLIS);
             waiting.clear();
             waiting.add(END);
+            Optional<String> overrun = occupant.overrun();
             String why;
             synchronized (this) {
-                why = killedBecause.orElse(exit.describe(code, lacking));
+                why = killedBecause.or(() -> overrun).orElse(exit.describe(code, lacking));
             }
             finish(why, isKilled() ? Exits.NO_CODE : code);
         } catch (InterruptedException e) {

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** A program with the processes that it starts. They end with this JVM at the latest. For one thread; blocks. */
@@ -47,6 +48,11 @@ final class ProcessGroup implements AutoCloseable {
     }
 
     void run(String script) throws IOException {
+        run(script, (root, code) -> { });
+    }
+
+    /** @param beforeStart gets the leader and the shell that will become the program, while that waits */
+    void run(String script, BiConsumer<ProcessHandle, ProcessHandle> beforeStart) throws IOException {
         try (OutputStream shell = leader.getOutputStream()) {
             // Once the shell has answered, the group exists and no signal to it is lost.
             send(shell, "echo\n");
@@ -60,6 +66,7 @@ final class ProcessGroup implements AutoCloseable {
             }
             OomScore.raise(program);
             keepWatched();
+            beforeStart.accept(leader.toHandle(), program);
             send(shell, script);
         }
     }

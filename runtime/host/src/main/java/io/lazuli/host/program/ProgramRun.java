@@ -15,6 +15,8 @@ import io.lazuli.host.packages.JavaOptions;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.ServletContainer;
 import io.lazuli.host.program.ProgramPort.Owner;
+import io.lazuli.host.room.NodeRoom;
+import io.lazuli.host.room.Occupant;
 import io.lazuli.host.sandbox.Sandbox;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -43,6 +45,7 @@ public final class ProgramRun {
 
     private final CodeSpec code;
     private final ProgramFiles programFiles;
+    private final NodeRoom room;
     private final Machine machine;
     private final InstanceLog log;
     private final Consumer<CodeEvent> events;
@@ -52,9 +55,11 @@ public final class ProgramRun {
     private volatile boolean killing;
     private int exitCode = Exits.NO_CODE;
 
-    private ProgramRun(CodeSpec code, ProgramFiles files, Machine machine, InstanceLog log, Consumer<CodeEvent> events) {
+    private ProgramRun(
+            CodeSpec code, ProgramFiles files, NodeRoom room, Machine machine, InstanceLog log, Consumer<CodeEvent> events) {
         this.code = code;
         this.programFiles = files;
+        this.room = room;
         this.machine = machine;
         this.log = log;
         this.events = events;
@@ -64,14 +69,14 @@ public final class ProgramRun {
     /** Returns at once, as all methods do. */
     public static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            Consumer<CodeEvent> events) {
-        return start(code, logs, storage, environment, files, events, Machine.THIS);
+            NodeRoom room, Consumer<CodeEvent> events) {
+        return start(code, logs, storage, environment, files, room, events, Machine.THIS);
     }
 
     static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            Consumer<CodeEvent> events, Machine machine) {
-        ProgramRun run = new ProgramRun(code, files, machine, logs.of(code.key()).masking(code.grant().mask()), events);
+            NodeRoom room, Consumer<CodeEvent> events, Machine machine) {
+        ProgramRun run = new ProgramRun(code, files, room, machine, logs.of(code.key()).masking(code.grant().mask()), events);
         // Not virtual: a thread that waits for a pipe keeps its carrier.
         Thread.ofPlatform().daemon().name("program " + code.key())
                 .start(() -> run.live(code.grant().storage().orElse(storage), environment));
@@ -152,9 +157,10 @@ public final class ProgramRun {
 
     /** @return why it has ended, unless it was asked to */
     private String execute(String script, RunFiles files, Optional<Sandbox> sandbox) throws IOException, InterruptedException {
-        try (ProcessGroup group = new ProcessGroup(machine, files.directory(), sandbox, files.overlay())) {
+        try (Occupant occupant = room.admit(code.key(), code.options().sizing().resources());
+                ProcessGroup group = new ProcessGroup(machine, files.directory(), sandbox, files.overlay())) {
             try {
-                group.run(script);
+                group.run(script, occupant::enter);
             } catch (IOException e) {
                 files.overlay().ifPresent(any -> programFiles.doubtOverlays());
                 throw e;
@@ -181,8 +187,10 @@ public final class ProgramRun {
             if (asked) {
                 return "";
             }
-            exitCode = leader.exitValue();
-            return ProgramExit.describe(exitCode, code.errorMask().apply(output.tail()), code.memoryMib());
+            Optional<String> overrun = occupant.overrun();
+            exitCode = overrun.isPresent() ? Occupant.KILLED_CODE : leader.exitValue();
+            return overrun.orElseGet(
+                    () -> ProgramExit.describe(exitCode, code.errorMask().apply(output.tail()), code.memoryMib()));
         }
     }
 

@@ -262,7 +262,9 @@ class NodeAgentTest extends AgentFixture {
     void aSubscriberHearsOfEveryChange() {
         TestProbe<NodeReport> subscriber = kit.createTestProbe();
         agent.tell(new Report(subscriber.getRef()));
-        assertEquals(new NodeReport(new NodeId("node-1"), "rack-1", 0, 200, List.of()), subscriber.receiveMessage(PATIENCE));
+        NodeReport first = subscriber.receiveMessage(PATIENCE);
+        assertTrue(first.capacity().isKnown());
+        assertEquals(new NodeReport(new NodeId("node-1"), "rack-1", 0, 200, List.of(), false, false, "", first.capacity()), first);
         assign(1, spec("d/r/0", 1, "Steady", Isolation.NODE));
         for (NodeReport report = subscriber.receiveMessage(PATIENCE);
                 report.instances().isEmpty() || report.instances().getFirst().state() != InstanceState.READY;

@@ -139,7 +139,8 @@ class ProgramFilesTest {
                 new RoleOptions(List.of(command), "", 0, 0, List.of(), true), 32,
                 new CodePlace(Programs.HOST, 0, work, URI.create("/roles/"), LinkAddress.NONE), List.of(), grant);
         CompletableFuture<String> end = new CompletableFuture<>();
-        ProgramRun.start(code, logs(), Programs.STORAGE, new RoleEnvironment(List.of(), List.of()), files, event -> {
+        ProgramRun.start(code, logs(), Programs.STORAGE, new RoleEnvironment(List.of(), List.of()), files,
+                Programs.room(directory), event -> {
             if (event instanceof CodeEvent.Ended ended) {
                 end.complete(ended.error());
             }

@@ -222,7 +222,8 @@ class ProgramRunTest {
                 new CodePlace(Programs.HOST, port, Files.createDirectory(directory.resolve("work")), URI.create("/roles/"),
                         LinkAddress.NONE));
         run = ProgramRun.start(code, logs(), Programs.STORAGE, new RoleEnvironment(List.of(), List.of()),
-                new ProgramFiles(new PackageTrees(), true), events.getRef()::tell, machine);
+                new ProgramFiles(new PackageTrees(), true),
+                Programs.room(directory), events.getRef()::tell, machine);
     }
 
     private ProcessHandle awaitProcess() {

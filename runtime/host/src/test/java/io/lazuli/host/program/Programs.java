@@ -3,11 +3,15 @@ package io.lazuli.host.program;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.host.RoomSettings;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.packages.RoleJarBuilder;
+import io.lazuli.host.room.NodeRoom;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -21,6 +25,10 @@ final class Programs {
             new StorageAccess("Key=a;b", List.of(URI.create("http://127.0.0.1:1/a")), "a", "A".repeat(32));
 
     private Programs() {}
+
+    static NodeRoom room(Path directory) {
+        return new NodeRoom(RoomSettings.of(ConfigFactory.load()), directory);
+    }
 
     /** An executable jar that answers {@code /NAME} with that variable, unless the variable {@code MODE} says otherwise. */
     static RoleJarBuilder server() {

@@ -134,7 +134,8 @@ public final class Monitoring implements AutoCloseable {
     public void watchInstances(ActorSystem<?> system, ActorRef<NodeAgentProtocol.Command> agent) {
         InstanceSamples instances = new InstanceSamples(settings.maxNames());
         scraper.add("instances", samples -> instances.add(
-                samples, Asking.ask(agent, NodeAgentProtocol.Report::new, SOURCE_TIMEOUT, system).join().instances()));
+                samples, Asking.ask(agent, NodeAgentProtocol.Report::new, SOURCE_TIMEOUT, system).join().instances(),
+                Asking.ask(agent, NodeAgentProtocol.ReadUse::new, SOURCE_TIMEOUT, system).join()));
     }
 
     /**

@@ -6,13 +6,15 @@ import io.lazuli.cluster.CloudView;
 import io.lazuli.cluster.CloudView.GroupStatus;
 import io.lazuli.cluster.CloudView.NodeStatus;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.NodeUses;
+import io.lazuli.host.NodeUse;
 import io.lazuli.monitor.diagnosis.DiagnosisOperations;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /** Shows the state of the cloud, when asked and as the events of {@code /live}. */
-public record StatusRoutes(CloudView cloud, DiagnosisOperations diagnosis, FabricService fabric) {
+public record StatusRoutes(CloudView cloud, DiagnosisOperations diagnosis, FabricService fabric, NodeUses uses) {
 
     public void addTo(Routes routes) {
         routes.answer(StatusApi.READY, (request, call) -> cloud.readiness()
@@ -24,18 +26,27 @@ public record StatusRoutes(CloudView cloud, DiagnosisOperations diagnosis, Fabri
 
     /** Those of the status, without waiting for the store or the fabric. */
     public static CompletionStage<List<StatusApi.Node>> nodesOf(CloudView cloud) {
-        return cloud.nodes().thenApply(nodes -> nodes.stream().map(StatusRoutes::node).toList());
+        return cloud.nodes().thenApply(nodes -> nodes.stream().map(node -> node(node, List.of())).toList());
     }
 
     private CompletionStage<StatusApi.Status> status() {
-        return cloud.status().thenApply(status -> new StatusApi.Status(
-                status.cloud(), status.mode(), status.ready(), status.nodes().stream().map(StatusRoutes::node).toList(),
+        return cloud.status().thenCombine(uses.read(), (status, used) -> new StatusApi.Status(
+                status.cloud(), status.mode(), status.ready(), status.nodes().stream().map(node -> node(node, used)).toList(),
                 status.groups().stream().map(StatusRoutes::group).toList(), status.problems()));
     }
 
-    private static StatusApi.Node node(NodeStatus node) {
+    private static StatusApi.Node node(NodeStatus node, List<NodeUse> used) {
         return new StatusApi.Node(node.id(), node.pid(), node.state(), node.roles().stream().sorted().toList(),
-                node.faultDomain(), node.startedAtMillis(), new TreeMap<>(node.endpoints()), node.warnings());
+                node.faultDomain(), node.startedAtMillis(), new TreeMap<>(node.endpoints()), node.warnings(),
+                used.stream().filter(use -> use.node().value().equals(node.id())).findFirst()
+                        .map(StatusRoutes::room).orElse(null));
+    }
+
+    private static StatusApi.Room room(NodeUse use) {
+        return new StatusApi.Room((long) use.capacity().memoryMib() << 20, use.capacity().cpuMillicores(),
+                use.instances().stream().mapToLong(NodeUse.InstanceUse::residentBytes).sum(),
+                use.instances().stream().mapToInt(NodeUse.InstanceUse::cpuMillicores).sum(),
+                use.limitProblem().isEmpty() ? null : use.limitProblem());
     }
 
     private static StatusApi.Group group(GroupStatus group) {

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
+import io.lazuli.host.NodeCapacity;
+import io.lazuli.host.NodeUse;
+import io.lazuli.kernel.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +39,9 @@ class BoundedLabelsTest {
         InstanceSamples node = new InstanceSamples(1);
         assertShows(instances(node, "web:1", "web:5", "mail:1", "cron:2"),
                 "instances{deployment='other',role='other',state='Ready'} 2.0",
-                "instance_restarts_total{deployment='other',role='other'} 3.0");
+                "instance_restarts_total{deployment='other',role='other'} 3.0",
+                "instance_cpu_cores{deployment='shop',role='web'} 0.5", "room_cpu_cores 1.5",
+                "instance_resident_bytes{deployment='other',role='other'} 2000.0");
 
         assertShows(instances(node, "web:2"), "instance_restarts_total{deployment='shop',role='web'} 7.0");
     }
@@ -44,11 +49,14 @@ class BoundedLabelsTest {
     /** Each instance is given as {@code role:restarts}. */
     static String instances(InstanceSamples node, String... instances) {
         ScrapedSamples samples = new ScrapedSamples();
-        node.add(samples, IntStream.range(0, instances.length).mapToObj(index -> {
+        List<InstanceStatus> statuses = IntStream.range(0, instances.length).mapToObj(index -> {
             String[] parts = instances[index].split(":", 2);
             return new InstanceStatus(
                     new InstanceKey("shop", parts[0], index), 1, InstanceState.READY, Integer.parseInt(parts[1]), 0, "", 0);
-        }).toList());
+        }).toList();
+        node.add(samples, statuses, new NodeUse(new NodeId("node-1"),
+                statuses.stream().map(status -> new NodeUse.InstanceUse(status.key(), 1, 250, 1_000, 1)).toList(),
+                new NodeCapacity(1_024, 1_500), ""));
         return samples.text();
     }
 

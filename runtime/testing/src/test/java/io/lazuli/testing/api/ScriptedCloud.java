@@ -14,6 +14,7 @@ import io.lazuli.cluster.CloudView;
 import io.lazuli.cluster.NodeRoutes;
 import io.lazuli.entity.EntityRoutes;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.fabric.routes.DeploymentRoutes;
 import io.lazuli.fabric.routes.DrainRoutes;
 import io.lazuli.fabric.routes.JobRoutes;
@@ -93,7 +94,7 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedMeter meter = new ScriptedMeter(clock);
         transfers = new TransferRoutes(storage.transfers());
         RouteTable routes = new RouteTable();
-        new StatusRoutes(view, monitor.diagnosis(), deployments).addTo(routes);
+        new StatusRoutes(view, monitor.diagnosis(), deployments, NodeUses.none()).addTo(routes);
         new EventRoutes(monitor.events(), script.fake(Projects.class, Map.of())).addTo(routes);
         new TroubleRoutes(() -> CompletableFuture.completedStage(ScriptedMonitor.TROUBLES)).addTo(routes);
         new DiagnosisRoutes(monitor.diagnosis()).addTo(routes);

@@ -1,5 +1,7 @@
 import { may } from '../../access.js';
-import { badge, button, card, emptyState, h, notice, patch, plural, sentence, table, timeAgo } from '../../ui/index.js';
+import {
+  badge, button, card, emptyState, formatBytes, formatNumber, h, notice, patch, plural, sentence, table, timeAgo,
+} from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
 import { restart, scale } from './actions.js';
 import {
@@ -44,6 +46,11 @@ export async function instancesTab(view, live) {
       { title: 'Since', class: 'nowrap', cell: ({ sinceMillis }) => timeAgo(sinceMillis) },
       { title: 'Node', class: 'nowrap', cell: ({ node, pid }) => h('span', { title: pid && `Process ${pid}` }, node ?? '–') },
       { title: 'Version', align: 'right', cell: ({ version }) => version ?? '–' },
+      { title: 'CPU', align: 'right', cell: instance => use(instance, formatNumber(instance.cpuMillicores / 1000, 2), 'Cores') },
+      {
+        title: 'Memory', align: 'right', class: 'nowrap',
+        cell: instance => use(instance, formatBytes(instance.residentBytes), 'Resident memory'),
+      },
       { title: 'Restarts', align: 'right', cell: ({ restartCount }) => restartCount },
       {
         actions: true,
@@ -73,6 +80,9 @@ export async function instancesTab(view, live) {
   });
   return [trouble, card({ title: 'Roles', flush: true }, roles), card({ title: 'Instances', flush: true }, instances)];
 }
+
+const use = ({ residentBytes, sharedBy }, text, what) => residentBytes === undefined ? '–'
+  : h('span', { title: sharedBy ? `${what}: its share of a role host with ${sharedBy} instances` : what }, text);
 
 const lastError = ({ state, lastError: text }) => text
   && h('div', { class: 'muted small wrap instance-error' }, state === 'Ready' && 'Last error: ', text);

@@ -1,0 +1,42 @@
+package io.lazuli.host.room;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.lazuli.host.NodeCapacity;
+import io.lazuli.host.RoomSettings;
+import java.lang.management.ManagementFactory;
+import java.util.Map;
+
+/** The memory and CPU of a machine, or less where a container or a service manager limits the node. */
+record MachineSize(long memoryBytes, int cpuMillicores) {
+
+    /** Of the node's JVM: classes, compiled code and threads. */
+    private static final long JVM_OVERHEAD_BYTES = 128L << 20;
+    private static final int NODE_MILLICORES = 250;
+    private static final int STORAGE_MILLICORES = 250;
+    private static final int CORE = 1_000;
+
+    /** The JDK rounds a limit of CPU up to whole cores, and some versions miss the limits of groups above the own. */
+    static MachineSize of(Kernel kernel, Map<Controller, OwnCgroup> own) {
+        long memoryBytes = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                ? system.getTotalMemorySize() : 0;
+        return new MachineSize(memoryBytes, Runtime.getRuntime().availableProcessors() * CORE).within(kernel, own);
+    }
+
+    MachineSize within(Kernel kernel, Map<Controller, OwnCgroup> own) {
+        OwnCgroup memory = own.get(Controller.MEMORY);
+        OwnCgroup cpu = own.get(Controller.CPU);
+        return new MachineSize(
+                memory == null ? memoryBytes : Math.min(memoryBytes, memory.memoryLimitBytes(kernel).orElse(memoryBytes)),
+                cpu == null ? cpuMillicores
+                        : (int) Math.min(cpuMillicores, cpu.cpuLimitMillicores(kernel).orElse(cpuMillicores)));
+    }
+
+    /** What is left for roles. Half as much as the heap is kept for the node's direct buffers. */
+    NodeCapacity offer(RoomSettings settings, long heapBytes) {
+        long keptBytes = heapBytes + heapBytes / 2 + JVM_OVERHEAD_BYTES + settings.storageCacheBytes();
+        int keptMillicores = NODE_MILLICORES + (settings.storageCacheBytes() > 0 ? STORAGE_MILLICORES : 0);
+        return new NodeCapacity(
+                settings.memoryMib().orElse((int) (Math.max(0, memoryBytes - keptBytes) >> 20)),
+                settings.cpuMillicores().orElse(Math.max(cpuMillicores / 2, cpuMillicores - keptMillicores)));
+    }
+}
