@@ -28,6 +28,7 @@ import io.lazuli.cli.key.KeyCommands;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.machine.MachineCommands;
 import io.lazuli.cli.node.NodeCommand;
+import io.lazuli.cli.node.RebalanceCommand;
 import io.lazuli.cli.project.ProjectCommands;
 import io.lazuli.cli.queue.QueueCommand;
 import io.lazuli.cli.secret.SecretCommands;
@@ -101,11 +102,12 @@ public final class Main implements Runnable, GlobalOptions {
             List.of(CertsCommand.class),
             DoctorCommands.ALL,
             List.of(DemoCommand.class),
-            List.of(NodeCommand.class),
+            List.of(NodeCommand.class, RebalanceCommand.class),
             DistributionCommands.ALL);
     /** They act on all projects at once, so they refuse {@code --project}. */
     private static final Set<String> OF_WHOLE_CLOUD =
-            Set.of("up", "down", "key", "prices", "backup", "recover", "certs", "support-bundle", "demo", "node");
+            Set.of("up", "down", "key", "prices", "backup", "recover", "certs", "support-bundle", "demo", "node",
+                    "rebalance");
     private static final int DEFAULT_COLUMNS = 80;
 
     private final Console console;

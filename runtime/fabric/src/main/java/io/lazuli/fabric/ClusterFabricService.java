@@ -14,6 +14,7 @@ import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.Rebalancing;
 import io.lazuli.fabric.api.Requester;
 import io.lazuli.fabric.api.RestoreService;
 import io.lazuli.fabric.api.StoredState;
@@ -177,6 +178,23 @@ final class ClusterFabricService implements FabricService {
                 .thenCompose(level -> actors.askController(asking.deadlineNanos(), ControllerReply.Acknowledged.class,
                         replyTo -> new Controller.SetDrained(node, drained, replyTo)))
                 .thenApply(acknowledged -> null));
+    }
+
+    @Override
+    public CompletionStage<Rebalancing> rebalance() {
+        return askRebalancer(true);
+    }
+
+    @Override
+    public CompletionStage<Rebalancing> rebalancing() {
+        return askRebalancer(false);
+    }
+
+    private CompletionStage<Rebalancing> askRebalancer(boolean begin) {
+        return FabricAsking.answering(() -> actors.reached(FormatLevel.SCALING, "rebalancing")
+                .thenCompose(level -> actors.askController(asking.deadlineNanos(), ControllerReply.RebalancingTold.class,
+                        replyTo -> new Controller.AskRebalancer(begin, replyTo)))
+                .thenApply(ControllerReply.RebalancingTold::rebalancing));
     }
 
     @Override

@@ -162,6 +162,9 @@ public final class DeploymentApi {
         /** How {@code lastError} begins after a run that did not become Ready in time. */
         public static final String START_TIMEOUT_EXCEEDED = "exceeded 'start-timeout'";
 
+        /** How it begins if the instance stays on a drained node, because no other takes it. */
+        public static final String CANNOT_MOVE = "cannot move: ";
+
         /** {@code role/index}, which names it within its deployment. */
         public String shortName() {
             return role + "/" + index;

@@ -57,6 +57,8 @@ public final class DrainNodeCommand extends CloudCommand {
     private List<String> instances(AdminClient admin) {
         return admin.call(DeploymentApi.INSTANCES, ListInstances.of(null)).instances().stream()
                 .filter(instance -> name.equals(instance.node()))
-                .map(instance -> instance.deployment() + "/" + instance.shortName()).toList();
+                .map(instance -> instance.deployment() + "/" + instance.shortName()
+                        + (instance.lastError().startsWith(DeploymentApi.Instance.CANNOT_MOVE)
+                                ? " (" + instance.lastError() + ")" : "")).toList();
     }
 }

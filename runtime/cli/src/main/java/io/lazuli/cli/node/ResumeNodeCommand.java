@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Takes a drain back. */
-@Command(name = "resume", description = "Lets a drained node take instances and traffic again. Running instances do not move.")
+@Command(name = "resume", description = "Lets a drained node take instances and traffic again. Instances move to it later.")
 public final class ResumeNodeCommand extends CloudCommand {
 
     @Parameters(paramLabel = "NAME", description = "The node.")

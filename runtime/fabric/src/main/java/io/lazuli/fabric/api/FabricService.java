@@ -87,6 +87,14 @@ public interface FabricService {
     /** A drained node hands its instances over to others and gets none, also after a restart, until this is taken back. */
     CompletionStage<Void> setDrained(NodeId node, boolean drained);
 
+    /**
+     * Begins to even out the instances over the nodes, and tries again what has failed. It is not durable: another controller
+     * knows nothing of it. This and the next need the format level {@code SCALING}.
+     */
+    CompletionStage<Rebalancing> rebalance();
+
+    CompletionStage<Rebalancing> rebalancing();
+
     /** Stops all instances because all nodes are about to stop. Nodes that still run after the duration start theirs again. */
     CompletionStage<Void> suspendInstances(Duration duration);
 
@@ -201,10 +209,20 @@ public interface FabricService {
             InstanceKey key, Optional<String> node, Optional<Long> pid, InstancePhase phase, int restartCount, long sinceMillis,
             String lastError, int version, boolean staged) {
 
+        /** How {@code lastError} begins if memory or CPU is missing. */
+        public static final String NO_ROOM = "no room for ";
+        /** How it begins if the nodes run as many instances as they may. */
+        public static final String NO_PLACE = "no node has room: ";
+
         public InstanceInfo(
                 InstanceKey key, Optional<String> node, Optional<Long> pid, InstancePhase phase, int restartCount,
                 long sinceMillis, String lastError) {
             this(key, node, pid, phase, restartCount, sinceMillis, lastError, 0, false);
+        }
+
+        /** Whether it is Pending because the nodes are full. */
+        public boolean lacksRoom() {
+            return phase == InstancePhase.PENDING && (lastError.startsWith(NO_ROOM) || lastError.startsWith(NO_PLACE));
         }
 
         public InstanceInfo ofVersion(int number, boolean isStaged) {

@@ -21,6 +21,7 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
@@ -29,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -94,6 +96,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     /** Answered Acknowledged when it is durable, or Refused. */
     public record SetDrained(NodeId node, boolean drained, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
+
+    /** Answered RebalancingTold or Refused, from the format level {@code SCALING} on. @param begin false only to ask */
+    public record AskRebalancer(boolean begin, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}
 
     /** The deploy that was registered has failed for good. */
     public record CancelRegistration(String name, long registration) implements Command, WireMessage {}
@@ -175,6 +180,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private final UpdateDriver updates;
     private final StoredState storedState;
     private final JobBooks jobs;
+    private final Rebalancer rebalancer;
     private final Fleet fleet = new Fleet();
     private final Set<String> confirmingRemoval = new HashSet<>();
 
@@ -206,6 +212,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         this.jobs = new JobBooks(context, settings, clock, context.messageAdapter(JobBooks.Notice.class, JobsHeard::new));
         this.updates = new UpdateDriver(
                 fleet, reader, clock, context.getSystem().settings().config(), FormatLevels.of(context.getSystem()));
+        this.rebalancer = new Rebalancer(RebalanceSettings.of(context.getSystem().settings().config()));
         this.agents = new Agents(context, settings.askTimeout(), fleet, context.messageAdapter(NodeReport.class, Reported::new));
         this.directory = context.spawn(Directory.create(clock), "directory");
         context.watch(directory);
@@ -248,10 +255,12 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case JobsHeard(JobBooks.Notice notice) -> {
                 notice.verdict().ifPresent(verdict -> updates.ask(notice.deployment(), verdict));
                 if (jobs.hear(notice)) {
+                    fleet.claimed(notice.deployment(), notice.claims());
                     news();
                 }
             }
             case SetDrained request -> onSetDrained(request);
+            case AskRebalancer ask -> onAskRebalancer(ask);
             case DrainStored stored -> onDrainStored(stored);
             case MembersChanged changed -> onMembersChanged(changed);
             case EpochRaised raised -> onEpochRaised(raised);
@@ -308,6 +317,18 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
                     replyTo -> new Directory.SetDrained(request.node(), request.drained(), replyTo),
                     (state, failure) -> new DrainStored(Optional.ofNullable(state), request.replyTo()));
         }
+    }
+
+    private void onAskRebalancer(AskRebalancer ask) {
+        if (stage != Stage.RUNNING || superseded) {
+            ask.replyTo().tell(starting());
+            return;
+        }
+        if (ask.begin()) {
+            rebalancer.request(fleet);
+            plan();
+        }
+        ask.replyTo().tell(new ControllerReply.RebalancingTold(rebalancer.status(names.epoch())));
     }
 
     private void onDrainStored(DrainStored stored) {
@@ -448,6 +469,11 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     private void plan() {
         Reconciler.Plan plan = fleet.replan();
+        // Nothing moves in the middle of an upgrade.
+        if (!superseded && FormatLevels.of(getContext().getSystem()).hasReached(FormatLevel.SCALING)
+                && rebalancer.step(fleet, TimeUnit.NANOSECONDS.toMillis(clock.nanos()), clock.epochMillis())) {
+            plan = fleet.replan();
+        }
         if (superseded) {
             jobs.close();
         } else {

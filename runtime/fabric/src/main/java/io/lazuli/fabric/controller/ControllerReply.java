@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.Holding;
+import io.lazuli.fabric.api.Rebalancing;
 import io.lazuli.fabric.api.Work;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.kernel.wire.WireMessage;
@@ -33,6 +34,8 @@ public sealed interface ControllerReply extends WireMessage {
     record Holdings(List<Holding> holdings) implements ControllerReply {}
 
     record WorkListed(List<Work> work) implements ControllerReply {}
+
+    record RebalancingTold(Rebalancing rebalancing) implements ControllerReply {}
 
     /** The agent of the node that an instance runs on. */
     record Located(ActorRef<NodeAgentProtocol.Command> agent) implements ControllerReply {}

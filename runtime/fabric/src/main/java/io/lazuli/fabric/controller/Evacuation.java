@@ -20,13 +20,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The {@link Reconciler}'s plan, with instances moving off nodes that are drained or about to stop. A pure function of what
- * the nodes report, so a new controller goes on where the former one ended.
+ * The {@link Reconciler}'s plan, with instances moving off nodes that are drained or about to stop, or to the destinations
+ * that they were given. A pure function of what the nodes report, so a new controller goes on where a drain has ended.
  *
  * <ul>
  * <li>A web or entity instance starts on its new node first. The old copy serves until the new one is Ready.
  * <li>Any other instance stops first, so that its id stays unique.
  * <li>What no other node has room for stays on a drained node.
+ * <li>An instance whose node has no room for its next copy moves to a node that has room for all its copies.
  * </ul>
  */
 final class Evacuation {
@@ -36,6 +37,41 @@ final class Evacuation {
     static Plan plan(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
             Map<NodeId, NodeReport> reports) {
+        return plan(desired, placement, nodes, reports, Room.unlimited(), Map.of());
+    }
+
+    /** @param room has what the instances with destinations need there; it is not changed */
+    static Plan plan(
+            List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
+            Map<NodeId, NodeReport> reports, Room room, Map<InstanceKey, NodeId> destinations) {
+        Plan plan = move(desired, placement, nodes, reports, room, destinations);
+        if (plan.cramped().isEmpty()) {
+            return plan;
+        }
+        Set<NodeId> answering = nodes.stream().filter(node -> node.presence() == Presence.AVAILABLE).map(ComputeNode::node)
+                .collect(Collectors.toSet());
+        // A staged copy must not cost a running one its sessions.
+        Set<InstanceKey> bound = desired.stream().filter(spec -> spec.kind().overlaps() && Balance.whyItStays(spec).isPresent())
+                .map(InstanceSpec::key).collect(Collectors.toSet());
+        Set<InstanceKey> outgrown = plan.cramped().keySet().stream().map(CopyId::key)
+                .filter(key -> !bound.contains(key) && answering.contains(plan.placement().get(key))).collect(Collectors.toSet());
+        Map<InstanceKey, NodeId> others = new HashMap<>(plan.placement());
+        others.keySet().removeAll(outgrown);
+        Map<InstanceKey, NodeId> found = Reconciler.plan(desired, others, nodes, room).placement();
+        Map<InstanceKey, NodeId> more = new HashMap<>(destinations);
+        Room reserved = room.copy();
+        for (InstanceSpec spec : desired) {
+            if (outgrown.contains(spec.key()) && found.containsKey(spec.key())) {
+                more.put(spec.key(), found.get(spec.key()));
+                reserved.take(found.get(spec.key()), List.of(Room.Need.of(spec)));
+            }
+        }
+        return more.equals(destinations) ? plan : move(desired, placement, nodes, reports, reserved, more);
+    }
+
+    private static Plan move(
+            List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
+            Map<NodeId, NodeReport> reports, Room room, Map<InstanceKey, NodeId> destinations) {
         // Only a report that knows of the drain surely lists all that the node was told to start before.
         Set<NodeId> emptying = nodes.stream().filter(node -> node.presence() == Presence.DRAINING).map(ComputeNode::node)
                 .filter(node -> reports.containsKey(node) && (reports.get(node).drained() || reports.get(node).leaving()))
@@ -43,13 +79,27 @@ final class Evacuation {
         // What runs on such a node counts as placed there if the node of its successor is gone.
         Map<InstanceKey, NodeId> current = Healing.adopt(emptying.stream().map(reports::get).toList());
         current.putAll(Healing.keep(placement, nodes));
+        Set<CopyId> stopping = new HashSet<>();
+        Map<InstanceKey, NodeId> open = Healing.keep(destinations, nodes);
+        for (InstanceSpec spec : desired) {
+            NodeId from = current.get(spec.key());
+            NodeId to = open.get(spec.key());
+            if (from == null || to == null || from.equals(to)) {
+                continue;
+            }
+            if (!spec.kind().overlaps() && room.mayRun(from, spec.key())) {
+                stopping.add(spec.copy());
+            } else {
+                current.put(spec.key(), to);
+            }
+        }
         Map<InstanceKey, NodeId> kept = new HashMap<>(current);
         kept.values().removeAll(emptying);
-        Plan moved = Reconciler.plan(desired, kept, nodes);
+        Plan moved = Reconciler.plan(desired, kept, nodes, room);
 
         Set<CopyId> web = desired.stream().filter(spec -> spec.kind().overlaps()).map(InstanceSpec::copy)
                 .collect(Collectors.toSet());
-        Set<CopyId> stopping = new HashSet<>();
+        Map<InstanceKey, String> stuck = new HashMap<>();
         for (InstanceSpec spec : desired) {
             NodeId node = current.get(spec.key());
             if (node == null || !emptying.contains(node)) {
@@ -58,13 +108,14 @@ final class Evacuation {
             NodeReport report = reports.get(node);
             if (moved.unplaced().containsKey(spec.key()) && !report.leaving()) {
                 kept.put(spec.key(), node);
+                stuck.put(spec.key(), moved.unplaced().get(spec.key()));
             } else if (!spec.kind().overlaps() && report.instances().stream()
                     .anyMatch(one -> one.key().equals(spec.key()) && !web.contains(one.copy()))) {
                 kept.put(spec.key(), node);
                 stopping.add(spec.copy());
             }
         }
-        Plan plan = emptying.isEmpty() ? moved : Reconciler.plan(desired, kept, nodes);
+        Plan plan = emptying.isEmpty() ? moved : Reconciler.plan(desired, kept, nodes, room);
 
         Map<CopyId, InstanceSpec> awaited = awaitedWebInstances(desired, plan.placement(), reports);
         SortedMap<NodeId, List<InstanceSpec>> assignments = new TreeMap<>();
@@ -76,7 +127,9 @@ final class Evacuation {
             assignments.put(
                     node.node(), Stream.concat(placed, oldCopies).sorted(Comparator.comparing(InstanceSpec::key)).toList());
         }
-        return new Plan(assignments, plan.placement(), plan.unplaced());
+        Map<CopyId, String> cramped = new HashMap<>(plan.cramped());
+        cramped.keySet().removeAll(stopping);
+        return new Plan(assignments, plan.placement(), plan.unplaced(), cramped, stuck);
     }
 
     /** Those that have a node and are not Ready there. */

@@ -13,6 +13,7 @@ import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.fabric.job.JobBooks;
 import io.lazuli.host.CallableRole;
+import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
@@ -25,6 +26,7 @@ import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -48,6 +51,9 @@ final class Fleet {
     /** Their digests travel with every assignment. */
     private static final int MAX_KEPT_PACKAGES = 200;
 
+    /** @param destination the move's target, or its source if it turns back */
+    record Course(Balance.Move move, NodeId destination) {}
+
     private final Map<String, DeploymentState> deployments = new TreeMap<>();
     private final Map<NodeId, ComputeNode> nodes = new TreeMap<>();
     private final Map<NodeId, NodeReport> reports = new TreeMap<>();
@@ -61,6 +67,10 @@ final class Fleet {
     private Set<NodeId> drained = Set.of();
     private final LastNodes lastNodes = new LastNodes();
     private Plan plan = Plan.empty();
+    private final Bookings bookings = new Bookings();
+    /** With all that the newest plan has given away. */
+    private Room room = Room.unlimited();
+    private Optional<Course> course = Optional.empty();
 
     /** Takes note of a deployment's state unless a newer one is known; tells whether it was news. */
     boolean update(DeploymentState state) {
@@ -114,6 +124,7 @@ final class Fleet {
 
     /** Takes note of a report; tells whether it was news. */
     boolean report(NodeReport report) {
+        bookings.reported(report.node(), plan.assignments().getOrDefault(report.node(), List.of()));
         if (!nodes.containsKey(report.node()) || report.equals(reports.put(report.node(), report))) {
             return false;
         }
@@ -202,18 +213,84 @@ final class Fleet {
                 desired.add(spec);
             }
         });
-        List<ComputeNode> now = nodes.values().stream()
+        List<ComputeNode> now = computeNodes();
+        room = bookings.room(desired, reports, deployments);
+        // Both ends of a move keep their room, so that it can arrive and can turn back.
+        course.map(Course::move).ifPresent(move -> Stream.of(move.from(), move.to())
+                .forEach(node -> room.take(node, List.of(Room.Need.of(move.spec())))));
+        // What is wanted again while it still stops stays on its node, whose agent keeps its id unique.
+        Map<InstanceKey, NodeId> current = Healing.adopt(reports.values());
+        current.putAll(plan.placement());
+        Plan next = Evacuation.plan(desired, current, now, reports, room,
+                course.map(one -> Map.of(one.move().spec().key(), one.destination())).orElse(Map.of()));
+        heldBack.putAll(next.unplaced());
+        plan = new Plan(withPredecessors(next), next.placement(), heldBack, next.cramped(), next.stuck());
+        bookings.assigned(plan.assignments());
+        plan.assignments().forEach((node, copies) -> copies.forEach(spec -> room.take(node, List.of(Room.Need.of(spec)))));
+        bookings.grant(room, now, deployments);
+        return plan;
+    }
+
+    /** While an update waits for room, a copy that would stop first goes on. Those that overlap are desired anyway. */
+    private SortedMap<NodeId, List<InstanceSpec>> withPredecessors(Plan next) {
+        SortedMap<NodeId, List<InstanceSpec>> assignments = new TreeMap<>(next.assignments());
+        for (CopyId waiting : next.cramped().keySet()) {
+            NodeId node = next.placement().get(waiting.key());
+            Stream<InstanceSpec> old = statuses.getOrDefault(node, Map.of()).getOrDefault(waiting.key(), List.of()).stream()
+                    .filter(status -> status.state() != InstanceState.STOPPING && status.state() != InstanceState.STOPPED)
+                    .flatMap(status -> bookings.spec(status.copy()).stream()).filter(spec -> !spec.kind().overlaps());
+            if (deployment(waiting.key().deployment()).update().isPresent()) {
+                assignments.put(node, Stream.concat(assignments.get(node).stream(), old).distinct()
+                        .sorted(Comparator.comparing(InstanceSpec::key)).toList());
+            }
+        }
+        return assignments;
+    }
+
+    /** As placement sees them. */
+    List<ComputeNode> computeNodes() {
+        return nodes.values().stream()
                 .map(node -> new ComputeNode(node.node(), node.faultDomain(), presence(node),
                         Optional.ofNullable(reports.get(node.node())).map(NodeReport::maxInstances).orElse(0),
                         Optional.ofNullable(reports.get(node.node())).map(NodeReport::sandboxProblem).orElse("")))
                 .toList();
-        // What is wanted again while it still stops stays on its node, whose agent keeps its id unique.
-        Map<InstanceKey, NodeId> current = Healing.adopt(reports.values());
-        current.putAll(plan.placement());
-        Plan next = Evacuation.plan(desired, current, now, reports);
-        heldBack.putAll(next.unplaced());
-        plan = new Plan(next.assignments(), next.placement(), heldBack);
-        return plan;
+    }
+
+    /** Sets the move that the next plans follow; tells whether that is news. */
+    boolean steer(Optional<Course> next) {
+        boolean news = !next.equals(course);
+        course = next;
+        return news;
+    }
+
+    /** Not to be changed. */
+    Room room() {
+        return room;
+    }
+
+    /** Whether the node has a free place for the instance, and a sandbox if that needs one. */
+    boolean takes(NodeId node, InstanceSpec spec) {
+        NodeReport report = reports.get(node);
+        return report != null && Collections.frequency(plan.placement().values(), node) < report.maxInstances()
+                && (!spec.tenancy().sandbox() || report.sandboxProblem().isEmpty());
+    }
+
+    /** Whether the node runs no instance and is not about to stop. */
+    boolean isAtRest(NodeId node) {
+        NodeReport report = reports.get(node);
+        return report != null && !report.leaving()
+                && report.instances().stream().allMatch(status -> status.state() == InstanceState.STOPPED);
+    }
+
+    /** Empty if the node has not reported the copy, or only that it has stopped. */
+    Optional<InstanceStatus> statusOn(NodeId node, CopyId copy) {
+        return statuses.getOrDefault(node, Map.of()).getOrDefault(copy.key(), List.of()).stream()
+                .filter(status -> status.copy().equals(copy) && status.state() != InstanceState.STOPPED).findFirst();
+    }
+
+    /** Takes note of the runs of a deployment that need room. */
+    void claimed(String deployment, List<JobBooks.Claim> claims) {
+        bookings.claimed(deployment, claims);
     }
 
     private Presence presence(ComputeNode node) {
@@ -225,7 +302,7 @@ final class Fleet {
         return new JobBooks.Cloud(epoch, Set.copyOf(nodes.keySet()), Map.copyOf(agents),
                 nodes.values().stream().filter(node -> presence(node) == Presence.AVAILABLE).map(ComputeNode::node).toList(),
                 reports.values().stream().filter(report -> !report.sandboxProblem().isEmpty()).map(NodeReport::node)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()), bookings.grants());
     }
 
     void drained(Set<NodeId> all) {
@@ -271,13 +348,17 @@ final class Fleet {
 
     /** Why no instance of the role has a node; empty if one has. */
     private String problem(WebRoleInfo role, List<DesiredCopy> copies) {
-        List<InstanceKey> keys = copies.stream().filter(copy -> (copy.use() == DesiredCopy.Use.STAGED) == role.staged())
-                .map(copy -> copy.spec().key()).filter(key -> key.role().equals(role.role())).toList();
+        List<CopyId> own = copies.stream().filter(copy -> (copy.use() == DesiredCopy.Use.STAGED) == role.staged())
+                .map(copy -> copy.spec().copy()).filter(copy -> copy.key().role().equals(role.role())).toList();
+        List<InstanceKey> keys = own.stream().map(CopyId::key).toList();
         if (deployment(role.deployment()).stopped()) {
             return "its deployment is stopped; 'lazuli start " + role.deployment() + "' starts it";
         }
         if (keys.isEmpty()) {
             return "it is scaled to 0 instances; 'lazuli scale " + role.deployment() + " " + role.role() + "=1' starts one";
+        }
+        if (own.stream().allMatch(plan.cramped()::containsKey)) {
+            return plan.cramped().get(own.getFirst());
         }
         return keys.stream().anyMatch(plan.placement()::containsKey) ? ""
                 : plan.unplaced().getOrDefault(keys.getFirst(), "no instance has a node; 'lazuli ps " + role.deployment() + "' shows why");
@@ -336,6 +417,9 @@ final class Fleet {
         if (node == null) {
             return Sighting.nowhere(plan.unplaced().getOrDefault(spec.key(), "waiting for a node"));
         }
+        if (plan.cramped().containsKey(spec.copy())) {
+            return Sighting.nowhere(plan.cramped().get(spec.copy()));
+        }
         Optional<InstanceStatus> status = statuses.getOrDefault(node, Map.of()).getOrDefault(spec.key(), List.of()).stream()
                 .filter(reported -> reported.generation() == spec.generation()).findFirst();
         return new Sighting(Optional.of(node), nodes.containsKey(node) && nodes.get(node).presence() != Presence.UNREACHABLE, status, "");
@@ -351,6 +435,8 @@ final class Fleet {
     List<InstanceInfo> instanceInfos(Optional<String> deployment) {
         List<DesiredCopy> copies = deployments.values().stream().flatMap(state -> state.desiredCopies().stream()).toList();
         return InstanceInfos.of(copies, this::sighting, reports.values()).stream()
-                .filter(info -> deployment.isEmpty() || deployment.get().equals(info.key().deployment())).toList();
+                .filter(info -> deployment.isEmpty() || deployment.get().equals(info.key().deployment()))
+                .map(info -> plan.stuck().containsKey(info.key()) && info.node().isPresent()
+                        ? InstanceInfos.stuck(info, plan.stuck().get(info.key())) : info).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.deployment.DesiredCopy;
@@ -52,6 +53,14 @@ final class InstanceInfos {
                 .forEach(one -> infos.add(info(one.status(), one.node(), InstancePhase.STOPPING)));
         infos.sort(Comparator.comparing(InstanceInfo::key));
         return infos;
+    }
+
+    /** The same, which tells why it does not leave its drained node. */
+    static InstanceInfo stuck(InstanceInfo info, String why) {
+        String text = DeploymentApi.Instance.CANNOT_MOVE + why
+                + (info.lastError().isEmpty() ? "" : "; last error: " + info.lastError());
+        return new InstanceInfo(info.key(), info.node(), info.pid(), info.phase(), info.restartCount(), info.sinceMillis(), text,
+                info.version(), info.staged());
     }
 
     /** A copy that waits for its predecessor to stop is shown as that one, unless that has a line of its own. */

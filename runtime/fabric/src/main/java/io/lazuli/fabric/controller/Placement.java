@@ -1,6 +1,8 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
+import io.lazuli.fabric.controller.Room.Need;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.NodeId;
 import java.util.Collection;
@@ -13,12 +15,14 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
  * Decides where instances run. What has a node stays there; each of the others goes, in the order of keys, where the
  * fewest instances of its role are: counted by fault domain first, then by node, then by all that the node runs; the
  * smaller node id decides what is left. The same input always gives the same answer, and a role placed on empty nodes
  * is spread evenly: no two fault domains, and no two nodes of one, differ by more than one while there is room.
+ * Only nodes with {@link Room} for all copies of the instance take part.
  */
 public final class Placement {
 
@@ -39,8 +43,15 @@ public final class Placement {
     public static Result place(
             SortedSet<InstanceKey> desired, Set<InstanceKey> sandboxed, Map<InstanceKey, NodeId> kept,
             Collection<ComputeNode> nodes) {
+        return place(desired, sandboxed, kept, nodes, Room.unlimited(), key -> List.of());
+    }
+
+    /** @param room has what is kept, and is given what is placed */
+    static Result place(
+            SortedSet<InstanceKey> desired, Set<InstanceKey> sandboxed, Map<InstanceKey, NodeId> kept,
+            Collection<ComputeNode> nodes, Room room, Function<InstanceKey, List<Need>> needs) {
         BiPredicate<InstanceKey, ComputeNode> suits = (key, node) -> node.sandboxProblem().isEmpty() || !sandboxed.contains(key);
-        Load load = new Load();
+        Spread spread = new Spread();
         Map<InstanceKey, NodeId> placed = new TreeMap<>();
         Map<InstanceKey, String> unplaced = new TreeMap<>();
         Map<NodeId, ComputeNode> byId = new HashMap<>();
@@ -49,7 +60,7 @@ public final class Placement {
             NodeId node = kept.get(key);
             if (node != null && byId.containsKey(node) && suits.test(key, byId.get(node))) {
                 placed.put(key, node);
-                load.add(key, byId.get(node));
+                spread.add(key, byId.get(node));
             }
         }
         List<ComputeNode> candidates = nodes.stream()
@@ -59,15 +70,17 @@ public final class Placement {
         for (InstanceKey key : desired) {
             if (!placed.containsKey(key)) {
                 List<ComputeNode> suitable = candidates.stream().filter(node -> suits.test(key, node)).toList();
-                Optional<ComputeNode> best = suitable.stream()
-                        .filter(node -> load.onNode(node) < node.maxInstances())
-                        .min(Comparator.<ComputeNode>comparingInt(node -> load.ofRoleInFaultDomain(key, node))
-                                .thenComparingInt(node -> load.ofRoleOnNode(key, node))
-                                .thenComparingInt(load::onNode)
+                List<ComputeNode> open = suitable.stream().filter(spread::hasFreePlace).toList();
+                List<Need> copies = needs.apply(key);
+                Optional<ComputeNode> best = open.stream().filter(node -> room.fits(node.node(), copies))
+                        .min(Comparator.comparing((ComputeNode node) -> spread.crowd(key, node))
                                 .thenComparing(ComputeNode::node));
                 if (best.isPresent()) {
                     placed.put(key, best.get().node());
-                    load.add(key, best.get());
+                    spread.add(key, best.get());
+                    room.take(best.get().node(), copies);
+                } else if (!open.isEmpty()) {
+                    unplaced.put(key, room.lack(open.stream().map(ComputeNode::node).toList(), copies));
                 } else {
                     unplaced.put(key, suitable.size() == candidates.size()
                             ? reason(candidates, nodes) : withoutSandbox(candidates, suitable.isEmpty()));
@@ -90,36 +103,8 @@ public final class Placement {
         }
         int room = candidates.stream().mapToInt(ComputeNode::maxInstances).sum();
         return candidates.isEmpty() ? "no node with the role 'compute' is up"
-                : "no node has room: the compute nodes that are up (" + candidates.size() + ") run " + room
+                : InstanceInfo.NO_PLACE + "the compute nodes that are up (" + candidates.size() + ") run " + room
                         + " instances, which is their limit; add a node or scale down";
-    }
-
-    /** Counts what has been placed so far. */
-    private static final class Load {
-
-        private record RoleAt(String deployment, String role, String place) {}
-
-        private final Map<RoleAt, Integer> byFaultDomain = new HashMap<>();
-        private final Map<RoleAt, Integer> byNode = new HashMap<>();
-        private final Map<NodeId, Integer> total = new HashMap<>();
-
-        void add(InstanceKey key, ComputeNode node) {
-            byFaultDomain.merge(new RoleAt(key.deployment(), key.role(), node.faultDomain()), 1, Integer::sum);
-            byNode.merge(new RoleAt(key.deployment(), key.role(), node.node().value()), 1, Integer::sum);
-            total.merge(node.node(), 1, Integer::sum);
-        }
-
-        int ofRoleInFaultDomain(InstanceKey key, ComputeNode node) {
-            return byFaultDomain.getOrDefault(new RoleAt(key.deployment(), key.role(), node.faultDomain()), 0);
-        }
-
-        int ofRoleOnNode(InstanceKey key, ComputeNode node) {
-            return byNode.getOrDefault(new RoleAt(key.deployment(), key.role(), node.node().value()), 0);
-        }
-
-        int onNode(ComputeNode node) {
-            return total.getOrDefault(node.node(), 0);
-        }
     }
 
     private Placement() {}

@@ -1,10 +1,13 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.controller.Room.Need;
+import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.kernel.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -19,9 +22,17 @@ public final class Reconciler {
      * @param assignments what each known node shall run from now on, in the order of keys; a node that is leaving: nothing
      * @param placement where each instance is; an instance is on one node at most, with all its copies
      * @param unplaced desired instances without a node, and why
+     * @param cramped copies that are not assigned, because the node of their instance has no room for them, and what it lacks
+     * @param stuck instances that stay on a drained node, and why no other takes them
      */
     public record Plan(
-            SortedMap<NodeId, List<InstanceSpec>> assignments, Map<InstanceKey, NodeId> placement, Map<InstanceKey, String> unplaced) {
+            SortedMap<NodeId, List<InstanceSpec>> assignments, Map<InstanceKey, NodeId> placement,
+            Map<InstanceKey, String> unplaced, Map<CopyId, String> cramped, Map<InstanceKey, String> stuck) {
+
+        Plan(SortedMap<NodeId, List<InstanceSpec>> assignments, Map<InstanceKey, NodeId> placement,
+                Map<InstanceKey, String> unplaced) {
+            this(assignments, placement, unplaced, Map.of(), Map.of());
+        }
 
         static Plan empty() {
             return new Plan(new TreeMap<>(), Map.of(), Map.of());
@@ -29,20 +40,44 @@ public final class Reconciler {
     }
 
     public static Plan plan(Collection<InstanceSpec> desired, Map<InstanceKey, NodeId> current, Collection<ComputeNode> nodes) {
+        return plan(desired, current, nodes, Room.unlimited());
+    }
+
+    /** Instances that have a node get their room before the others. @param before is not changed */
+    static Plan plan(
+            Collection<InstanceSpec> desired, Map<InstanceKey, NodeId> current, Collection<ComputeNode> nodes, Room before) {
         SortedMap<InstanceKey, List<InstanceSpec>> byKey = new TreeMap<>();
         desired.forEach(spec -> byKey.computeIfAbsent(spec.key(), key -> new ArrayList<>()).add(spec));
+        Room room = before.copy();
+        Map<InstanceKey, NodeId> kept = Healing.keep(current, nodes);
+        Map<CopyId, String> cramped = new HashMap<>();
+        byKey.forEach((key, copies) -> {
+            NodeId node = kept.get(key);
+            if (node != null && !room.mayRun(node, key) && !room.fits(node, Need.of(copies))) {
+                kept.remove(key);
+            } else if (node != null) {
+                for (Need need : Need.of(copies)) {
+                    if (room.fits(node, List.of(need))) {
+                        room.take(node, List.of(need));
+                    } else {
+                        cramped.put(need.copy(), room.lack(List.of(node), List.of(need)));
+                    }
+                }
+            }
+        });
         Placement.Result result = Placement.place(new TreeSet<>(byKey.keySet()),
                 desired.stream().filter(spec -> spec.tenancy().sandbox()).map(InstanceSpec::key).collect(Collectors.toSet()),
-                Healing.keep(current, nodes), nodes);
+                kept, nodes, room, key -> Need.of(byKey.get(key)));
+        cramped.keySet().removeIf(copy -> !kept.get(copy.key()).equals(result.placed().get(copy.key())));
         SortedMap<NodeId, List<InstanceSpec>> assignments = new TreeMap<>();
         nodes.forEach(node -> assignments.put(node.node(), new ArrayList<>()));
         byKey.forEach((key, copies) -> {
             NodeId node = result.placed().get(key);
             if (node != null) {
-                assignments.get(node).addAll(copies);
+                copies.stream().filter(spec -> !cramped.containsKey(spec.copy())).forEach(assignments.get(node)::add);
             }
         });
-        return new Plan(assignments, result.placed(), result.unplaced());
+        return new Plan(assignments, result.placed(), result.unplaced(), cramped, Map.of());
     }
 
     private Reconciler() {}

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.deployment.DeploymentRequest;
@@ -33,6 +34,8 @@ final class UpdateJudge {
     static final long MIN_READY_AFTER_FAILURE_MILLIS = 15_000;
     /** After so long without a node, a copy does not hold up a version that has proved healthy elsewhere. */
     static final long MAX_UNPLACED_MILLIS = 30_000;
+    /** How long a copy may wait for memory or CPU, beside the time in which the copies of the step before stop. */
+    static final long MAX_WITHOUT_ROOM_MILLIS = 60_000;
     /** How long a copy may wait for a node, its package or the end of its predecessor. */
     static final long MAX_UNSTARTED_MILLIS = 900_000;
 
@@ -129,6 +132,10 @@ final class UpdateJudge {
         if (sighting.node().isEmpty() && healthMillis >= MAX_UNPLACED_MILLIS
                 && (update.stage() == UpdateStage.REVERTING || provenRoles.contains(roleOf(copy)))) {
             return Verdict.UNPLACED;
+        }
+        if (sighting.whyUnplaced().startsWith(InstanceInfo.NO_ROOM)
+                && healthMillis >= MAX_WITHOUT_ROOM_MILLIS + copy.spec().stopTimeoutMillis()) {
+            return bad(copy, "could not be started", sighting.whyUnplaced());
         }
         return healthMillis < MAX_UNSTARTED_MILLIS ? Verdict.UNDECIDED
                 : bad(copy, "could not be started within " + MAX_UNSTARTED_MILLIS / 1_000 + " s",

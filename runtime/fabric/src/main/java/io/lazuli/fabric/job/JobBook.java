@@ -162,8 +162,9 @@ final class JobBook extends EventSourcedBehavior<JobBook.Command, JobEvent, JobB
     private void tellNodes(JobBookState before, JobBookState after, JobView view) {
         Set<NodeId> nodes = new HashSet<>(before.busyNodes());
         nodes.addAll(after.busyNodes());
-        List<NodeId> open = view.openNodes();
-        if (open.isEmpty() || after.active().noneMatch(run -> run.isStartable(surroundings.clock().epochMillis()))) {
+        List<NodeId> open = after.active().filter(run -> run.isStartable(surroundings.clock().epochMillis()))
+                .flatMap(run -> view.openNodes(run).stream()).distinct().toList();
+        if (open.isEmpty()) {
             candidates.clear();
         } else {
             List<NodeId> unasked = open.stream().filter(node -> !candidates.contains(node)).toList();
@@ -182,9 +183,13 @@ final class JobBook extends EventSourcedBehavior<JobBook.Command, JobEvent, JobB
     }
 
     private void tellController(JobBookState state, JobView view, Optional<DeploymentRequest> verdict) {
+        List<JobBooks.Claim> claims = state.active().filter(run -> run.resources().isSet())
+                .filter(run -> run.start().isPresent() || run.isStartable(surroundings.clock().epochMillis()))
+                .map(run -> new JobBooks.Claim(run.key(view.name()), run.resources(), run.start().map(JobRun.Start::node)))
+                .toList();
         surroundings.controller().tell(new JobBooks.Notice(
                 view.name(), view.deployment().revision(), state.active().map(JobRun::packageDigest).collect(Collectors.toSet()),
-                verdict));
+                verdict, claims));
     }
 
     private void logMissed(JobBookState before, JobBookState after, JobView view) {

@@ -5,7 +5,9 @@ import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol;
+import io.lazuli.host.Resources;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import java.time.Duration;
@@ -36,15 +38,36 @@ public final class JobBooks {
      * @param agents of those that are reachable
      * @param openNodes those that may get new runs
      * @param withoutSandbox those that cannot run code in a sandbox
+     * @param grants where the runs that need memory or CPU may start
      */
     public record Cloud(
             long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> openNodes,
-            Set<NodeId> withoutSandbox) {
+            Set<NodeId> withoutSandbox, Grants grants) {
+
+        public Cloud(
+                long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> open,
+                Set<NodeId> withoutSandbox) {
+            this(epoch, members, agents, open, withoutSandbox, Grants.NONE);
+        }
 
         public Cloud(
                 long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> open) {
             this(epoch, members, agents, open, Set.of());
         }
+    }
+
+    /** A run that needs memory or CPU. @param node empty while it waits for one */
+    public record Claim(InstanceKey run, Resources resources, Optional<NodeId> node) {}
+
+    /**
+     * The controller's answer to the claims that wait. It alone gives room away, so two books never take the same.
+     *
+     * @param nodes on which room is kept for a run
+     * @param refusals what is missing for the others
+     */
+    public record Grants(Map<InstanceKey, NodeId> nodes, Map<InstanceKey, String> refusals) {
+
+        public static final Grants NONE = new Grants(Map.of(), Map.of());
     }
 
     /**
@@ -54,7 +77,8 @@ public final class JobBooks {
      * @param packages of the runs that have not ended
      * @param verdict for the deployment's entity, about its migrations; repeated until the update has moved on
      */
-    public record Notice(String deployment, long revision, Set<String> packages, Optional<DeploymentRequest> verdict) {}
+    public record Notice(
+            String deployment, long revision, Set<String> packages, Optional<DeploymentRequest> verdict, List<Claim> claims) {}
 
     record Surroundings(Clock clock, Duration tick, RandomGenerator random, ActorRef<Notice> controller) {}
 

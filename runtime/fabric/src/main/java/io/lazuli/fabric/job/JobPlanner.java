@@ -172,9 +172,9 @@ final class JobPlanner {
 
     /** Gives the oldest run that waits to the runner that has sent this report. */
     void place(RunReport report) {
-        if (report.accepting() && view.openNodes().contains(report.node())) {
+        if (report.accepting()) {
             JobRun.Start start = new JobRun.Start(state.revision(), report.node(), report.runnerId(), nowMillis);
-            state.active().filter(run -> run.isStartable(nowMillis)).findFirst()
+            state.active().filter(run -> run.isStartable(nowMillis) && view.openNodes(run).contains(report.node())).findFirst()
                     .ifPresent(run -> save(run.with(Optional.of(start), RunResult.RUNNING, run.log(), nowMillis)));
         }
     }

@@ -89,7 +89,7 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
 
     private RunInfo runInfo(JobRun run) {
         return new RunInfo(
-                run.role().name(), run.number(), OneOffs.asAsked(run), run.attempt(), run.result(),
+                run.role().name(), run.number(), OneOffs.asAsked(run), run.attempt(), view.shownResult(run),
                 run.start().map(start -> start.node().value()), run.start().map(JobRun.Start::atMillis).orElse(0L),
                 run.isActive() ? 0 : run.changedAtMillis(), planner.state().retryOf(run).map(JobRun::number).orElse(0));
     }

@@ -7,6 +7,7 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.JobProtocol;
 import io.lazuli.host.LogTail;
+import io.lazuli.host.Resources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RunResult;
 import io.lazuli.kernel.NodeId;
@@ -66,12 +67,20 @@ public record JobRun(
 
     JobProtocol.Order order(JobView view) {
         InstanceSpec spec = new InstanceSpec(
-                new InstanceKey(view.name(), role.name(), number), view.generation(), packageDigest, RoleKind.JOB,
+                key(view.name()), view.generation(), packageDigest, RoleKind.JOB,
                 role.roleClass(), role.isolation(), role.settings(), role.stopTimeoutMillis(), role.memoryMib(), role.options())
                 .withSecrets(role.secrets()).withTenancy(view.deployment().tenancy())
                 .withTenure(view.deployment().tenure().number());
         Start started = start.orElseThrow();
         return new JobProtocol.Order(started.id(), started.runnerId(), spec, cause.arguments(), is(RunResult.State.STOPPING));
+    }
+
+    InstanceKey key(String deployment) {
+        return new InstanceKey(deployment, role.name(), number);
+    }
+
+    Resources resources() {
+        return role.options().sizing().resources();
     }
 
     /** As commands name it. */

@@ -3,6 +3,7 @@ package io.lazuli.fabric.job;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RunResult;
 import io.lazuli.kernel.NodeId;
 import java.util.List;
 
@@ -27,6 +28,18 @@ record JobView(DeploymentState deployment, JobBooks.Cloud cloud) {
         List<NodeId> able = cloud.openNodes().stream()
                 .filter(node -> !deployment.tenancy().sandbox() || !cloud.withoutSandbox().contains(node)).toList();
         return able.isEmpty() ? cloud.openNodes() : able;
+    }
+
+    /** Those that may get this run. One that needs memory or CPU goes only where room is kept for it. */
+    List<NodeId> openNodes(JobRun run) {
+        NodeId granted = cloud.grants().nodes().get(run.key(name()));
+        return run.resources().isSet() ? openNodes().stream().filter(node -> node.equals(granted)).toList() : openNodes();
+    }
+
+    /** The same result, which says what is missing if the run waits for room. */
+    RunResult shownResult(JobRun run) {
+        String missing = cloud.grants().refusals().get(run.key(name()));
+        return missing != null && run.is(RunResult.State.PENDING) ? RunResult.of(RunResult.State.PENDING, missing) : run.result();
     }
 
     List<RoleSpec> jobs() {

@@ -11,12 +11,14 @@ import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.backup.DeploymentTransfer;
+import io.lazuli.fabric.controller.RebalanceSettings;
 import io.lazuli.fabric.packages.StoredPackages;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.routes.DeploymentRoutes;
 import io.lazuli.fabric.routes.DrainRoutes;
 import io.lazuli.fabric.routes.JobRoutes;
 import io.lazuli.fabric.routes.PackageRoutes;
+import io.lazuli.fabric.routes.RebalanceRoutes;
 import io.lazuli.fabric.routes.UpdateRoutes;
 import io.lazuli.fabric.state.RoleState;
 import io.lazuli.host.CallableRole;
@@ -69,6 +71,8 @@ public final class NodeFabric implements Service {
     public void start(ServiceContext node) {
         LeaderBoard leaders = node.stores().leaderBoard();
         FabricSettings settings = FabricSettings.of(node.config());
+        // A wrong value shall stop this node now, and not the controller when it moves here.
+        RebalanceSettings.of(node.config());
         StoredPackages packages = node.own(new StoredPackages(node.rows(), node.require(Partitions.Services.class).blobs(),
                 NodeRoles.hostDirectory(node), node.formatLevel()::current, settings.requestTimeout()));
         RoleState state = new RoleState(node.system(), node.rows(), leaders, () -> node.all(Hooks.DeploymentData.class));
@@ -107,6 +111,7 @@ public final class NodeFabric implements Service {
             new UpdateRoutes(fabric, packages, urls::of).addTo(routes);
             new PackageRoutes(packages, fabric).addTo(routes);
             new JobRoutes(fabric).addTo(routes);
+            new RebalanceRoutes(fabric).addTo(routes);
             new DrainRoutes(fabric, node.require(Hooks.CloudNodes.class)::list,
                     (id, drained) -> node.runAll(Hooks.Drain.class, hook -> hook.setDrained(id, drained))).addTo(routes);
         });

@@ -17,6 +17,7 @@ import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.NotedDisposals;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.Rebalancing;
 import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.UpdatePolicy;
@@ -33,6 +34,8 @@ import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeAgentProtocol.Assign;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.ManualClock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -131,6 +134,37 @@ class ControllerTest {
         }
         assertEquals(4, kills);
         assertEquals(next, state.current().spec());
+    }
+
+    @Test
+    void instancesAreEvenedOutAfterTheDelayOrWhenSomebodyAsks() {
+        FormatLevels.of(kit.system()).learn(FormatLevel.SCALING);
+        members(agent(1));
+        deploy("words", 3);
+        awaitInstances("words/counter/0 node-1 READY", "words/counter/1 node-1 READY", "words/counter/2 node-1 READY");
+        members(member(1), agent(2));
+        agents.get(1).tell(new FakeAgent.LetStop());
+        awaitRebalancing(Rebalancing.State.WAITING, 0);
+        clock.advanceMillis(Duration.ofMinutes(5).toMillis());
+        awaitRebalancing(Rebalancing.State.IDLE, 1);
+        awaitInstances("words/counter/0 node-1 READY", "words/counter/1 node-2 READY", "words/counter/2 node-1 READY");
+
+        members(member(1), member(2), agent(3));
+        fish(3, assign -> true);
+        controller.tell(new Controller.AskRebalancer(true, client.ref()));
+        assertEquals("words/counter/2 moves from node-1 to node-3",
+                client.expectMessageClass(ControllerReply.RebalancingTold.class, PATIENCE).rebalancing().detail());
+        awaitRebalancing(Rebalancing.State.IDLE, 2);
+        awaitInstances("words/counter/0 node-1 READY", "words/counter/1 node-2 READY", "words/counter/2 node-3 READY");
+    }
+
+    private void awaitRebalancing(Rebalancing.State state, int moves) {
+        client.awaitAssert(PATIENCE, () -> {
+            controller.tell(new Controller.AskRebalancer(false, client.ref()));
+            Rebalancing told = client.expectMessageClass(ControllerReply.RebalancingTold.class, PATIENCE).rebalancing();
+            assertEquals(List.of(state, moves), List.of(told.state(), told.moves().size()));
+            return null;
+        });
     }
 
     @Test

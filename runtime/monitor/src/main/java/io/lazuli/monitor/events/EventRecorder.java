@@ -3,17 +3,22 @@ package io.lazuli.monitor.events;
 import io.lazuli.cluster.ClusterView.Health;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.Rebalancing;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.FormatLevels;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.Projects;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.ClusterEvent;
@@ -76,14 +81,20 @@ final class EventRecorder {
         // After a failure the next look claims anew.
         writer = Optional.empty();
         boolean starting = clock.nanos() - startedNanos < START_NANOS;
+        List<Rebalancing.Move> moves = FormatLevels.of(system).hasReached(FormatLevel.SCALING) ? surveyor.moves() : List.of();
         Survey survey = surveyor.survey(
                 health.get().thenApply(seen -> new Survey.Members(seen.nodes(), seen.problems(), departures.nodes(), starting)));
         long nowMillis = clock.epochMillis();
         Picture before = current.head().picture();
-        Picture after = survey.applyTo(before, lastWarningKeys, nowMillis).ownedBy(surveyor.ownership()::of, before);
+        Picture after = survey.applyTo(before, lastWarningKeys, nowMillis).ownedBy(surveyor.ownership()::of, before)
+                .withLastMove(MoveEvents.mark(before.lastMove(), moves));
+        List<EventLog.Event> events = Stream.concat(
+                        Changes.between(before, after, nowMillis).stream(),
+                        MoveEvents.after(before.lastMove(), moves, after, nowMillis).stream())
+                .sorted(Comparator.comparing(EventLog.Event::atMillis)).toList();
         lastWarningKeys = survey.warningKeys();
         boolean changed = !after.equals(before) && isResponsible();
-        writer = Optional.of(changed ? log.append(current, Changes.between(before, after, nowMillis), after) : current);
+        writer = Optional.of(changed ? log.append(current, events, after) : current);
     }
 
     private boolean isResponsible() {

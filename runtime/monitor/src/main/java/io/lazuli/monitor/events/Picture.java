@@ -20,21 +20,28 @@ import java.util.function.Function;
  * @param failures of instances, by their keys
  * @param accounts when each was created, in epoch milliseconds
  * @param projects of its deployments and accounts outside the default project, by the text forms of these
+ * @param lastMove the newest move of an instance that has its event, as {@link MoveEvents#mark} names it
  */
 record Picture(
         Map<String, Node> nodes, Map<String, Warning> warnings, Map<String, Deployment> deployments,
                 Map<String, Failure> failures,
-        Map<String, Long> accounts, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> projects) {
+        Map<String, Long> accounts, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> projects,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String lastMove) {
 
     static final Picture EMPTY = new Picture(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
 
     Picture {
         projects = Objects.requireNonNullElse(projects, Map.of());
+        lastMove = Objects.requireNonNullElse(lastMove, "");
     }
 
     Picture(Map<String, Node> nodes, Map<String, Warning> warnings, Map<String, Deployment> deployments,
             Map<String, Failure> failures, Map<String, Long> accounts) {
-        this(nodes, warnings, deployments, failures, accounts, Map.of());
+        this(nodes, warnings, deployments, failures, accounts, Map.of(), "");
+    }
+
+    Picture withLastMove(String mark) {
+        return new Picture(nodes, warnings, deployments, failures, accounts, projects, mark);
     }
 
     /** Null for the default project. */
@@ -49,7 +56,7 @@ record Picture(
         return new Picture(nodes, warnings,
                 attribution.of(deployments, before.deployments, (name, any) -> Resource.deployment(name)),
                 attribution.of(failures, before.failures, (key, failure) -> Resource.deployment(failure.deployment())),
-                attribution.of(accounts, before.accounts, (name, any) -> Resource.account(name)), found);
+                attribution.of(accounts, before.accounts, (name, any) -> Resource.account(name)), found, lastMove);
     }
 
     private record Attribution(Function<Resource, Optional<String>> owners, Picture before, Map<String, String> found) {

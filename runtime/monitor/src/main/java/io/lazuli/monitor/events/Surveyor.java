@@ -5,6 +5,7 @@ import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.JobService.JobList;
+import io.lazuli.fabric.api.Rebalancing;
 import io.lazuli.fabric.api.UpdateService.History;
 import io.lazuli.host.RunResult;
 import io.lazuli.monitor.events.Picture.FailedRun;
@@ -49,6 +50,11 @@ final class Surveyor {
         Optional<List<DeploymentInfo>> deployments = inTime(fabric.deployments()).join();
         Map<String, Past> pasts = pasts(deployments.orElse(List.of()));
         return new Survey(seenMembers.join(), deployments, pasts, instances.join(), seenAccounts.join());
+    }
+
+    /** Oldest first; none if no answer comes. */
+    List<Rebalancing.Move> moves() {
+        return inTime(fabric.rebalancing()).join().map(Rebalancing::moves).orElse(List.of());
     }
 
     /** To be asked after the survey, so that it knows what that has found. It knows nothing if no answer comes. */

@@ -109,6 +109,22 @@ final class TroubleRules {
                 problem, scaling.detail(), consequence, remedy);
     }
 
+    /** One for each role that has instances for which the nodes lack memory, CPU or places. */
+    static List<Trouble> ofRoom(List<InstanceInfo> instances) {
+        Map<String, List<InstanceInfo>> byRole = instances.stream().filter(InstanceInfo::lacksRoom).collect(Collectors.groupingBy(
+                one -> one.key().deployment() + "/" + one.key().role(), TreeMap::new, Collectors.toList()));
+        List<Trouble> troubles = new ArrayList<>();
+        byRole.forEach((role, waiting) -> {
+            InstanceInfo first = waiting.getFirst();
+            troubles.add(new Trouble(ApiJson.word(Kind.INSTANCES), first.key().deployment(), first.key().role(), null, null,
+                    waiting.size(), null,
+                    count(waiting.size(), "instance") + " of " + role + (waiting.size() == 1 ? " is" : " are") + " Pending",
+                    first.lastError(), "the role does less of its work, or none",
+                    "add a node, lower the role's resources, or scale other roles down"));
+        });
+        return troubles;
+    }
+
     /** One for each role that has failing instances. A staged version serves no user yet. */
     static List<Trouble> ofInstances(List<InstanceInfo> instances) {
         Map<String, List<InstanceInfo>> byRole = instances.stream().filter(one -> FAILING.contains(one.phase()) && !one.staged())

@@ -54,7 +54,10 @@ public record TroubleSurvey(
         var instances = inTime(fabric.instances(Optional.empty()));
         var facts = inTime(hubs.get());
         List<Trouble> found = ofWork(work(unchecked), unchecked);
-        await(instances, "instances", unchecked).map(TroubleRules::ofInstances).ifPresent(found::addAll);
+        await(instances, "instances", unchecked).ifPresent(all -> {
+            found.addAll(TroubleRules.ofInstances(all));
+            found.addAll(TroubleRules.ofRoom(all));
+        });
         List<HubFacts.Hub> notable = await(facts, "workflows", unchecked).map(HubFacts::notable).orElse(List.of());
         if (!notable.isEmpty()) {
             await(inTime(projects.ownership()), "workflows", unchecked).ifPresent(

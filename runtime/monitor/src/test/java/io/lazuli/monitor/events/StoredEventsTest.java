@@ -38,7 +38,7 @@ class StoredEventsTest {
                     List.of(new Picture.Version(1, Cause.SET, Outcome.FAILED, "ü")),
                             List.of(new Picture.FailedRun("r", 1, 2, ""))))),
             Map.of("shop/web/0", new Picture.Failure("shop", "crash")), Map.of("photos", 4L),
-            Map.of("account/photos", "red"));
+            Map.of("account/photos", "red"), "shop/web/0@5");
 
     @TempDir
     private static Path directory;

@@ -6,7 +6,10 @@ import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.api.monitor.TroubleApi.Trouble;
 import io.lazuli.api.monitor.TroubleApi.Troubles;
+import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.Work;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.monitor.troubles.TroubleRules.Taker;
 import io.lazuli.service.Samples;
 import io.lazuli.storage.partition.queue.QueueBacklog;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TroubleRulesTest {
@@ -109,5 +113,14 @@ class TroubleRulesTest {
     private static List<String> found(Map<String, QueueBacklog> queues, Taker... takers) {
         return TroubleRules.ofQueues("team", List.of(takers), queues.keySet(), queues, 0).stream()
                 .map(trouble -> trouble.kind() + " " + trouble.deployment() + " " + trouble.count()).toList();
+    }
+
+    @Test
+    void instancesThatLackRoomAreATroubleAndThoseThatWaitForANodeAreNot() {
+        List<InstanceInfo> pending = Stream.of("no room for 1 CPU: a has 0 of 2 CPU free", "waiting for a node")
+                .map(why -> new InstanceInfo(new InstanceKey("shop", "web", why.length()), Optional.empty(), Optional.empty(),
+                        InstancePhase.PENDING, 0, 0, why)).toList();
+        assertEquals(List.of("1 instance of shop/web is Pending: no room for 1 CPU: a has 0 of 2 CPU free"),
+                TroubleRules.ofRoom(pending).stream().map(trouble -> trouble.problem() + ": " + trouble.cause()).toList());
     }
 }

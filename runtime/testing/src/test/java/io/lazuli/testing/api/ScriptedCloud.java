@@ -19,6 +19,7 @@ import io.lazuli.fabric.routes.DeploymentRoutes;
 import io.lazuli.fabric.routes.DrainRoutes;
 import io.lazuli.fabric.routes.JobRoutes;
 import io.lazuli.fabric.routes.PackageRoutes;
+import io.lazuli.fabric.routes.RebalanceRoutes;
 import io.lazuli.fabric.routes.UpdateRoutes;
 import io.lazuli.gateway.routes.GatewayRoutes;
 import io.lazuli.gateway.routes.GatewayView;
@@ -99,6 +100,7 @@ final class ScriptedCloud implements AutoCloseable {
         new TroubleRoutes(() -> CompletableFuture.completedStage(ScriptedMonitor.TROUBLES)).addTo(routes);
         new DiagnosisRoutes(monitor.diagnosis()).addTo(routes);
         new NodeRoutes(monitor.nodes()).addTo(routes);
+        new RebalanceRoutes(deployments).addTo(routes);
         new DrainRoutes(deployments, () -> StatusRoutes.nodesOf(view), deployments::setDrained).addTo(routes);
         new DeploymentRoutes(deployments, gateways::urls).addTo(routes);
         new UpdateRoutes(deployments, packages, gateways::urls).addTo(routes);

@@ -14,6 +14,7 @@ import io.lazuli.fabric.api.JobService.JobInfo;
 import io.lazuli.fabric.api.JobService.RunCause;
 import io.lazuli.fabric.api.JobService.RunInfo;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.Rebalancing;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.UpdateStage;
@@ -85,6 +86,12 @@ record ScriptedFabric(Script script) {
                         new InstanceInfo(WEB_0, Optional.of("node-2"), Optional.of(5L), InstancePhase.CYCLING, 0, 9, "")
                                 .ofVersion(4, true))));
         replies.putAll(Map.of("restartRoles", 5, "hasStoredState", true));
+        replies.putAll(Map.of(
+                "rebalance", new Rebalancing(3, Rebalancing.State.MOVING, "shop/web/0 moves from node-1 to node-2", List.of(),
+                        List.of()),
+                "rebalancing", new Rebalancing(3, Rebalancing.State.IDLE, "", List.of(
+                        new Rebalancing.Move(WEB_0, "node-1", "node-2", "node-1 ran 3 instances, node-2 ran 0", 9, "")),
+                        List.of(new Rebalancing.Staying("shop/counter", "it has 'rebalance = false'")))));
         return script.fake(FabricService.class, replies);
     }
 

@@ -86,6 +86,9 @@ class WebFaultIT {
         Await.until("a drained node is not ready", () -> get(ready).startsWith("503"));
         cloud.command("node", "resume", drained);
         Await.until("a resumed node is ready", () -> get(ready).startsWith("200"));
+        observe("rebalance", true, () -> assertFalse(cloud.command("rebalance", "--json").json().path("moves").isEmpty()));
+        assertTrue(instances().anyMatch(instance -> instance.path("node").asText().equals(drained)));
+        Await.until("an event tells of it", () -> admin.get("/events?kind=instance").toString().contains("Rebalancing moved"));
         String stopped = instance("web").path("node").asText();
         observe("SIGTERM of a node", true, () -> cloud.stop(stopped));
         observe("start of that node", true, cloud::up);

@@ -9,6 +9,7 @@ import { loadCharts } from './charts.js';
 import { deploymentList, eventList, firstSteps } from './glance.js';
 import { healthCard } from './health.js';
 import { nodeTable } from './nodes.js';
+import { rebalanceButton } from './rebalance.js';
 
 await loadStyles(new URL('overview.css', import.meta.url));
 
@@ -90,13 +91,14 @@ async function overview({ root, signal }) {
   }, signal);
   subscribe('load', show, signal);
   const all = (label, path) => button(label, { href: href([path]), small: true, kind: 'quiet' });
+  const nodeCard = card({ title: 'Nodes', actions: mayInCloud('operator') && rebalanceButton() }, nodes);
   root.append(
     pageHeader({
       title: 'Overview',
       subtitle: `${chosenProject() ? `Project ${chosenProject()} of the cloud` : 'Cloud'} ${cloud.status.cloud}, `
         + `in ${cloud.status.mode} mode${chosenProject() && seesNodes ? '. Load and nodes are those of the whole cloud.' : ''}`,
     }),
-    health, steps, ...seesNodes ? [loadCharts(signal), card({ title: 'Nodes' }, nodes)] : [],
+    health, steps, ...seesNodes ? [loadCharts(signal), nodeCard] : [],
     h('div', { class: 'grid' },
       card({ title: 'Deployments', flush: true, actions: all('All deployments', 'deployments') }, deployments),
       card({ title: 'Recent events', flush: true, actions: all('All events', 'events') }, events)));
