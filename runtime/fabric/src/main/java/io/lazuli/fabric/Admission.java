@@ -40,6 +40,7 @@ record Admission(DeploymentRequest request, Terms terms, Optional<Controller.Gro
         return request instanceof DeploymentRequest.Deploy || request instanceof DeploymentRequest.Restore
                 || request instanceof DeploymentRequest.StartUpdate || request instanceof DeploymentRequest.Scale
                 || request instanceof DeploymentRequest.SetTenancy
+                || (request instanceof DeploymentRequest.AutoScale decided && decided.to() > decided.from())
                 || (request instanceof DeploymentRequest.SetStopped wanted && !wanted.stopped());
     }
 

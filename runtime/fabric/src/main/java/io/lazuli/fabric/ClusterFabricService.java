@@ -263,6 +263,12 @@ final class ClusterFabricService implements FabricService {
     }
 
     @Override
+    public CompletionStage<Void> setHeld(String name, boolean held) {
+        return actors.reached(FormatLevel.SCALING, "scale rules")
+                .thenCompose(level -> change(name, new DeploymentRequest.SetHeld(held)));
+    }
+
+    @Override
     public CompletionStage<Void> setStopped(String name, boolean stopped) {
         return actors.reached(FormatLevel.BACKUPS, "stopped deployments")
                 .thenCompose(level -> stopped ? CompletableFuture.completedStage(null) : updates.requireSecrets(name))

@@ -26,6 +26,7 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.DesiredCopy;
+import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
@@ -112,6 +113,21 @@ final class ClusterUpdateService implements UpdateService {
     @Override
     public CompletionStage<Accepted> set(String name, Change change) {
         return once(name, change, state -> start(state, Cause.SET, state.packageDigest(), current -> current, change));
+    }
+
+    @Override
+    public CompletionStage<Accepted> followRule(String name, String role, Change change) {
+        return once(name, change, state -> {
+            RoleSpec found = state.current().role(role).orElseThrow(() -> new FabricException(
+                    FabricErrorCode.ROLE_NOT_FOUND, "deployment '" + name + "' has no role '" + role + "'; it has "
+                            + state.roles().stream().map(RoleSpec::name).collect(Collectors.joining(", "))));
+            if (!found.scaleRule().isSet() && change.overrides().keys().getOrDefault(role, Map.of()).keySet().stream()
+                    .noneMatch(key -> key.startsWith("scale."))) {
+                throw new FabricException(FabricErrorCode.INVALID_COUNT,
+                        "role '" + role + "' has no scale rule; give it one, for example with --min 1 --max 10");
+            }
+            return start(state, Cause.SET, state.packageDigest(), current -> current.withoutCounts(role::equals), change);
+        });
     }
 
     @Override
@@ -328,10 +344,11 @@ final class ClusterUpdateService implements UpdateService {
     private CompletionStage<DeployablePackage> prepare(
             DeploymentState state, Cause cause, String digest, Overrides earlier, Change change) {
         return manifest(digest).thenCompose(packaged -> {
-            Overrides next = RoleValues.carriedOver(earlier, packaged, change);
-            CompletionStage<PackageManifest> withKeys = next.keys().isEmpty()
-                    ? CompletableFuture.completedStage(packaged) : explained(packages.manifest(digest, next.keys()));
+            Overrides carried = RoleValues.carriedOver(earlier, packaged, change);
+            CompletionStage<PackageManifest> withKeys = carried.keys().isEmpty()
+                    ? CompletableFuture.completedStage(packaged) : explained(packages.manifest(digest, carried.keys()));
             return withKeys.thenCompose(manifest -> {
+                Overrides next = RoleValues.yieldedToNewRules(carried, state.current(), manifest, change);
                 // Checked first, so that no more secrets are looked up than a deployment may have.
                 DeployablePackage checked = DeployablePackage.of(state.name(), digest, manifest, next, settings);
                 return next.secrets().isEmpty() ? CompletableFuture.completedStage(checked)

@@ -5,6 +5,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.deployment.AutoCounts;
 import io.lazuli.fabric.deployment.DeploymentReply.Refused;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Scaling;
@@ -60,7 +61,8 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
             manifest.checkRoles(overrides.memoryMib().keySet());
             List<RoleSpec> roles = roles(manifest, AppliedSettings.byRole(overrides, manifest));
             check(name, roles, settings);
-            DeployablePackage checked = new DeployablePackage(digest, roles, overrides);
+            DeployablePackage checked =
+                    new DeployablePackage(digest, AutoCounts.first(new VersionSpec(digest, roles, overrides)).roles(), overrides);
             checkRoutes(checked.webRoles(name), overrides.routes().keySet());
             return checked;
         } catch (InvalidPackageException e) {
@@ -161,6 +163,10 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         Map<String, Integer> counts = roles.stream().collect(Collectors.toMap(RoleSpec::name, RoleSpec::instances));
         Scaling.check(name, roles, counts, settings.maxInstancesPerRole()).ifPresent(DeployablePackage::refuse);
         for (RoleSpec role : roles) {
+            if (role.scaleRule().max() > settings.maxInstancesPerRole()) {
+                throw new FabricException(FabricErrorCode.INVALID_COUNT, "role '" + role.name() + "' can have 0 to "
+                        + settings.maxInstancesPerRole() + " instances, so scale.max cannot be " + role.scaleRule().max());
+            }
             ProgramCommand.referenceTo(role.options().command(), role.secrets().keySet()).ifPresent(key -> {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the command of role '" + role.name() + "' has $(" + key
                         + "), so all users of the machine could read that secret; let the program read its environment instead");

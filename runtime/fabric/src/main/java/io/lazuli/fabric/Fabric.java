@@ -4,12 +4,14 @@ import io.lazuli.fabric.api.Backlogs;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.fabric.api.Requester;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.MemberWatch;
 import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.project.ProjectBook;
+import io.lazuli.fabric.scaler.Scaler;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevels;
@@ -56,12 +58,16 @@ public final class Fabric {
         sharding.init(Entity.of(Deployment.TYPE_KEY, entity -> Deployment.create(entity.getEntityId(), settings.maxInstancesPerRole(), clock))
                 .withMessageExtractor(new HashCodeMessageExtractor<>(settings.shards())));
         Function<String, RecipientRef<Deployment.Command>> deployments = name -> sharding.entityRefFor(Deployment.TYPE_KEY, name);
+        Function<ActorRef<Controller.Command>, FabricActors> actors = controller -> new FabricActors(
+                new FabricAsking(system, settings.requestTimeout()), FormatLevels.of(system), settings, controller, deployments,
+                needs.projects(), storedState, Requester.CLOUD);
+        Function<ActorRef<Controller.Command>, Scaler.Surroundings> scaler = controller -> new Scaler.Surroundings(
+                needs.backlogs(), NodeUses.of(system)::read, new AdmittedCounts(actors.apply(controller))::change);
         ActorRef<Controller.Command> controller = ClusterSingleton.get(system).init(SingletonActor.of(
-                Behaviors.supervise(Controller.create(settings, clock, deployments, MemberWatch::create, packages, storedState)).onFailure(
+                Behaviors.supervise(Controller.create(settings, clock, deployments, MemberWatch::create, packages, storedState, scaler)).onFailure(
                         SupervisorStrategy.restartWithBackoff(CONTROLLER_RESTART_MIN, CONTROLLER_RESTART_MAX, CONTROLLER_RESTART_JITTER)),
                 "fabric-controller"));
-        return new ClusterFabricService(system, needs, new FabricActors(new FabricAsking(system, settings.requestTimeout()),
-                FormatLevels.of(system), settings, controller, deployments, needs.projects(), storedState, Requester.CLOUD));
+        return new ClusterFabricService(system, needs, actors.apply(controller));
     }
 
     private Fabric() {}

@@ -14,12 +14,15 @@ import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.Quotas;
+import io.lazuli.fabric.api.RoleScaling;
+import io.lazuli.fabric.api.ScaleDecision;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
+import io.lazuli.fabric.deployment.Autoscaling;
 import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.deployment.DeploymentReply;
 import io.lazuli.fabric.deployment.DeploymentRequest;
@@ -125,6 +128,12 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1484, Holding.class)
                 .message(1497, DeploymentRequest.StartRestart.class)
                 .message(1498, DeploymentRequest.NoteFirstStart.class)
-                .message(1499, Holding.Standing.class);
+                .message(1499, Holding.Standing.class)
+                .message(2190, Autoscaling.class)
+                .message(2191, ScaleDecision.class)
+                .message(2192, RoleScaling.class)
+                .message(2193, RoleScaling.Mode.class)
+                .message(2194, DeploymentRequest.AutoScale.class)
+                .message(2195, DeploymentRequest.SetHeld.class);
     }
 }

@@ -6,12 +6,15 @@ import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdateService.Change;
 import io.lazuli.fabric.api.UpdateService.Difference;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.host.EntityOptions;
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
+import io.lazuli.host.ScaleRule;
+import io.lazuli.host.Sizing;
 import io.lazuli.host.WebOptions;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.role.delivery.QueueOptions;
@@ -63,8 +66,9 @@ final class RoleValues {
      * @throws FabricException if the change drops one that does not exist, or they become too many
      */
     static Overrides carriedOver(Overrides earlier, PackageManifest manifest, Change change) {
-        Set<String> unset = change.unset().stream().map(Overrides::slot).collect(Collectors.toSet());
         Set<String> known = earlier.slots();
+        Set<String> unset = change.unset().stream().map(Overrides::slot).flatMap(key -> withinBlock(key, known))
+                .collect(Collectors.toSet());
         for (String key : new TreeSet<>(unset)) {
             if (!known.contains(key)) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE,
@@ -83,6 +87,20 @@ final class RoleValues {
                     "the values set by hand have " + bytes + " bytes together, more than " + MAX_OVERRIDES_BYTES);
         }
         return next;
+    }
+
+    /** The name of a block, such as {@code web.keys.scale}, stands for all of its keys that are set. */
+    private static Stream<String> withinBlock(String key, Set<String> known) {
+        List<String> inner = key.matches("[^.]+\\.keys\\.[^.]+")
+                ? known.stream().filter(other -> other.startsWith(key + ".")).toList() : List.of();
+        return inner.isEmpty() ? Stream.of(key) : inner.stream();
+    }
+
+    /** Only a count that is set with a role's scale rule, or after it, pauses that rule. */
+    static Overrides yieldedToNewRules(Overrides next, Version current, PackageManifest manifest, Change change) {
+        return next.withoutCounts(role -> !change.overrides().counts().containsKey(role)
+                && manifest.role(role).filter(found -> found.options().sizing().scale().isSet()).isPresent()
+                && current.role(role).filter(found -> found.scaleRule().isSet()).isEmpty());
     }
 
     private static boolean applies(String property, RoleKind kind) {
@@ -120,6 +138,9 @@ final class RoleValues {
         values.put("package", version.packageDigest());
         for (RoleSpec role : version.roles()) {
             values.remove(Overrides.key(role.name(), Overrides.ROUTES), "");
+            if (role.scaleRule().isSet() && !version.overrides().counts().containsKey(role.name())) {
+                values.remove(Overrides.key(role.name(), Overrides.INSTANCES));
+            }
             described(role).forEach((property, value) -> values.put(Overrides.key(role.name(), property), value));
         }
         return values;
@@ -142,6 +163,7 @@ final class RoleValues {
         values.put("before-update", unlessZero(options.beforeUpdate(), ""));
         values.put("concurrency", unlessZero(options.maxSteps(), ""));
         values.putAll(described(options.web()));
+        values.putAll(described(options.sizing()));
         if (role.kind() == RoleKind.JOB) {
             JobOptions job = options.job();
             values.putAll(Map.of("schedule", job.schedule(), "time-zone", job.timeZone(),
@@ -162,6 +184,21 @@ final class RoleValues {
                     "visibility-timeout", queue.visibilityTimeoutMillis() + " ms"));
         }
         values.values().removeIf(String::isEmpty);
+        return values;
+    }
+
+    private static Map<String, String> described(Sizing sizing) {
+        Map<String, String> values = new HashMap<>(Map.of("resources.memory", unlessZero(sizing.resources().memoryMib(), " MiB"),
+                "resources.cpu", unlessZero(sizing.resources().cpuMillicores(), "m"), "rebalance", sizing.pinned() ? "false" : ""));
+        ScaleRule rule = sizing.scale();
+        if (rule.isSet()) {
+            Map.of("min", String.valueOf(rule.min()), "max", String.valueOf(rule.max()), "queue", rule.queue(),
+                    "messages-per-instance", unlessZero(rule.messagesPerInstance(), ""),
+                    "requests-per-instance", unlessZero(rule.requestsPerInstance(), ""),
+                    "work-per-instance", unlessZero(rule.workPerInstance(), ""), "cpu-percent", unlessZero(rule.cpuPercent(), ""),
+                    "timetable", rule.timetable(), "time-zone", rule.timetable().isEmpty() ? "" : rule.timeZone(),
+                    "shrink-after", rule.shrinkAfterMillis() + " ms").forEach((key, value) -> values.put("scale." + key, value));
+        }
         return values;
     }
 

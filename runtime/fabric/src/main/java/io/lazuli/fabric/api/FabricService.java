@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -103,11 +104,17 @@ public interface FabricService {
 
     CompletionStage<DeploymentInfo> deployment(String name);
 
-    /** Of the deployments that have a setback or a role with a queue. It needs the format level {@code APPLICATIONS}. */
+    /** Of the deployments with a setback, a queue or a scale rule. It needs the format level {@code APPLICATIONS}. */
     CompletionStage<List<Work>> work();
 
-    /** Changes the named roles' instance counts, the others stay; fewer ends the instances with the highest indexes. */
+    /**
+     * Changes the named roles' instance counts, the others stay; fewer ends the instances with the highest indexes. It pauses
+     * the scale rules of these roles.
+     */
     CompletionStage<DeploymentInfo> scale(String name, Map<String, Integer> counts);
+
+    /** Keeps the roles that follow a scale rule at zero, or lets them follow it again. It is for budgets, and pauses no rule. */
+    CompletionStage<Void> setHeld(String name, boolean held);
 
     /** A stopped deployment has no instances and follows no schedule. It keeps its counts, its routes and its state. */
     CompletionStage<Void> setStopped(String name, boolean stopped);
@@ -154,15 +161,22 @@ public interface FabricService {
      * @param packageDigest lower-case hex SHA-256
      * @param removing whether it only waits for its instances to stop
      * @param missingSettings what has to be set before it can be started, as keys of {@link Overrides}
+     * @param held see {@link #setHeld}
      */
     record DeploymentInfo(
             String name, String packageDigest, long createdAtMillis, boolean removing, List<RoleInfo> roles, boolean stopped,
-            List<String> missingSettings, String project) {
+            List<String> missingSettings, String project, boolean held) {
         public DeploymentInfo {
             roles = List.copyOf(roles);
             // A node of an earlier version sends none.
             missingSettings = missingSettings == null ? List.of() : List.copyOf(missingSettings);
             project = project == null ? Resource.DEFAULT_PROJECT : project;
+        }
+
+        public DeploymentInfo(
+                String name, String packageDigest, long createdAtMillis, boolean removing, List<RoleInfo> roles, boolean stopped,
+                List<String> missingSettings, String project) {
+            this(name, packageDigest, createdAtMillis, removing, roles, stopped, missingSettings, project, false);
         }
 
         public DeploymentInfo(
@@ -181,11 +195,18 @@ public interface FabricService {
      * @param ready how many are
      * @param routes beside its default names
      * @param runs {@code site}, {@code war} or {@code program}; empty for a class of the role API
+     * @param scaling empty if it has no scale rule
      */
-    record RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs) {
+    record RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
+            Optional<RoleScaling> scaling) {
         public RoleInfo {
             // A node of an earlier version sends none.
             runs = runs == null ? "" : runs;
+            scaling = Objects.requireNonNullElse(scaling, Optional.empty());
+        }
+
+        public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs) {
+            this(name, kind, instances, ready, routes, runs, Optional.empty());
         }
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes) {

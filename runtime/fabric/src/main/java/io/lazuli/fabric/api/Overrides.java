@@ -109,6 +109,10 @@ public record Overrides(Map<String, String> values, boolean complete) {
         return new Overrides(rest, complete);
     }
 
+    public Overrides withoutCounts(Predicate<String> ofRole) {
+        return filter((role, property) -> !(property.equals(INSTANCES) && ofRole.test(role)));
+    }
+
     public Map<String, Integer> counts() {
         return byRole(INSTANCES, Integer::valueOf);
     }

@@ -34,6 +34,12 @@ public interface UpdateService {
     CompletionStage<Accepted> set(String name, Change change);
 
     /**
+     * As {@link #set}, but it also drops the count that a person has set for the role, so that the role follows its scale rule.
+     * It fails with {@code INVALID_COUNT} if the role has no rule and the change gives it none.
+     */
+    CompletionStage<Accepted> followRule(String name, String role, Change change);
+
+    /**
      * Cancels the update under way. Without one, returns to the package and overrides of an earlier version; counts stay.
      * It takes the versions of secrets that this had. For one that was removed since, it takes the newest of that name.
      *

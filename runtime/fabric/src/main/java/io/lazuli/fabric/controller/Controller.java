@@ -15,6 +15,7 @@ import io.lazuli.fabric.deployment.Owning;
 import io.lazuli.fabric.job.JobBooks;
 import io.lazuli.fabric.job.JobReply;
 import io.lazuli.fabric.job.JobRequest;
+import io.lazuli.fabric.scaler.Scaler;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeReport;
@@ -181,6 +182,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private final StoredState storedState;
     private final JobBooks jobs;
     private final Rebalancer rebalancer;
+    private final ScaledRoles scaledRoles;
     private final Fleet fleet = new Fleet();
     private final Set<String> confirmingRemoval = new HashSet<>();
 
@@ -191,19 +193,23 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     /**
      * @param deployments the entity of a deployment, by its name
      * @param watcher becomes a child that sends {@link MembersChanged}
+     * @param scaler is given this controller
      */
     public static Behavior<Command> create(
             FabricSettings settings, Clock clock, Function<String, RecipientRef<Deployment.Command>> deployments,
-            Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages, StoredState storedState) {
+            Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages, StoredState storedState,
+            Function<ActorRef<Command>, Scaler.Surroundings> scaler) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new Controller(context, timers, settings, clock, deployments, watcher, packages, storedState)));
+                timers -> new Controller(context, timers, settings, clock, deployments, watcher, packages, storedState, scaler)));
     }
 
     private Controller(
             ActorContext<Command> context, TimerScheduler<Command> timers, FabricSettings settings, Clock clock,
             Function<String, RecipientRef<Deployment.Command>> deployments,
-            Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages, StoredState storedState) {
+            Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages, StoredState storedState,
+            Function<ActorRef<Command>, Scaler.Surroundings> scaler) {
         super(context);
+        this.scaledRoles = new ScaledRoles(context, fleet, scaler.apply(context.getSelf()), clock);
         this.storedState = storedState;
         this.timers = timers;
         this.settings = settings;
@@ -246,7 +252,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case ListInstances list -> list.replyTo().tell(
                     stage == Stage.LOADING ? starting() : new ControllerReply.Instances(fleet.instanceInfos(list.deployment())));
             case ListWork list -> list.replyTo().tell(stage == Stage.LOADING ? starting()
-                    : jobs.work(names.all().stream().map(fleet::deployment).toList())
+                    : jobs.work(names.all().stream().map(fleet::deployment).toList()).map(scaledRoles::added)
                             .<ControllerReply>map(ControllerReply.WorkListed::new).orElseGet(Controller::starting));
             case Locate locate -> locate.replyTo().tell(stage == Stage.LOADING ? starting() : locate(locate.instance()));
             case AskJobs ask when Owning.isForeign(fleet.deployment(ask.deployment()), ask.admittedIn()) -> ask.replyTo()
@@ -481,6 +487,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             updates.noteFirstStarts();
             jobs.update(fleet.forJobs(names.epoch(), agents.byNode()), names.all().stream().map(fleet::deployment).toList());
         }
+        scaledRoles.update(superseded);
         fleet.deploymentsBeingRemoved().stream().filter(jobs::isCleared).forEach(this::confirmRemovalIfStopped);
         driveUpdates();
     }

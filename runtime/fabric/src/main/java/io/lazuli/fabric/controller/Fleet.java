@@ -354,6 +354,12 @@ final class Fleet {
         if (deployment(role.deployment()).stopped()) {
             return "its deployment is stopped; 'lazuli start " + role.deployment() + "' starts it";
         }
+        if (keys.isEmpty() && deployment(role.deployment()).autoscaling().held()) {
+            return "a budget has stopped it; 'lazuli budget' tells which";
+        }
+        if (keys.isEmpty() && role.onDemand()) {
+            return "it has no instance yet; 'lazuli events " + role.deployment() + "' tells what its scale rule has decided";
+        }
         if (keys.isEmpty()) {
             return "it is scaled to 0 instances; 'lazuli scale " + role.deployment() + " " + role.role() + "=1' starts one";
         }

@@ -43,6 +43,12 @@ public sealed interface DeploymentEvent extends DurableRecord {
         }
     }
 
+    /** A role's rule has changed its count. This and the next from the format level {@code SCALING} on. */
+    record AutoScaled(String role, int from, int to, String reason, long atMillis) implements DeploymentEvent {}
+
+    /** See {@link Autoscaling#held}. */
+    record HoldChanged(boolean held, long atMillis) implements DeploymentEvent {}
+
     record InstanceRestarted(String role, int index, long atMillis) implements DeploymentEvent {}
 
     /**

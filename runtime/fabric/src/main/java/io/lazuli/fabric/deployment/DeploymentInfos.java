@@ -22,11 +22,12 @@ public final class DeploymentInfos {
                     .filter(info -> info.phase() == InstancePhase.READY && !info.staged())
                     .map(InstanceInfo::key).distinct().count();
             return new RoleInfo(
-                    role.name(), role.kind(), role.instances(), (int) ready, role.options().routes(), runs(role.options()));
+                    role.name(), role.kind(), role.instances(), (int) ready, role.options().routes(), runs(role.options()),
+                    AutoCounts.scaling(state, role.name()));
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles,
-                state.stopped(), state.missingSettings(), state.tenancy().project());
+                state.stopped(), state.missingSettings(), state.tenancy().project(), state.autoscaling().held());
     }
 
     private static String runs(RoleOptions role) {

@@ -82,6 +82,16 @@ public sealed interface DeploymentRequest extends WireMessage {
         }
     }
 
+    /**
+     * The scaler's word on a role that follows a rule. This and the next from the format level {@code SCALING} on.
+     *
+     * @param from the count that the scaler has seen; if the role has another by now, nothing changes
+     */
+    record AutoScale(String role, int from, int to, String reason) implements DeploymentRequest {}
+
+    /** A budget's word. See {@link Autoscaling#held}. */
+    record SetHeld(boolean held) implements DeploymentRequest {}
+
     /** Wants a new instance in the place of this one. */
     record RestartInstance(String role, int index) implements DeploymentRequest {}
 

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * <pre>
  *        Deployed, Restored      RemovalRequested            Removed
  *   ABSENT ──────────▶ ACTIVE ───────────────────▶ REMOVING ─────────▶ ABSENT
- *                       │  ▲ Scaled, InstanceRestarted, InstanceEndedNode, StoppedChanged, updates ({@link Updating})
+ *                       │  ▲ Scaled, InstanceRestarted, InstanceEndedNode, StoppedChanged, {@link Updating}, {@link AutoCounts}
  *                       └──┘
  * </pre>
  *
@@ -57,8 +57,8 @@ import java.util.stream.Stream;
 public record DeploymentState(
         Phase phase, long revision, String name, String requestId, String packageDigest, long createdAtMillis,
         long deployedRevision, List<RoleSpec> roles, Map<String, Long> restarts, Map<String, List<EndedNode>> endedNodes,
-        Versions versions, Disposal disposal, boolean stopped, List<String> missingSettings, Tenure tenure)
-        implements WireMessage {
+        Versions versions, Disposal disposal, boolean stopped, List<String> missingSettings, Tenure tenure,
+        Autoscaling autoscaling) implements WireMessage {
 
     public enum Phase { ABSENT, ACTIVE, REMOVING }
 
@@ -86,6 +86,7 @@ public record DeploymentState(
         disposal = disposal == null ? Disposal.KEEP : disposal;
         missingSettings = missingSettings == null ? List.of() : List.copyOf(missingSettings);
         tenure = tenure == null ? Tenure.implied(revision) : tenure;
+        autoscaling = autoscaling == null ? Autoscaling.NONE : autoscaling;
         if (versions == null) {
             // A removed deployment that is being purged has no package.
             versions = phase == Phase.ABSENT || packageDigest.isEmpty() ? Versions.NONE
@@ -99,7 +100,7 @@ public record DeploymentState(
 
     private static DeploymentState absent(String name, long revision, Tenure tenure) {
         return new DeploymentState(Phase.ABSENT, revision, name, "", "", 0, 0, List.of(), Map.of(), Map.of(), Versions.NONE,
-                Disposal.KEEP, false, List.of(), tenure);
+                Disposal.KEEP, false, List.of(), tenure, Autoscaling.NONE);
     }
 
     public Decision decide(DeploymentRequest request, int maxInstancesPerRole, long nowMillis) {
@@ -112,6 +113,9 @@ public record DeploymentState(
             case DeploymentRequest.SetStopped wanted ->
                     phase == Phase.ACTIVE ? Stopping.decide(this, wanted.stopped(), nowMillis) : notFound();
             case DeploymentRequest.Scale scale -> scale(scale, maxInstancesPerRole, nowMillis);
+            case DeploymentRequest.AutoScale wanted -> AutoCounts.decide(this, wanted, nowMillis);
+            case DeploymentRequest.SetHeld wanted -> phase != Phase.ACTIVE ? notFound() : wanted.held() == autoscaling.held()
+                    ? Decision.nothing() : Decision.persist(new DeploymentEvent.HoldChanged(wanted.held(), nowMillis));
             case DeploymentRequest.RestartInstance restart -> restart(restart, nowMillis);
             case DeploymentRequest.NoteNodeEnded ended -> note(ended);
             case DeploymentRequest.SetTenancy wanted -> Owning.decide(this, wanted, nowMillis);
@@ -212,14 +216,14 @@ public record DeploymentState(
             case Deployed e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.packageDigest(), e.atMillis(), next, e.roles(),
                     Map.of(), Map.of(), Versions.first(e.requestId(), e.packageDigest(), e.overrides(), e.atMillis()), disposal,
-                    false, List.of(), tenure.heldBy(tenancy()));
+                    false, List.of(), tenure.heldBy(tenancy()), Autoscaling.NONE);
             case DeploymentEvent.Restored e -> new DeploymentState(
                     Phase.ACTIVE, next, name, e.requestId(), e.history().getLast().packageDigest(), e.createdAtMillis(), next,
                     e.roles(), Map.of(), Map.of(), Versions.of(e.history()), disposal, true, e.missingSettings(),
-                    tenure.heldBy(tenancy()));
-            case DeploymentEvent.StoppedChanged e -> new DeploymentState(
-                    phase, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                    versions, disposal, e.stopped(), missingSettings, tenure);
+                    tenure.heldBy(tenancy()), Autoscaling.NONE);
+            case DeploymentEvent.StoppedChanged e -> AutoCounts.stopped(this, e.stopped());
+            case DeploymentEvent.AutoScaled e -> AutoCounts.apply(this, e);
+            case DeploymentEvent.HoldChanged e -> AutoCounts.held(this, e.held());
             case DeploymentEvent.TenancyChanged e -> heldBy(e.tenancy());
             case Scaled e -> changeVersions(version -> version.scaled(e.counts()));
             case InstanceRestarted e -> {
@@ -230,11 +234,12 @@ public record DeploymentState(
                     version -> version.withEndedNode(e.role(), e.index(), new EndedNode(e.node(), e.atMillis(), e.filledDisk())));
             case DeploymentEvent.UpdateStarted e when phase == Phase.ABSENT -> new DeploymentState(
                     Phase.ACTIVE, revision, name, e.requestId(), e.update().target().packageDigest(), e.atMillis(), next, List.of(),
-                    Map.of(), Map.of(), Versions.NONE, disposal, false, List.of(), tenure.heldBy(tenancy())).apply(e);
+                    Map.of(), Map.of(), Versions.NONE, disposal, false, List.of(), tenure.heldBy(tenancy()),
+                    Autoscaling.NONE).apply(e);
             case DeploymentEvent.UpdateEvent e -> new Updating(this).apply(e);
             case RemovalRequested e -> new DeploymentState(
                     Phase.REMOVING, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
-                    versions, e.disposal(), stopped, missingSettings, tenure);
+                    versions, e.disposal(), stopped, missingSettings, tenure, autoscaling);
             case Removed e ->
                     absent(name, next, disposal == Disposal.PURGE ? new Tenure(Tenancy.DEFAULT, revision, false) : tenure);
         };
@@ -248,7 +253,7 @@ public record DeploymentState(
         DeploymentState restarted = changeVersions(version -> Owning.restarted(version, current(), revision + 1));
         return new DeploymentState(
                 phase, revision + 2, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarted.restarts,
-                restarted.endedNodes, restarted.versions, disposal, stopped, missingSettings, tenure.heldBy(other));
+                restarted.endedNodes, restarted.versions, disposal, stopped, missingSettings, tenure.heldBy(other), autoscaling);
     }
 
     public Tenancy tenancy() {
@@ -266,7 +271,7 @@ public record DeploymentState(
         return changeVersions(version -> version.generation(role, index) == wanted ? change.apply(version) : version);
     }
 
-    private DeploymentState changeVersions(UnaryOperator<Version> change) {
+    DeploymentState changeVersions(UnaryOperator<Version> change) {
         return next(change.apply(current()), versions.with(
                 versions.update().map(update -> update.withTarget(change.apply(update.target()))), versions.staged().map(change)));
     }
@@ -276,7 +281,14 @@ public record DeploymentState(
         return new DeploymentState(
                 phase, revision + 1, name, requestId, current.packageDigest(), createdAtMillis, deployedRevision, current.roles(),
                 current.generations(), current.endedNodes(), others.withCurrent(current), disposal, stopped,
-                Stopping.stillMissing(missingSettings, current), tenure);
+                Stopping.stillMissing(missingSettings, current), tenure, autoscaling);
+    }
+
+    /** At the same revision. */
+    DeploymentState with(boolean nowStopped, Autoscaling other) {
+        return new DeploymentState(
+                phase, revision, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
+                versions, disposal, nowStopped, missingSettings, tenure, other);
     }
 
     /** Whether all that has happened since is one note on how the first version has started. */

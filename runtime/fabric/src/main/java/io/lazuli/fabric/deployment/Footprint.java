@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * What a deployment takes of its project's quotas, and the host names that no other project may have. No step of an update,
- * no swap and no way back makes it grow, so only the requests of people need to be admitted.
+ * no swap and no way back makes it grow, so only the requests of people and of the scaler need to be admitted.
  *
  * @param memoryMib the memory of each instance's role, added up
  */
@@ -30,7 +30,8 @@ public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<Stri
     }
 
     public static long memoryMib(DeploymentState state) {
-        return sum(state, role -> (long) role.instances() * role.memoryMib());
+        return sum(state, role -> (long) role.instances()
+                * Math.max(role.memoryMib(), role.options().sizing().resources().memoryMib()));
     }
 
     public String project() {

@@ -107,7 +107,8 @@ public final class Owning {
                     + name + "'");
         }
         // Such a role may make its hub in the old account at any moment.
-        if (state.desiredInstances().stream().anyMatch(instance -> instance.kind() == RoleKind.WORKFLOW)) {
+        if (state.desiredInstances().stream().anyMatch(instance -> instance.kind() == RoleKind.WORKFLOW)
+                || AutoCounts.following(state).stream().anyMatch(role -> role.kind() == RoleKind.WORKFLOW)) {
             return Optional.of("'" + name + "' runs workflows, whose hub cannot move with it; purge them, and run 'lazuli stop "
                     + name + "' first");
         }

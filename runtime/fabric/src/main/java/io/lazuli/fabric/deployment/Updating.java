@@ -93,20 +93,20 @@ final class Updating {
 
     private Decision start(DeploymentRequest.StartUpdate start, long nowMillis) {
         Optional<Update> replaced = versions.update().filter(update -> start.cause() == Cause.DEPLOY && !update.isReversible()
-                && update.stage() == UpdateStage.PAUSED && !update.target().spec().equals(start.target())
+                && update.stage() == UpdateStage.PAUSED && !isSame(update.target(), start)
                 && !start.target().packageDigest().equals(state.packageDigest()));
         if (versions.update().isPresent() && replaced.isEmpty()) {
             Update running = versions.update().get();
             // Whoever repeats a command that was interrupted follows its update.
-            boolean same = running.cause() == start.cause() && running.target().spec().equals(start.target());
+            boolean same = running.cause() == start.cause() && isSame(running.target(), start);
             return same && running.stage() != UpdateStage.REVERTING ? Decision.nothing() : busy(running);
         }
-        if (start.revision() != state.revision()) {
+        if (!state.autoscaling().isAllBetween(start.revision(), state.revision())) {
             return changedMeanwhile();
         }
         Version current = state.current().withOverrides(start.currentOverrides());
         boolean staging = start.cause() == Cause.STAGE;
-        if (!staging && current.spec().equals(start.target())) {
+        if (!staging && isSame(current, start)) {
             return Decision.nothing();
         }
         Optional<Version> underTest = underTest();
@@ -114,7 +114,8 @@ final class Updating {
             return conflict("version " + underTest.get().number() + " of '" + name + "' is staged and would lack this change; "
                     + "run 'lazuli swap " + name + "' or 'lazuli swap " + name + " --discard' first");
         }
-        Version target = current.successor(versions.nextNumber(), start.target(), staging, state.revision() + 1);
+        Version target = AutoCounts.carried(
+                state, current.successor(versions.nextNumber(), start.target(), staging, state.revision() + 1));
         Update update = new Update(start.cause(), target, start.policy(), UpdateStage.MIGRATING, 0,
                 replaced.map(Update::newEventType).orElse(""), false);
         if (needsMigration(update) && !Stopping.stillMissing(state.missingSettings(), target).isEmpty()) {
@@ -122,6 +123,10 @@ final class Updating {
         }
         return Decision.persist(new UpdateStarted(
                 start.requestId(), needsMigration(update) ? update : rollout(update).begun(), current.overrides(), nowMillis));
+    }
+
+    private static boolean isSame(Version version, DeploymentRequest.StartUpdate start) {
+        return AutoCounts.without(version.spec()).equals(AutoCounts.without(start.target()));
     }
 
     private Optional<Version> underTest() {

@@ -15,6 +15,12 @@ public final class WebRoles {
 
     /** What gateways route now: production first, then what is staged. */
     public static List<WebRoleInfo> served(DeploymentState state) {
+        List<String> onDemand = AutoCounts.following(state).stream().map(RoleSpec::name).toList();
+        return byVersions(state).stream()
+                .map(role -> !role.staged() && onDemand.contains(role.role()) ? role.withOnDemand(true) : role).toList();
+    }
+
+    private static List<WebRoleInfo> byVersions(DeploymentState state) {
         List<WebRoleInfo> current = state.current().webRoles(state.name());
         List<WebRoleInfo> other = state.allVersions().skip(1).flatMap(next -> next.webRoles(state.name()).stream()).toList();
         if (state.migrating().isPresent()) {

@@ -56,6 +56,8 @@ final class DurableFormat {
             case DeploymentEvent.Restored e -> "restored/1";
             case DeploymentEvent.StoppedChanged e -> "stopped-changed/1";
             case Scaled e -> "scaled/1";
+            case DeploymentEvent.AutoScaled e -> "auto-scaled/1";
+            case DeploymentEvent.HoldChanged e -> "hold-changed/1";
             case InstanceRestarted e -> "instance-restarted/1";
             case InstanceEndedNode e -> "instance-ended-node/1";
             case RemovalRequested e -> "removal-requested/1";
@@ -91,6 +93,8 @@ final class DurableFormat {
                 ObjectNode counts = json.putObject("counts");
                 new TreeMap<>(e.counts()).forEach(counts::put);
             }
+            case DeploymentEvent.AutoScaled e -> SizingFormat.write(json, e);
+            case DeploymentEvent.HoldChanged e -> json.put("held", e.held()).put("atMillis", e.atMillis());
             case InstanceRestarted e -> json.put("role", e.role()).put("index", e.index()).put("atMillis", e.atMillis());
             case InstanceEndedNode e -> {
                 write(json.put("role", e.role()).put("index", e.index()), new EndedNode(e.node(), e.atMillis(), e.filledDisk()));
@@ -127,6 +131,8 @@ final class DurableFormat {
             case "stopped-changed/1" ->
                     new DeploymentEvent.StoppedChanged(field(json, "stopped").asBoolean(), number(json, "atMillis"));
             case "scaled/1" -> new Scaled(counts(field(json, "counts")), number(json, "atMillis"));
+            case "auto-scaled/1" -> SizingFormat.autoScaled(json);
+            case "hold-changed/1" -> new DeploymentEvent.HoldChanged(field(json, "held").asBoolean(), number(json, "atMillis"));
             case "instance-restarted/1" ->
                     new InstanceRestarted(text(json, "role"), (int) number(json, "index"), number(json, "atMillis"));
             case "instance-ended-node/1" -> new InstanceEndedNode(
@@ -170,6 +176,7 @@ final class DurableFormat {
         disposal(json, s.disposal());
         RestoreFormat.writeStopped(json, s);
         TenancyFormat.writeTenure(json, s);
+        SizingFormat.writeAutoscaling(json, s.autoscaling());
     }
 
     private static void disposal(ObjectNode json, Disposal disposal) {
@@ -215,7 +222,8 @@ final class DurableFormat {
                 text(json, "packageDigest"), number(json, "createdAtMillis"), number(json, "deployedRevision"),
                 roles(field(json, "roles")), generations(json), endedNodes(json.path("endedNodes")),
                 json.has("versions") ? UpdateFormat.versions(json.get("versions")) : null, disposal(json),
-                json.path("stopped").asBoolean(), RestoreFormat.missingSettings(json), TenancyFormat.tenure(json));
+                json.path("stopped").asBoolean(), RestoreFormat.missingSettings(json), TenancyFormat.tenure(json),
+                SizingFormat.autoscaling(json));
     }
 
     /** Optional: there are none in most deployments, and in none that an older version has written. */

@@ -5,12 +5,18 @@ import static io.lazuli.fabric.durable.DurableFormat.number;
 import static io.lazuli.fabric.durable.DurableFormat.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.fabric.api.ScaleDecision;
+import io.lazuli.fabric.deployment.Autoscaling;
+import io.lazuli.fabric.deployment.DeploymentEvent.AutoScaled;
 import io.lazuli.host.Resources;
 import io.lazuli.host.ScaleRule;
 import io.lazuli.host.Sizing;
+import java.util.ArrayList;
+import java.util.List;
 
-/** The stored form of {@link Sizing}, within a role's options. A role that uses none of it stores nothing. */
+/** The stored form of {@link Sizing} and of what scale rules have done. A deployment that uses none of it stores nothing. */
 final class SizingFormat {
     private SizingFormat() {}
 
@@ -42,6 +48,40 @@ final class SizingFormat {
                 count(json, "min"), count(json, "max"), count(json, "messagesPerInstance"), text(json, "queue"),
                 count(json, "requestsPerInstance"), count(json, "workPerInstance"), count(json, "cpuPercent"),
                 text(json, "timetable"), text(json, "timeZone"), number(json, "shrinkAfterMillis"));
+    }
+
+    static void write(ObjectNode json, AutoScaled event) {
+        json.put("role", event.role()).put("from", event.from()).put("to", event.to()).put("reason", event.reason())
+                .put("atMillis", event.atMillis());
+    }
+
+    static AutoScaled autoScaled(JsonNode json) {
+        return new AutoScaled(
+                text(json, "role"), count(json, "from"), count(json, "to"), text(json, "reason"), number(json, "atMillis"));
+    }
+
+    static void writeAutoscaling(ObjectNode deployment, Autoscaling autoscaling) {
+        if (autoscaling.equals(Autoscaling.NONE)) {
+            return;
+        }
+        ArrayNode decisions = deployment.putObject("autoscaling").put("held", autoscaling.held())
+                .put("seriesRevision", autoscaling.seriesRevision()).putArray("decisions");
+        autoscaling.decisions().forEach(one -> write(decisions.addObject().put("revision", one.revision()),
+                new AutoScaled(one.role(), one.from(), one.to(), one.reason(), one.atMillis())));
+    }
+
+    static Autoscaling autoscaling(JsonNode deployment) {
+        JsonNode json = deployment.get("autoscaling");
+        if (json == null) {
+            return Autoscaling.NONE;
+        }
+        List<ScaleDecision> decisions = new ArrayList<>();
+        for (JsonNode stored : field(json, "decisions")) {
+            AutoScaled one = autoScaled(stored);
+            decisions.add(
+                    new ScaleDecision(number(stored, "revision"), one.role(), one.from(), one.to(), one.reason(), one.atMillis()));
+        }
+        return new Autoscaling(field(json, "held").asBoolean(), decisions, number(json, "seriesRevision"));
     }
 
     private static int count(JsonNode json, String name) {

@@ -29,6 +29,7 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.fabric.scaler.IdleScaler;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
@@ -433,7 +434,7 @@ class ControllerTest {
                 listener.tell(new MembersChanged(List.of(members)));
             }
             return Behaviors.empty();
-        }, packages, disposals));
+        }, packages, disposals, self -> IdleScaler.SURROUNDINGS));
     }
 
     private void startControllerThatSettlesSoon(ComputeMember... members) {

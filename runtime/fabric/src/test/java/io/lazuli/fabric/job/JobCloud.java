@@ -20,6 +20,7 @@ import io.lazuli.fabric.deployment.DeploymentReply;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.scaler.IdleScaler;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.JobOptions;
@@ -126,7 +127,7 @@ abstract class JobCloud {
 
     void startController() {
         controller = kit.spawn(Controller.create(FabricSettings.of(config), clock, name -> deployment,
-                listener -> Behaviors.ignore(), packages, new NotedDisposals()));
+                listener -> Behaviors.ignore(), packages, new NotedDisposals(), self -> IdleScaler.SURROUNDINGS));
         tellMembers();
     }
 

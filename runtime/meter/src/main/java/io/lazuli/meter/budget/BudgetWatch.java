@@ -72,9 +72,10 @@ public final class BudgetWatch {
 
     private void reconcile(BudgetBook book, Predicate<String> mustStop, List<String> problems) {
         Map<String, Deployments.Scale> all = deployments.all();
+        Map<String, Boolean> holds = deployments.holds();
         all.forEach((name, now) -> {
             if (mustStop.test(name)) {
-                attempt("deployment '" + name + "'", problems, () -> stop(name, now, problems));
+                attempt("deployment '" + name + "'", problems, () -> stop(name, now, !holds.getOrDefault(name, true), problems));
             }
         });
         book.stopped().keySet().forEach(name -> {
@@ -85,15 +86,18 @@ public final class BudgetWatch {
     }
 
     /** A stop would end an update's migration, or let its remaining steps pass without a health check. */
-    private void stop(String name, Deployments.Scale seen, List<String> problems) {
+    private void stop(String name, Deployments.Scale seen, boolean needsHold, List<String> problems) {
         if (deployments.isUpdating(name)) {
             problems.add("a budget stops deployment '" + name + "' when its update has ended");
             return;
         }
-        if (!seen.zeroed().isEmpty()) {
+        if (needsHold || !seen.zeroed().isEmpty()) {
             // An update may have ended since the counts were read.
             Deployments.Scale now = deployments.all().getOrDefault(name, seen);
             budgets.book().update(book -> book.stopping(name, now));
+            if (needsHold) {
+                deployments.hold(name, true);
+            }
             deployments.scale(name, now.zeroed());
             LOG.warn("a budget has stopped deployment '{}', which had the instances {}", name, now.counts());
         }
@@ -105,6 +109,10 @@ public final class BudgetWatch {
         if (!counts.isEmpty()) {
             deployments.scale(name, counts);
             LOG.info("no budget stops deployment '{}' any more; it has the instances {} again", name, counts);
+        }
+        if (deployments.holds().getOrDefault(name, false)) {
+            deployments.hold(name, false);
+            LOG.info("no budget stops deployment '{}' any more; its roles follow their scale rules again", name);
         }
         budgets.book().update(book -> book.started(name));
     }

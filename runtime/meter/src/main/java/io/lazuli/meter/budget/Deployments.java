@@ -16,11 +16,17 @@ public interface Deployments {
 
     void scale(String deployment, Map<String, Integer> counts);
 
+    /** By name, the deployments that have a scale rule, and whether each is held. */
+    Map<String, Boolean> holds();
+
+    /** Keeps the roles that follow a scale rule at zero, or lets them follow it again. A count would pause their rules. */
+    void hold(String deployment, boolean held);
+
     /** Stops the runs of its jobs. */
     void stopRuns(String deployment);
 
     /**
-     * The numbers of instances by role, without jobs.
+     * The numbers of instances by role, without jobs and without roles that follow a scale rule.
      *
      * @param createdAtMillis tells a deployment from an earlier one of its name
      */

@@ -1,6 +1,7 @@
 package io.lazuli.meter.service;
 
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.RoleScaling;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.Blocking;
@@ -19,6 +20,7 @@ record FabricDeployments(FabricService fabric) implements Deployments {
 
     private static Scale scaleOf(FabricService.DeploymentInfo deployment) {
         return new Scale(deployment.createdAtMillis(), deployment.roles().stream().filter(role -> role.kind() != RoleKind.JOB)
+                .filter(role -> role.scaling().filter(scaling -> scaling.mode() != RoleScaling.Mode.PAUSED).isEmpty())
                 .collect(Collectors.toMap(FabricService.RoleInfo::name, FabricService.RoleInfo::instances)));
     }
 
@@ -31,6 +33,19 @@ record FabricDeployments(FabricService fabric) implements Deployments {
     @Override
     public void scale(String deployment, Map<String, Integer> counts) {
         Blocking.await(fabric.scale(deployment, counts));
+    }
+
+    @Override
+    public Map<String, Boolean> holds() {
+        return Blocking.await(fabric.deployments()).stream()
+                .filter(deployment -> !deployment.removing()
+                        && (deployment.held() || deployment.roles().stream().anyMatch(role -> role.scaling().isPresent())))
+                .collect(Collectors.toMap(FabricService.DeploymentInfo::name, FabricService.DeploymentInfo::held));
+    }
+
+    @Override
+    public void hold(String deployment, boolean held) {
+        Blocking.await(fabric.setHeld(deployment, held));
     }
 
     @Override

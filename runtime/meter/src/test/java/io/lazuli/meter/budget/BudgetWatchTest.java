@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** The deployment "shop" costs 1 USD an hour. */
 class BudgetWatchTest implements Deployments {
+    private final Map<String, Boolean> holds = new HashMap<>();
     private static final Map<String, Integer> RUNNING = Map.of("web", 3, "worker", 2);
     private static final Map<String, Integer> STOPPED = Map.of("web", 0, "worker", 0);
 
@@ -216,6 +217,16 @@ class BudgetWatchTest implements Deployments {
         if (answersAreLost) {
             throw new IllegalStateException("no answer");
         }
+    }
+
+    @Override
+    public Map<String, Boolean> holds() {
+        return Map.copyOf(holds);
+    }
+
+    @Override
+    public void hold(String deployment, boolean held) {
+        holds.put(deployment, held);
     }
 
     @Override

@@ -233,5 +233,15 @@ class ProjectBillsTest implements Projects, Deployments {
     }
 
     @Override
+    public Map<String, Boolean> holds() {
+        return Map.of();
+    }
+
+    @Override
+    public void hold(String deployment, boolean held) {
+        throw new AssertionError("no deployment has a scale rule");
+    }
+
+    @Override
     public void stopRuns(String deployment) {}
 }
