@@ -29,7 +29,8 @@ final class Cgroups {
     private final int machineMillicores;
 
     Cgroups(
-            Kernel kernel, Map<Controller, OwnCgroup> own, String prefix, long nodePid, NodeCapacity capacity, MachineSize machine) {
+            Kernel kernel, Map<Controller, OwnCgroup> own, String prefix, long nodePid, NodeCapacity capacity,
+            MachineSize machine) {
         this.kernel = kernel;
         this.own = own;
         this.prefix = prefix;
