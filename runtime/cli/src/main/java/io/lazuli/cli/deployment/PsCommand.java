@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "ps", description = "Lists role instances with their state, node, restarts, CPU, memory and last error.")
+@Command(name = "ps", description = "Lists role instances with their state, node, restarts and last error.")
 public final class PsCommand extends CloudCommand {
 
     @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only this deployment.")

@@ -1,5 +1,6 @@
 package io.lazuli.cli.top;
 
+import io.lazuli.api.Omittable;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.top.Scrape.Sample;
@@ -37,7 +38,9 @@ record Frame(
     record Queue(String name, long messages, double growthPerSecond, long oldestSeconds) {}
 
     /** The name is {@code DEPLOYMENT/ROLE}. */
-    record Role(String name, String kind, int ready, int instances, Requests requests, Double cpuPercent, Long residentBytes) {}
+    record Role(
+            String name, String kind, int ready, int instances, Requests requests, @Omittable Double cpuPercent,
+            @Omittable Long residentBytes) {}
 
     static Frame between(Reading before, Reading now) {
         Interval interval = new Interval(before.scrapes(), now.scrapes());

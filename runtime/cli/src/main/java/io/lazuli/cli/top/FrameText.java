@@ -33,11 +33,12 @@ final class FrameText {
         text.append(table(frame.queues(), rows, queue -> new Object[] {
             queue.name(), queue.messages(), number(queue.growthPerSecond()), queue.messages() == 0 ? "-" : queue.oldestSeconds()
         }, "QUEUE", "MESSAGES", "GROWTH/S", "OLDEST S"));
+        boolean measured = frame.roles().stream().anyMatch(role -> role.residentBytes() != null);
         text.append(table(frame.roles(), rows, role -> new Object[] {
             role.name(), role.kind(), role.ready() + "/" + role.instances(), number(role.requests().perSecond()),
-            number(role.requests().errorsPerSecond()), mean(role.requests()), number(role.cpuPercent()),
-            bytes(role.residentBytes())
-        }, "ROLE", "KIND", "READY", "REQ/S", "5XX/S", "MEAN MS", "CPU %", "MEMORY"));
+            number(role.requests().errorsPerSecond()), mean(role.requests()), measured ? number(role.cpuPercent()) : "",
+            measured ? bytes(role.residentBytes()) : ""
+        }, "ROLE", "KIND", "READY", "REQ/S", "5XX/S", "MEAN MS", measured ? "CPU %" : "", measured ? "MEMORY" : ""));
         return Console.plain(text.toString());
     }
 

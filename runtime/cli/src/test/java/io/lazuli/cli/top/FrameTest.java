@@ -42,6 +42,7 @@ class FrameTest {
         assertNull(frame.roles().getLast().residentBytes());
         String text = FrameText.of(frame, 1);
         assertTrue(text.matches("(?s).*a/long +140 +20.0 +0\nand 1 more.*"), text);
+        assertTrue(text.matches("(?s).*CPU % +MEMORY\nshop/web [^\n]* 25.0 +4.*"), text);
     }
 
     @Test
