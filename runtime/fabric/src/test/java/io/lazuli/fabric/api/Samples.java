@@ -13,10 +13,14 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
+import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.host.packages.PackageDescription;
+import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.kernel.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What the fabric's tests are made of. */
 public final class Samples {
@@ -33,6 +37,18 @@ public final class Samples {
 
     public static RoleSpec role(String name, int instances) {
         return new RoleSpec(name, RoleKind.WORKER, "sample.Worker", Isolation.SERVICE, 128, 30_000, Map.of("queue", "lines"), instances);
+    }
+
+    /** As its {@code service.conf} would give it; for example {@code kind = web, scale { max = 3 }}. */
+    public static RoleSpec ruledRole(String name, int instances, String conf) {
+        try {
+            RoleManifest role = new PackageDescription("roles." + name + " { class = a.Role, " + conf + " }", Optional.empty(), false)
+                    .manifest(Map.of()).roles().getFirst();
+            return new RoleSpec(name, role.kind(), role.roleClass(), role.isolation(), role.memoryMib(), role.stopTimeoutMillis(),
+                    role.settings(), instances, role.options());
+        } catch (InvalidPackageException e) {
+            throw new AssertionError(e);
+        }
     }
 
     public static RoleSpec webRole(String name, int instances) {

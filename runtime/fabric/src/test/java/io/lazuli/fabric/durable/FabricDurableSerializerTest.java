@@ -150,6 +150,17 @@ class FabricDurableSerializerTest {
         assertStoredAs("deployment-1-stopped", "deployment/1", snapshot);
     }
 
+    @Test
+    void scaleRulesAndTheirDecisionsKeepTheirStoredForms() throws IOException {
+        DeploymentEvent scaled = new DeploymentEvent.AutoScaled("web", 1, 3, "50.0 requests under way", 6);
+        DeploymentEvent held = new DeploymentEvent.HoldChanged(true, 7);
+        assertStoredAs("auto-scaled-1", "auto-scaled/1", scaled);
+        assertStoredAs("hold-changed-1", "hold-changed/1", held);
+        assertStoredAs("deployment-1-ruled", "deployment/1", new DeploymentSnapshot(deployed("shop", Samples.ruledRole("web", 1,
+                "kind = web, rebalance = false, resources { memory = 1G, cpu = 2 }, scale { timetable = \"Mon = 2\" }"))
+                .apply(scaled).apply(held)));
+    }
+
     private void assertStoredAs(String file, String manifest, DurableRecord record) throws IOException {
         String golden = goldenFile(file);
         assertEquals(golden, new String(serializer.toBinary(record), StandardCharsets.UTF_8));

@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Test;
 
 /** The deployment "shop" costs 1 USD an hour. */
 class BudgetWatchTest implements Deployments {
-    private final Map<String, Boolean> holds = new HashMap<>();
     private static final Map<String, Integer> RUNNING = Map.of("web", 3, "worker", 2);
     private static final Map<String, Integer> STOPPED = Map.of("web", 0, "worker", 0);
 
@@ -47,6 +46,7 @@ class BudgetWatchTest implements Deployments {
     private final Budgets budgets = new Budgets(billing, cloud);
     private final NodeWarnings warnings = new NodeWarnings();
     private final Map<String, Integer> shop = new HashMap<>(RUNNING);
+    private final Map<String, Boolean> holds = new HashMap<>();
     private final Set<String> runsStopped = new HashSet<>();
     private BudgetWatch watch = newWatch();
     private long createdAtMillis = 1;
@@ -108,6 +108,19 @@ class BudgetWatchTest implements Deployments {
             assertAfterCheck(RUNNING);
         }
         assertEquals(Set.of("shop"), runsStopped);
+    }
+
+    @Test
+    void rolesThatFollowARuleAreHeldAlsoAtZeroAndReleasedWithoutACount() {
+        shop.clear();
+        holds.putAll(Map.of("shop", false, "untagged", false));
+        set("b", 10, "", true);
+        assertAfterCheck(Map.of());
+        assertEquals(Map.of("shop", true, "untagged", false), holds);
+        watch = newWatch();
+        budgets.remove("b");
+        assertAfterCheck(Map.of());
+        assertEquals(Map.of("shop", false, "untagged", false), holds);
     }
 
     @Test
