@@ -11,6 +11,10 @@ import java.util.concurrent.CompletionStage;
 record AdmittedCounts(FabricActors actors) {
     /** Gives the refusal of the quota if the role has got fewer instances than it needs, and otherwise an empty text. */
     CompletionStage<String> change(String name, AutoScale wanted) {
+        if (wanted.to() < wanted.from()) {
+            // The load may be back before a repetition arrives.
+            return refusal(actors.changeOnce(name, wanted));
+        }
         return refusal(actors.change(name, wanted)).thenCompose(problem -> problem.isEmpty()
                 ? CompletableFuture.completedStage("")
                 : greatest(name, wanted, wanted.from(), wanted.to())

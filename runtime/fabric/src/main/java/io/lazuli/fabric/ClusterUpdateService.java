@@ -126,6 +126,10 @@ final class ClusterUpdateService implements UpdateService {
                 throw new FabricException(FabricErrorCode.INVALID_COUNT,
                         "role '" + role + "' has no scale rule; give it one, for example with --min 1 --max 10");
             }
+            if (change.overrides().values().isEmpty() && change.unset().isEmpty() && !change.reset()) {
+                return actors.change(name, new DeploymentRequest.FollowRule(role))
+                        .thenApply(changed -> new Accepted(Effect.UNCHANGED, changed.versions().number()));
+            }
             return start(state, Cause.SET, state.packageDigest(), current -> current.withoutCounts(role::equals), change);
         });
     }
@@ -348,7 +352,8 @@ final class ClusterUpdateService implements UpdateService {
             CompletionStage<PackageManifest> withKeys = carried.keys().isEmpty()
                     ? CompletableFuture.completedStage(packaged) : explained(packages.manifest(digest, carried.keys()));
             return withKeys.thenCompose(manifest -> {
-                Overrides next = RoleValues.yieldedToNewRules(carried, state.current(), manifest, change);
+                Overrides next = RoleValues.yieldedToNewRules(carried, state.current(), manifest, change)
+                        .and(cause == Cause.ROLLBACK ? RoleValues.countsOfLostRules(state.current(), manifest) : Overrides.NONE);
                 // Checked first, so that no more secrets are looked up than a deployment may have.
                 DeployablePackage checked = DeployablePackage.of(state.name(), digest, manifest, next, settings);
                 return next.secrets().isEmpty() ? CompletableFuture.completedStage(checked)

@@ -157,6 +157,11 @@ final class FabricActors {
                 });
     }
 
+    /** One attempt, for a request that needs no admission and is soon outdated. */
+    CompletionStage<DeploymentState> changeOnce(String name, DeploymentRequest request) {
+        return askOnce(name, request, Terms.within(requester.admittedIn())).thenCompose(this::tellController);
+    }
+
     private static boolean isMove(DeploymentRequest request) {
         return request instanceof DeploymentRequest.SetTenancy wanted && !wanted.takesFreeName();
     }

@@ -134,6 +134,7 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(2192, RoleScaling.class)
                 .message(2193, RoleScaling.Mode.class)
                 .message(2194, DeploymentRequest.AutoScale.class)
-                .message(2195, DeploymentRequest.SetHeld.class);
+                .message(2195, DeploymentRequest.SetHeld.class)
+                .message(2196, DeploymentRequest.FollowRule.class);
     }
 }

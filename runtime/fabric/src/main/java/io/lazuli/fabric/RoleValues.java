@@ -103,6 +103,15 @@ final class RoleValues {
                 && current.role(role).filter(found -> found.scaleRule().isSet()).isEmpty());
     }
 
+    /** A rollback keeps the counts. That holds too for a role whose rule the earlier version lacks. */
+    static Overrides countsOfLostRules(Version current, PackageManifest manifest) {
+        return Overrides.ofCounts(byRole(current.roles().stream()
+                .filter(role -> role.scaleRule().isSet() && !current.overrides().counts().containsKey(role.name()))
+                .filter(role -> manifest.role(role.name())
+                        .filter(found -> found.kind() != RoleKind.JOB && !found.options().sizing().scale().isSet()).isPresent())
+                .toList(), role -> Math.max(1, role.instances())));
+    }
+
     private static boolean applies(String property, RoleKind kind) {
         return switch (property) {
             case Overrides.ROUTES -> kind == RoleKind.WEB;

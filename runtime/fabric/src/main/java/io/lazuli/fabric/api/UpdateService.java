@@ -35,6 +35,7 @@ public interface UpdateService {
 
     /**
      * As {@link #set}, but it also drops the count that a person has set for the role, so that the role follows its scale rule.
+     * An empty change makes no version, so it is possible during an update, and its effect is {@code UNCHANGED}.
      * It fails with {@code INVALID_COUNT} if the role has no rule and the change gives it none.
      */
     CompletionStage<Accepted> followRule(String name, String role, Change change);

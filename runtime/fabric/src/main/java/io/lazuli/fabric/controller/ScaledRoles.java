@@ -23,11 +23,13 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 /** Tells the {@link Scaler} which roles follow a rule, and how their instances are. A part of the controller's actor. */
 final class ScaledRoles {
     private final Fleet fleet;
+    private final Clock clock;
     private final AtomicReference<Map<String, List<Work.Scaling>>> statuses = new AtomicReference<>(Map.of());
     private final ActorRef<Scaler.Command> scaler;
 
     ScaledRoles(ActorContext<?> context, Fleet fleet, Scaler.Surroundings surroundings, Clock clock) {
         this.fleet = fleet;
+        this.clock = clock;
         this.scaler = context.spawn(Scaler.create(surroundings, clock, statuses::set), "scaler");
     }
 
@@ -55,10 +57,10 @@ final class ScaledRoles {
         for (InstanceSpec spec : state.desiredInstances().stream().filter(one -> one.key().role().equals(role.name())).toList()) {
             Sighting sighting = fleet.sighting(spec);
             Optional<InstanceStatus> status = sighting.status().filter(known -> sighting.reachable());
-            if (status.filter(known -> known.state() == InstanceState.READY).isPresent()) {
+            if (status.filter(known -> known.state() == InstanceState.READY && !fails(known)).isPresent()) {
                 ready.add(spec.copy());
                 newestReadyMillis = Math.max(newestReadyMillis, status.get().sinceMillis());
-            } else if (sighting.node().isEmpty() || status.filter(ScaledRoles::fails).isPresent()) {
+            } else if (sighting.node().isEmpty() || status.filter(this::fails).isPresent()) {
                 failing++;
             }
         }
@@ -66,11 +68,12 @@ final class ScaledRoles {
                 newestReadyMillis);
     }
 
-    private static boolean fails(InstanceStatus status) {
+    private boolean fails(InstanceStatus status) {
         return switch (status.state()) {
             case CYCLING, FAILED, UNHEALTHY -> true;
             case STARTING -> status.failures() > 0;
-            case READY, STOPPING, STOPPED -> false;
+            case READY -> status.failures() > 0 && clock.epochMillis() - status.sinceMillis() < FirstStartJudge.MIN_READY_MILLIS;
+            case STOPPING, STOPPED -> false;
         };
     }
 }

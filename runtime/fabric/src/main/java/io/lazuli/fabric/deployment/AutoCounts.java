@@ -1,5 +1,6 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.RoleScaling;
 import io.lazuli.fabric.api.RoleScaling.Mode;
@@ -9,7 +10,9 @@ import io.lazuli.fabric.deployment.DeploymentState.Decision;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -59,6 +62,28 @@ public final class AutoCounts {
         });
     }
 
+    /** The roles of which a budget lets nothing run, also in a version that has no rule for them. */
+    static Predicate<String> heldRoles(DeploymentState state) {
+        return !state.autoscaling().held() ? role -> false : production(state).flatMap(version -> version.roles().stream()
+                .filter(role -> follows(role, version.overrides())).map(RoleSpec::name)).collect(Collectors.toSet())::contains;
+    }
+
+    static Decision decide(DeploymentState state, DeploymentRequest.FollowRule wanted, long nowMillis) {
+        return state.allVersions().allMatch(version -> resumed(version, wanted.role(), false).equals(version))
+                ? Decision.nothing() : Decision.persist(new DeploymentEvent.RuleResumed(wanted.role(), nowMillis));
+    }
+
+    /** No count grows by it, so no quota is asked. */
+    static DeploymentState resumed(DeploymentState state, String role) {
+        return state.changeVersions(version -> resumed(version, role, state.autoscaling().held()));
+    }
+
+    private static Version resumed(Version version, String name, boolean held) {
+        return version.role(name).filter(role -> role.scaleRule().isSet() && !follows(role, version.overrides())).isEmpty() ? version
+                : counted(version.withOverrides(version.overrides().withoutCounts(name::equals)), role ->
+                        !role.name().equals(name) ? role.instances() : held ? 0 : Math.min(role.instances(), role.scaleRule().max()));
+    }
+
     /** A decision that was made for another count, or that an update forbids by now, is dropped. */
     static Decision decide(DeploymentState state, DeploymentRequest.AutoScale wanted, long nowMillis) {
         boolean valid = wanted.to() != wanted.from() && wanted.to() >= 0 && (wanted.to() > wanted.from() || state.update().isEmpty())
@@ -68,14 +93,15 @@ public final class AutoCounts {
                 : Decision.nothing();
     }
 
-    /** A staged version follows too, since a swap gives it the load. It keeps its last instance, so that it can be tried. */
+    /** A staged version follows too, since a swap gives it the load. Before its swap it keeps an instance, to be tried. */
     static DeploymentState apply(DeploymentState state, AutoScaled event) {
         DeploymentState next = state.changeVersions(version -> counted(version, role -> {
             if (!role.name().equals(event.role())) {
                 return role.instances();
             }
-            int least = state.update().isPresent() ? role.instances()
-                    : version.number() == state.versions().number() ? 0 : Math.min(1, role.instances());
+            boolean underTest = version.number() != state.versions().number()
+                    && state.versions().history().getLast().cause() == Cause.STAGE;
+            int least = state.update().isPresent() ? role.instances() : underTest ? Math.min(1, role.instances()) : 0;
             return Math.max(least, Math.min(event.to(), role.scaleRule().max()));
         }));
         return next.with(state.stopped(), state.autoscaling().after(

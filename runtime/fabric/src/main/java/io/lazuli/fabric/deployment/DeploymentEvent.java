@@ -43,8 +43,10 @@ public sealed interface DeploymentEvent extends DurableRecord {
         }
     }
 
-    /** A role's rule has changed its count. This and the next from the format level {@code SCALING} on. */
+    /** A role's rule has changed its count. This and the next two from the format level {@code SCALING} on. */
     record AutoScaled(String role, int from, int to, String reason, long atMillis) implements DeploymentEvent {}
+
+    record RuleResumed(String role, long atMillis) implements DeploymentEvent {}
 
     /** See {@link Autoscaling#held}. */
     record HoldChanged(boolean held, long atMillis) implements DeploymentEvent {}

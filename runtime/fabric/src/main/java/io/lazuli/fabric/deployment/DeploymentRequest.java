@@ -83,11 +83,14 @@ public sealed interface DeploymentRequest extends WireMessage {
     }
 
     /**
-     * The scaler's word on a role that follows a rule. This and the next from the format level {@code SCALING} on.
+     * The scaler's word on a role that follows a rule. This and the next two from the format level {@code SCALING} on.
      *
      * @param from the count that the scaler has seen; if the role has another by now, nothing changes
      */
     record AutoScale(String role, int from, int to, String reason) implements DeploymentRequest {}
+
+    /** Drops the count that has paused the role's rule. */
+    record FollowRule(String role) implements DeploymentRequest {}
 
     /** A budget's word. See {@link Autoscaling#held}. */
     record SetHeld(boolean held) implements DeploymentRequest {}

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -114,6 +115,8 @@ public record DeploymentState(
                     phase == Phase.ACTIVE ? Stopping.decide(this, wanted.stopped(), nowMillis) : notFound();
             case DeploymentRequest.Scale scale -> scale(scale, maxInstancesPerRole, nowMillis);
             case DeploymentRequest.AutoScale wanted -> AutoCounts.decide(this, wanted, nowMillis);
+            case DeploymentRequest.FollowRule wanted ->
+                    phase == Phase.ACTIVE ? AutoCounts.decide(this, wanted, nowMillis) : notFound();
             case DeploymentRequest.SetHeld wanted -> phase != Phase.ACTIVE ? notFound() : wanted.held() == autoscaling.held()
                     ? Decision.nothing() : Decision.persist(new DeploymentEvent.HoldChanged(wanted.held(), nowMillis));
             case DeploymentRequest.RestartInstance restart -> restart(restart, nowMillis);
@@ -223,6 +226,7 @@ public record DeploymentState(
                     tenure.heldBy(tenancy()), Autoscaling.NONE);
             case DeploymentEvent.StoppedChanged e -> AutoCounts.stopped(this, e.stopped());
             case DeploymentEvent.AutoScaled e -> AutoCounts.apply(this, e);
+            case DeploymentEvent.RuleResumed e -> AutoCounts.resumed(this, e.role());
             case DeploymentEvent.HoldChanged e -> AutoCounts.held(this, e.held());
             case DeploymentEvent.TenancyChanged e -> heldBy(e.tenancy());
             case Scaled e -> changeVersions(version -> version.scaled(e.counts()));
@@ -343,8 +347,10 @@ public record DeploymentState(
         if (phase != Phase.ACTIVE || stopped) {
             return List.of();
         }
-        return copies().stream().map(copy -> new DesiredCopy(copy.spec().withTenancy(tenancy()).withTenure(tenure.number()),
-                copy.version(), copy.use(), copy.watched(), copy.endedNodes())).toList();
+        Predicate<String> held = AutoCounts.heldRoles(this);
+        return copies().stream().filter(copy -> !held.test(copy.spec().key().role()))
+                .map(copy -> new DesiredCopy(copy.spec().withTenancy(tenancy()).withTenure(tenure.number()),
+                        copy.version(), copy.use(), copy.watched(), copy.endedNodes())).toList();
     }
 
     private List<DesiredCopy> copies() {

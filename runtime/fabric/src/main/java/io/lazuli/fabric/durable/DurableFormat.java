@@ -57,6 +57,7 @@ final class DurableFormat {
             case DeploymentEvent.StoppedChanged e -> "stopped-changed/1";
             case Scaled e -> "scaled/1";
             case DeploymentEvent.AutoScaled e -> "auto-scaled/1";
+            case DeploymentEvent.RuleResumed e -> "rule-resumed/1";
             case DeploymentEvent.HoldChanged e -> "hold-changed/1";
             case InstanceRestarted e -> "instance-restarted/1";
             case InstanceEndedNode e -> "instance-ended-node/1";
@@ -94,6 +95,7 @@ final class DurableFormat {
                 new TreeMap<>(e.counts()).forEach(counts::put);
             }
             case DeploymentEvent.AutoScaled e -> SizingFormat.write(json, e);
+            case DeploymentEvent.RuleResumed e -> json.put("role", e.role()).put("atMillis", e.atMillis());
             case DeploymentEvent.HoldChanged e -> json.put("held", e.held()).put("atMillis", e.atMillis());
             case InstanceRestarted e -> json.put("role", e.role()).put("index", e.index()).put("atMillis", e.atMillis());
             case InstanceEndedNode e -> {
@@ -132,6 +134,7 @@ final class DurableFormat {
                     new DeploymentEvent.StoppedChanged(field(json, "stopped").asBoolean(), number(json, "atMillis"));
             case "scaled/1" -> new Scaled(counts(field(json, "counts")), number(json, "atMillis"));
             case "auto-scaled/1" -> SizingFormat.autoScaled(json);
+            case "rule-resumed/1" -> new DeploymentEvent.RuleResumed(text(json, "role"), number(json, "atMillis"));
             case "hold-changed/1" -> new DeploymentEvent.HoldChanged(field(json, "held").asBoolean(), number(json, "atMillis"));
             case "instance-restarted/1" ->
                     new InstanceRestarted(text(json, "role"), (int) number(json, "index"), number(json, "atMillis"));

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** The last report of each gateway, added up by role. Times are those of a monotonic clock. No I/O. */
 final class GatewayReports {
     /** Held requests stay in a gateway's mean for a second, and a new instance needs a moment for them. */
-    static final long WAKING_MILLIS = 3_000;
+    static final long WAKING_MILLIS = 1_500;
 
     private record Heard(Map<String, GatewayDemand.RoleRequests> roles, long atMillis) {}
 

@@ -31,7 +31,10 @@ record Need(int instances, String reason, String missing) {
     static Need of(Watched watched, Load load, long nowMillis) {
         ScaleRule rule = watched.rule();
         List<Need> all = new ArrayList<>();
-        if (!watched.queue().isEmpty()) {
+        if (load.messages().equals(OptionalLong.of(Load.NO_QUEUE))) {
+            // An instance creates it. If it does not, its code has chosen another queue, whose length nobody here knows.
+            all.add(new Need(1, "the queue " + watched.queue() + " does not exist", "the queue " + watched.queue()));
+        } else if (!watched.queue().isEmpty()) {
             all.add(ofBacklog(load.messages(), rule.messagesPerInstance(), "message", " in the queue " + watched.queue()));
         }
         if (watched.readsRequests()) {

@@ -65,6 +65,8 @@ public final class Scaler extends AbstractBehavior<Scaler.Command> {
 
     private record Read(Id id, Reading reading, OptionalLong value, Optional<Throwable> failure) implements Command {}
 
+    private record CpuSample(int millicores, long atMillis) {}
+
     private record UsesRead(List<NodeUse> uses) implements Command {}
 
     private record GatewaysListed(Receptionist.Listing listing) implements Command {}
@@ -84,7 +86,7 @@ public final class Scaler extends AbstractBehavior<Scaler.Command> {
     private final Set<String> changing = new HashSet<>();
     private final GatewayReports reports = new GatewayReports();
     private final Reading usesReading = new Reading();
-    private final Map<CopyId, Integer> cpuMillicores = new HashMap<>();
+    private final Map<CopyId, CpuSample> cpu = new HashMap<>();
     private Set<ActorRef<GatewayDemand.Ask>> gateways = Set.of();
 
     /** @param statuses is given what the rules need, by deployment, several times a second */
@@ -117,9 +119,9 @@ public final class Scaler extends AbstractBehavior<Scaler.Command> {
             case Tick tick -> onTick();
             case Read read -> onRead(read);
             case UsesRead(List<NodeUse> uses) -> {
-                usesReading.ended(OptionalLong.of(uses.size()));
-                cpuMillicores.clear();
-                uses.forEach(node -> node.instances().forEach(use -> cpuMillicores.put(use.copy(), use.cpuMillicores())));
+                usesReading.ended(OptionalLong.empty());
+                uses.forEach(node -> node.instances()
+                        .forEach(use -> cpu.put(use.copy(), new CpuSample(use.cpuMillicores(), nowMillis()))));
             }
             case GatewaysListed(Receptionist.Listing listing) -> gateways = listing.getAllServiceInstances(GatewayDemand.KEY);
             case Reported(GatewayDemand.Report report) -> {
@@ -146,6 +148,7 @@ public final class Scaler extends AbstractBehavior<Scaler.Command> {
 
     private void onTick() {
         reports.expire(nowMillis());
+        cpu.values().removeIf(sample -> nowMillis() - sample.atMillis() > Reading.MAX_AGE_MILLIS);
         if (roles.values().stream().anyMatch(role -> role.watched().readsRequests())) {
             gateways.forEach(gateway -> gateway.tell(new GatewayDemand.Ask(reportAdapter)));
         }
@@ -165,9 +168,8 @@ public final class Scaler extends AbstractBehavior<Scaler.Command> {
         Watched watched = role.watched();
         Backlogs backlogs = surroundings.backlogs();
         if (!watched.queue().isEmpty()) {
-            // A queue role creates its queue. If there is none, its code has chosen another, whose length nobody here knows.
             read(watched, role.messages, () -> backlogs.queue(watched.tenancy(), watched.queue()).thenApply(queue ->
-                    queue.exists() || !watched.rule().queue().isEmpty() ? OptionalLong.of(queue.messages()) : OptionalLong.empty()));
+                    OptionalLong.of(queue.exists() || !watched.rule().queue().isEmpty() ? queue.messages() : Load.NO_QUEUE)));
         }
         if (watched.readsWork()) {
             read(watched, role.work, () -> backlogs.openWork(watched.tenancy(), watched.deployment(), watched.role().name())
@@ -196,8 +198,9 @@ public final class Scaler extends AbstractBehavior<Scaler.Command> {
         Watched watched = role.watched();
         long nowMillis = nowMillis();
         Load load = new Load(role.messages.at(nowMillis), reports.of(watched, gateways.size()), role.work.at(nowMillis),
-                usesReading.at(nowMillis).isPresent() && cpuMillicores.keySet().containsAll(watched.ready())
-                        ? OptionalLong.of(watched.ready().stream().mapToLong(cpuMillicores::get).sum()) : OptionalLong.empty());
+                cpu.keySet().containsAll(watched.ready())
+                        ? OptionalLong.of(watched.ready().stream().mapToLong(copy -> cpu.get(copy).millicores()).sum())
+                        : OptionalLong.empty());
         role.decide(load, nowMillis, clock.epochMillis()).filter(decided -> changing.add(watched.deployment()))
                 .ifPresent(decided -> getContext().pipeToSelf(surroundings.change().apply(watched.deployment(), decided),
                         (problem, failure) -> new Changed(Id.of(watched), problem, Optional.ofNullable(failure))));

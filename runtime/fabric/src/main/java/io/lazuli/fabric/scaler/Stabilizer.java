@@ -64,7 +64,7 @@ final class Stabilizer {
     private Optional<AutoScale> grown(Watched watched, Need need, int wanted) {
         ScaleRule rule = watched.rule();
         int ready = watched.ready().size();
-        int limit = watched.failing() > 0 ? GROWTH_FACTOR_WHILE_FAILING * ready : GROWTH_FACTOR * Math.max(1, ready);
+        int limit = (watched.failing() > 0 ? GROWTH_FACTOR_WHILE_FAILING : GROWTH_FACTOR) * Math.max(1, ready);
         int to = rule.clamp(Math.min(wanted, limit));
         String reason = need.instances() < rule.min() ? "its min is " + rule.min()
                 : need.reason() + (to < wanted ? "; more of the " + wanted + " follow when these are Ready"

@@ -101,6 +101,24 @@ class AutoCountsTest {
     }
 
     @Test
+    void aRuleCanBeResumedDuringAnUpdateAndThatMakesNoVersion() {
+        ask(update(Cause.DEPLOY, Samples.OTHER_DIGEST, WEB));
+        ask(new DeploymentRequest.Scale(Map.of("web", 12)));
+        assertTrue(ask(new DeploymentRequest.FollowRule("web")));
+        assertFalse(ask(new DeploymentRequest.FollowRule("web")));
+        finishUpdate();
+        assertStanding(10, Mode.FOLLOWING);
+        assertEquals(2, state.versions().number());
+    }
+
+    @Test
+    void aBudgetAlsoStopsTheVersionThatLacksTheRuleWhileAnUpdateStands() {
+        ask(update(Cause.DEPLOY, Samples.OTHER_DIGEST, Samples.webRole("web", 5)));
+        ask(new DeploymentRequest.SetHeld(true));
+        assertEquals(List.of(), state.desiredCopies());
+    }
+
+    @Test
     void aStoppedRoleIsNotWokenAndStartsWithOneInstance() {
         scaleTo(4);
         ask(new DeploymentRequest.SetStopped(true));
@@ -144,6 +162,11 @@ class AutoCountsTest {
         assertEquals(6, state.desiredCopies().size());
         scaleTo(0);
         assertEquals(List.of(DesiredCopy.Use.STAGED), state.desiredCopies().stream().map(DesiredCopy::use).toList());
+        ask(new DeploymentRequest.Swap("swap", 2, UpdatePolicy.DEFAULT));
+        finishUpdate();
+        scaleTo(2);
+        scaleTo(0);
+        assertEquals(List.of(), state.desiredCopies(), "the version before the swap goes to zero too");
     }
 
     @Test

@@ -155,6 +155,7 @@ class FabricDurableSerializerTest {
         DeploymentEvent scaled = new DeploymentEvent.AutoScaled("web", 1, 3, "50.0 requests under way", 6);
         DeploymentEvent held = new DeploymentEvent.HoldChanged(true, 7);
         assertStoredAs("auto-scaled-1", "auto-scaled/1", scaled);
+        assertStoredAs("rule-resumed-1", "rule-resumed/1", new DeploymentEvent.RuleResumed("web", 8));
         assertStoredAs("hold-changed-1", "hold-changed/1", held);
         assertStoredAs("deployment-1-ruled", "deployment/1", new DeploymentSnapshot(deployed("shop", Samples.ruledRole("web", 1,
                 "kind = web, rebalance = false, resources { memory = 1G, cpu = 2 }, scale { timetable = \"Mon = 2\" }"))

@@ -126,13 +126,19 @@ class ScaleRuleTracesTest {
     }
 
     @Test
-    void failingInstancesGetNoCompanyAndTheLastOneStaysVisible() {
+    void failingInstancesCauseNoRunAwayAndTheLastOneStaysVisible() {
         healthy = 0;
         given(QUEUE, 1);
         run(900, at -> messages(1_000L * at));
         run(900, at -> messages(0));
-        assertEquals(List.of(), steps);
-        assertEquals(1, readyAtSecond.size());
+        assertEquals(List.of("1s:2", "1199s:1"), steps);
+    }
+
+    @Test
+    void aRoleWhoseQueueIsGoneGetsAnInstanceThatCreatesIt() {
+        given(QUEUE, 0);
+        run(900, at -> messages(Load.NO_QUEUE));
+        assertEquals(List.of("0s:1"), steps);
     }
 
     @Test

@@ -20,12 +20,15 @@ import org.slf4j.LoggerFactory;
 public final class BudgetWatch {
     private static final Logger LOG = LoggerFactory.getLogger(BudgetWatch.class);
 
+    static final int CHECKS_PER_HOLD_SWEEP = 20;
+
     private final Budgets budgets;
     private final Deployments deployments;
     private final NodeWarnings warnings;
     private final BooleanSupplier inCharge;
     private final Webhooks webhooks;
     private List<String> shown = List.of();
+    private long checks;
 
     /** {@code inCharge} is true on one node of the cloud. */
     public BudgetWatch(Budgets budgets, Deployments deployments, WebhookClient client, NodeWarnings warnings,
@@ -37,9 +40,12 @@ public final class BudgetWatch {
         this.webhooks = new Webhooks(budgets.book(), client, clock);
     }
 
-    /** Without budgets it reads one row. */
+    /** Without budgets it reads one row, and now and then the list of deployments. */
     public void check() {
         BudgetBook book = inCharge.getAsBoolean() ? budgets.book().read() : BudgetBook.empty();
+        if (++checks % CHECKS_PER_HOLD_SWEEP == 0) {
+            releaseStrayHolds();
+        }
         if (book.budgets().isEmpty() && book.stopped().isEmpty()) {
             show(List.of());
             return;
@@ -68,6 +74,17 @@ public final class BudgetWatch {
         }
         attempt("their webhooks", texts, () -> texts.addAll(webhooks.deliver(book, statuses)));
         show(texts);
+    }
+
+    /** A node that has just lost the charge may have held a deployment which its successor had released. */
+    private void releaseStrayHolds() {
+        List<String> problems = new ArrayList<>();
+        attempt("the holds of deployments", problems, () -> deployments.holds().forEach((name, held) -> {
+            if (held && !budgets.book().read().stopped().containsKey(name)) {
+                deployments.hold(name, false);
+            }
+        }));
+        problems.forEach(LOG::warn);
     }
 
     private void reconcile(BudgetBook book, Predicate<String> mustStop, List<String> problems) {

@@ -124,6 +124,15 @@ class BudgetWatchTest implements Deployments {
     }
 
     @Test
+    void aHoldThatNoBudgetKnowsOfIsReleased() {
+        holds.put("shop", true);
+        for (int check = 0; check < BudgetWatch.CHECKS_PER_HOLD_SWEEP; check++) {
+            watch.check();
+        }
+        assertEquals(Map.of("shop", false), holds);
+    }
+
+    @Test
     void theCountsOutliveALostAnswerANewLeaderAndASecondBudget() {
         set("a", 5, "", true);
         set("b", 10, "", true);
