@@ -75,6 +75,7 @@ abstract class JobCloud {
     static final Duration PATIENCE = Duration.ofSeconds(120);
 
     private final Config config = ConfigFactory.parseString("lazuli.fabric { resync-interval = 100ms, plan-delay = 1ms }")
+            .withFallback(ConfigFactory.parseString("lazuli.host.room { memory = 100 MiB, cgroups = off }"))
             .withFallback(PersistenceTestKitPlugin.getInstance().config())
             .withFallback(PersistenceTestKitSnapshotPlugin.config()).withFallback(ConfigFactory.load());
     private final ActorTestKit kit = ActorTestKit.create(config);

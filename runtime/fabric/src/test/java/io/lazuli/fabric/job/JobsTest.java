@@ -13,7 +13,11 @@ import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.host.JobOptions;
+import io.lazuli.host.Resources;
+import io.lazuli.host.RunResult;
 import io.lazuli.host.RunResult.State;
+import io.lazuli.host.ScaleRule;
+import io.lazuli.host.Sizing;
 import io.lazuli.kernel.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +35,22 @@ import org.junit.jupiter.api.Test;
 class JobsTest extends JobCloud {
 
     private static final JobOptions NIGHTLY = new JobOptions("30 2 * * *", "Europe/Berlin", 1, false, 0);
+
+    @Test
+    void aRunWaitsForTheMemoryThatAnotherHas() throws IOException {
+        addNode();
+        RoleSpec plain = job("report", 0, new JobOptions("", "UTC", 0, true, 0), "true");
+        deploy(new RoleSpec(plain.name(), plain.kind(), "", plain.isolation(), 16, 60_000, plain.settings(), 0,
+                plain.options().withSizing(new Sizing(ScaleRule.NONE, new Resources(60, 0), false))));
+        Files.createFile(file("hold"));
+        get(jobs.start(NAME, "report", "first", List.of()));
+        get(jobs.start(NAME, "report", "second", List.of()));
+        awaitLog("report", 1, "begun");
+        await(() -> runs().get(1).result(),
+                RunResult.of(State.PENDING, "no room for 60 MiB of memory: node-1 has 40 of 100 MiB free")::equals);
+        Files.delete(file("hold"));
+        awaitRun(2, State.SUCCEEDED);
+    }
 
     @Test
     void aNightlyJobStartsOnceEachNightOverSummerTimeAndTheDeathOfItsNode() throws IOException {

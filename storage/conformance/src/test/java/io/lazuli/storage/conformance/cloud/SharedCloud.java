@@ -10,7 +10,9 @@ import java.util.concurrent.atomic.AtomicReference;
 public enum SharedCloud {
 
     /** Bills and logs are made often. Its classes have the orders from 1 on. */
-    EVERYDAY("-Dlazuli.billing.check-interval=1s -Dlazuli.analytics.flush-interval=1s"),
+    EVERYDAY("-Dlazuli.billing.check-interval=1s -Dlazuli.analytics.flush-interval=1s"
+            // A node that returns in one test must not move the instances of a later one.
+            + " -Dlazuli.fabric.rebalance.automatic=off"),
 
     /** Ranges split early, and nodes look after their bytes of blobs all the time. Orders from 11 on. */
     MENDING("-Dlazuli.partition.table-directory.split-bytes=" + LongForm.choose(262_144, 524_288)
