@@ -20,12 +20,14 @@ public record Deployment(
     /**
      * @param urls where clients reach it, its default address first; null if it serves no requests
      * @param runs {@code site}, {@code war} or {@code program}; null for a class of the role API
+     * @param scaling null if it has no scale rule
      */
     public record Role(
-            String name, String kind, int instances, int ready, @Omittable List<String> urls, @Omittable String runs) {
+            String name, String kind, int instances, int ready, @Omittable List<String> urls, @Omittable String runs,
+            @Omittable ScalingApi.Scaling scaling) {
 
         public Role(String name, String kind, int instances, int ready, List<String> urls) {
-            this(name, kind, instances, ready, urls, null);
+            this(name, kind, instances, ready, urls, null, null);
         }
     }
 }

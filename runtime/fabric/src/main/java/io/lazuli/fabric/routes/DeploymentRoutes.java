@@ -106,7 +106,7 @@ public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<
     Deployment deployment(DeploymentInfo info) {
         List<Deployment.Role> roles = info.roles().stream().map(role -> new Deployment.Role(
                 role.name(), ApiJson.word(role.kind()), role.instances(), role.ready(), urlsOf(info.name(), role),
-                role.runs().isEmpty() ? null : role.runs())).toList();
+                role.runs().isEmpty() ? null : role.runs(), role.scaling().map(ScalingRoutes::scaling).orElse(null))).toList();
         return new Deployment(info.name(), info.packageDigest(), info.createdAtMillis(), info.removing(), roles,
                 info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null,
                 info.project().equals(Resource.DEFAULT_PROJECT) ? null : info.project());

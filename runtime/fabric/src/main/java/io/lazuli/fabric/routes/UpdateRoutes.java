@@ -31,6 +31,7 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
 
     public void addTo(Routes routes) {
         FabricErrors.addTo(routes);
+        new ScalingRoutes(fabric).addTo(routes);
         routes.answer(UpdateApi.DEPLOY, (request, call) -> request.isPlain() ? create(request, call) : deploy(request, call));
         routes.answer(UpdateApi.SET, (request, call) ->
                 updates(call).set(request.name(), ChangeParameters.read(request.change())).thenApply(UpdateRoutes::answer));
@@ -145,7 +146,7 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
                 entry.overrides().values().keySet().stream().sorted().toList());
     }
 
-    private static Answer<Accepted> answer(UpdateService.Accepted accepted) {
+    static Answer<Accepted> answer(UpdateService.Accepted accepted) {
         int status = switch (accepted.effect()) {
             case UNCHANGED -> 200;
             case CREATED -> 201;

@@ -15,6 +15,8 @@ import io.lazuli.fabric.api.JobService.RunCause;
 import io.lazuli.fabric.api.JobService.RunInfo;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.Rebalancing;
+import io.lazuli.fabric.api.RoleScaling;
+import io.lazuli.fabric.api.ScaleDecision;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.UpdateStage;
@@ -30,6 +32,7 @@ import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.Route;
 import io.lazuli.host.RunResult;
+import io.lazuli.host.ScaleRule;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageManifest;
@@ -65,6 +68,13 @@ record ScriptedFabric(Script script) {
             new RoleInfo("cart", RoleKind.ENTITY, 2, 0, ROUTES)));
     private static final DeploymentInfo RESTORED =
             new DeploymentInfo("restored", "cd34", 5, true, List.of(), true, List.of("web.password"));
+    private static final DeploymentInfo SCALED = new DeploymentInfo("scaled", "ef56", 6, false, List.of(
+            new RoleInfo("web", RoleKind.WEB, 4, 1, List.of(), "", Optional.of(new RoleScaling(
+                    new ScaleRule(0, 10, 0, "", 20, 0, 0, "", "UTC", 300_000), RoleScaling.Mode.FOLLOWING,
+                    List.of(new ScaleDecision(7, "web", 1, 4, "75 requests under way", 9))))),
+            new RoleInfo("mail", RoleKind.WORKER, 2, 2, List.of(), "", Optional.of(new RoleScaling(
+                    new ScaleRule(1, 5, 100, "letters", 0, 50, 70, "Mon-Fri 08:00-18:00 = 3", "Europe/Berlin", 60_000),
+                    RoleScaling.Mode.PAUSED, List.of())))));
     private static final RunInfo LOST = new RunInfo(
             "report", 7, new RunCause(JobService.Trigger.SCHEDULE, "", List.of(), 2, 100, 3), 1,
             new RunResult(RunResult.State.FAILED, 3, "gone"), Optional.of("node-1"), 200, 300, 8);
@@ -102,7 +112,7 @@ record ScriptedFabric(Script script) {
         if (name.toString().startsWith("fail-")) {
             throw new FabricException(choice(FabricErrorCode.class, name.toString().substring(5), null), "because");
         }
-        return name.equals("restored") ? RESTORED : SHOP;
+        return name.equals("restored") ? RESTORED : name.equals("scaled") ? SCALED : SHOP;
     }
 
     private static <E extends Enum<E>> E choice(Class<E> type, Object name, E otherwise) {
@@ -127,12 +137,15 @@ record ScriptedFabric(Script script) {
                 new UpdateService.Setting("web", "password", UpdateService.Source.DEPLOYMENT, "hunter2", Optional.empty())),
                 Map.of("db", 2), Map.of());
         Map<String, Object> replies = new HashMap<>(Map.of(
-                "config", config, "secretsOfRun", Map.of("DB", new SecretRef("db", 2)),
+                "secretsOfRun", Map.of("DB", new SecretRef("db", 2)),
                 "deploy", accepted, "set", accepted, "rollBack", accepted, "swap", accepted, "resume", accepted, "nameOf", "shop",
                 "history", (Reply) given -> given[0].equals("shop") ? busy : calm,
                 "diff", List.of(new UpdateService.Difference("web.instances", Optional.of("1"), Optional.empty(), false),
                         new UpdateService.Difference("web.memory", Optional.empty(), Optional.of("512"), true))));
         replies.put("settableKeys", List.of("health"));
+        replies.put("followRule", accepted);
+        replies.put("config", (Reply) given -> !given[0].equals("scaled") ? config
+                : new UpdateService.Config(2, List.of(), Map.of(), Map.of("web", Map.of("scale.cpu-percent", "50"))));
         return script.fake(UpdateService.class, replies);
     }
 
