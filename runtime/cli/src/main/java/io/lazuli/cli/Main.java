@@ -21,6 +21,7 @@ import io.lazuli.cli.distribution.BuildVersion;
 import io.lazuli.cli.distribution.DistributionCommands;
 import io.lazuli.cli.doctor.DoctorCommands;
 import io.lazuli.cli.entity.EntityCommands;
+import io.lazuli.cli.events.EventsCommand;
 import io.lazuli.cli.instance.LogsCommand;
 import io.lazuli.cli.job.JobCommands;
 import io.lazuli.cli.job.RunCommand;
@@ -91,7 +92,7 @@ public final class Main implements Runnable, GlobalOptions {
             List.of(QueueCommand.class),
             List.of(BlobCommand.class),
             List.of(WorkflowCommand.class),
-            List.of(TopCommand.class),
+            List.of(TopCommand.class, EventsCommand.class),
             ShellCommands.ALL,
             TeamCommands.ALL,
             SecretCommands.ALL,

@@ -28,7 +28,8 @@ public final class EventApi {
             @InQuery(value = "A node, deployment or account", fallback = "") String subject,
             @InQuery(value = "A part of the message, in any letter case", fallback = "") String text,
             @InQuery("The nextMarker of the page before") @Range(min = 1) Long marker,
-            @InQuery(fallback = "100") @Range(min = 1, max = 1_000) Integer maxResults) {}
+            @InQuery(fallback = "100") @Range(min = 1, max = 1_000) Integer maxResults,
+            @InQuery("Only events with a greater id. Ids grow in the order of recording") @Range(min = 0) Long after) {}
 
     public record Events(List<Event> events, @Omittable String nextMarker) {}
 

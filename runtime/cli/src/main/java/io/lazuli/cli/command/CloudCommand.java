@@ -74,8 +74,22 @@ public abstract class CloudCommand implements Callable<Integer> {
 
     /** It escapes all control characters. JSON demands that only of those below U+0020. */
     public final void printJson(Object value) {
+        printJson(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT), value);
+    }
+
+    /** The same on one line, for a command that goes on printing. */
+    public final void printJsonLine(Object value) {
+        printJson(Lines.MAPPER, value);
+    }
+
+    /** Loaded only by the commands that need it. */
+    private static final class Lines {
+        static final ObjectMapper MAPPER = new ObjectMapper();
+    }
+
+    private void printJson(ObjectMapper mapper, Object value) {
         try {
-            String json = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsString(value);
+            String json = mapper.writeValueAsString(value);
             console().print(HIGH_CONTROL.matcher(json).replaceAll(found -> "\\\\u%04X".formatted((int) found.group().charAt(0))));
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(e);

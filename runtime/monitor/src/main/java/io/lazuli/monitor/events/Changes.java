@@ -6,6 +6,7 @@ import static io.lazuli.monitor.events.EventLog.Severity.WARNING;
 
 import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.HistoryEntry.Outcome;
+import io.lazuli.fabric.api.ScaleDecision;
 import io.lazuli.monitor.events.EventLog.Event;
 import io.lazuli.monitor.events.EventLog.Kind;
 import io.lazuli.monitor.events.EventLog.Severity;
@@ -18,11 +19,11 @@ import io.lazuli.monitor.events.Picture.Version;
 import io.lazuli.monitor.events.Picture.Warning;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The events that lead from one picture to the next. Pure. */
@@ -39,17 +40,25 @@ final class Changes {
     private final List<Event> events = new ArrayList<>();
     private final Picture before;
     private final Picture after;
+    private final Map<String, List<ScaleDecision>> decisions;
     private final long nowMillis;
+    /** The roles with a scale rule, as {@code NAME/ROLE}, whose failures have been compared. */
+    private final Set<String> comparedRoles = new HashSet<>();
 
-    private Changes(Picture before, Picture after, long nowMillis) {
+    private Changes(Picture before, Picture after, Map<String, List<ScaleDecision>> decisions, long nowMillis) {
         this.before = before;
         this.after = after;
+        this.decisions = decisions;
         this.nowMillis = nowMillis;
     }
 
-    /** Oldest first. An event has its own time where the cloud keeps one, otherwise the present. */
-    static List<Event> between(Picture before, Picture after, long nowMillis) {
-        Changes changes = new Changes(before, after, nowMillis);
+    /**
+     * Oldest first. An event has its own time where the cloud keeps one, otherwise the present.
+     *
+     * @param decisions of the survey that has led to {@code after}
+     */
+    static List<Event> between(Picture before, Picture after, Map<String, List<ScaleDecision>> decisions, long nowMillis) {
+        Changes changes = new Changes(before, after, decisions, nowMillis);
         compare(before.nodes(), after.nodes(), changes::node);
         compare(before.warnings(), after.warnings(), changes::warning);
         compare(before.accounts(), after.accounts(), changes::account);
@@ -120,23 +129,13 @@ final class Changes {
         if (is == null) {
             return;
         }
-        if (same) {
-            if (was.stopped() != is.stopped()) {
-                String action = is.stopped() ? "stopped" : "started";
-                add(INFO, Kind.DEPLOYMENT, action, name, it + " was " + action);
-            }
-            new TreeMap<>(is.counts()).forEach((role, count) -> {
-                int earlier = was.counts().getOrDefault(role, count);
-                // A stopped deployment shows no counts.
-                if (earlier != count && !was.stopped() && !is.stopped()) {
-                    add(INFO, Kind.DEPLOYMENT, "scaled", name,
-                            "Role " + name + "/" + role + " was scaled from " + earlier + " to " + count);
-                }
-            });
-        } else {
+        if (!same) {
             addAt(is.createdAtMillis(), INFO, Kind.DEPLOYMENT, "created", name, it + " was created");
         }
-        past(name, same ? was.past() : Past.NONE, is.past());
+        Deployment earlier = same ? was : new Deployment(is.createdAtMillis(), is.stopped(), Map.of(), Past.NONE);
+        ScaleEvents.between(name, earlier, is, decisions.getOrDefault(name, List.of()), nowMillis)
+                .forEach(event -> addIn(after, event));
+        past(name, earlier.past(), is.past());
     }
 
     /** Of the versions of a deployment that is seen for the first time, only the newest is news. */
@@ -172,7 +171,12 @@ final class Changes {
     }
 
     private void instance(String key, Failure was, Failure is) {
-        if (was == null) {
+        String name = (was == null ? is : was).deployment();
+        String role = key.substring(0, key.lastIndexOf('/'));
+        if (after.deployments().get(name) instanceof Deployment owner
+                && owner.paused().get(role.substring(name.length() + 1)) instanceof Boolean paused && !paused) {
+            instanceOfRule(name, role, key, is);
+        } else if (was == null) {
             add(ERROR, Kind.INSTANCE, "failed", is.deployment(), because("Instance " + key + " failed", is.error()));
         } else if (is == null) {
             Deployment deployment = after.deployments().get(was.deployment());
@@ -180,6 +184,22 @@ final class Changes {
                 add(INFO, Kind.INSTANCE, "recovered", was.deployment(), "Instance " + key + " no longer fails");
             }
         }
+    }
+
+    /** Instances come and go with the load. So a role with a rule tells only its first failure, and the end of its last. */
+    private void instanceOfRule(String name, String role, String key, Failure is) {
+        if (!comparedRoles.add(role) || fails(before, role) == fails(after, role)) {
+            return;
+        }
+        if (is != null) {
+            add(ERROR, Kind.INSTANCE, "failed", name, because("Instance " + key + " failed", is.error()));
+        } else if (!after.deployments().get(name).stopped()) {
+            add(INFO, Kind.INSTANCE, "recovered", name, "No instance of " + role + " fails any more");
+        }
+    }
+
+    private static boolean fails(Picture picture, String role) {
+        return picture.failures().keySet().stream().anyMatch(key -> key.startsWith(role + "/"));
     }
 
     private void project(String key, String was, String is) {

@@ -67,8 +67,13 @@ public interface EventLog {
      * @param severity the lowest that passes
      * @param subject empty for any
      * @param text a part of the message, in any letter case
+     * @param afterId only greater ids are read; 0 for all
      */
-    record Filter(Optional<Kind> kind, Severity severity, String subject, String text) {
+    record Filter(Optional<Kind> kind, Severity severity, String subject, String text, long afterId) {
+
+        public Filter(Optional<Kind> kind, Severity severity, String subject, String text) {
+            this(kind, severity, subject, text, 0);
+        }
 
         public boolean passes(Event event) {
             return kind.orElse(event.kind()) == event.kind() && event.severity().compareTo(severity) >= 0

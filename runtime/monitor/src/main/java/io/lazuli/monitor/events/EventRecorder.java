@@ -89,7 +89,7 @@ final class EventRecorder {
         Picture after = survey.applyTo(before, lastWarningKeys, nowMillis).ownedBy(surveyor.ownership()::of, before)
                 .withLastMove(MoveEvents.mark(before.lastMove(), moves));
         List<EventLog.Event> events = Stream.concat(
-                        Changes.between(before, after, nowMillis).stream(),
+                        Changes.between(before, after, survey.decisions(), nowMillis).stream(),
                         MoveEvents.after(before.lastMove(), moves, after, nowMillis).stream())
                 .sorted(Comparator.comparing(EventLog.Event::atMillis)).toList();
         lastWarningKeys = survey.warningKeys();

@@ -30,7 +30,8 @@ public record EventRoutes(EventLog log, Projects projects) {
 
     private static CompletionStage<EventApi.Events> list(EventLog log, EventApi.ListEvents request) {
         Filter filter = new Filter(Optional.ofNullable(request.kind()).map(kind -> Kind.valueOf(kind.name())),
-                Severity.valueOf(request.severity().name()), request.subject(), request.text().strip());
+                Severity.valueOf(request.severity().name()), request.subject(), request.text().strip(),
+                Objects.requireNonNullElse(request.after(), 0L));
         return log.read(filter, Objects.requireNonNullElse(request.marker(), Long.MAX_VALUE), request.maxResults())
                 .thenApply(page -> new EventApi.Events(page.entries().stream().map(EventRoutes::event).toList(),
                         page.nextId().isPresent() ? Long.toString(page.nextId().getAsLong()) : null));

@@ -84,8 +84,25 @@ record Picture(
     /** @param node empty for a problem of the whole cloud */
     record Warning(String node, String text) {}
 
-    /** @param counts of instances, by role */
-    record Deployment(long createdAtMillis, boolean stopped, Map<String, Integer> counts, Past past) {}
+    /**
+     * @param counts of instances, by role
+     * @param paused by role, for the roles that have a scale rule: whether a person's count pauses it
+     * @param held whether a budget keeps the roles that follow a rule at zero
+     * @param lastDecision the revision of the newest decision that has its event. It never falls, and outlives the rules
+     */
+    record Deployment(long createdAtMillis, boolean stopped, Map<String, Integer> counts, Past past,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> paused,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean held,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long lastDecision) {
+
+        Deployment {
+            paused = Objects.requireNonNullElse(paused, Map.of());
+        }
+
+        Deployment(long createdAtMillis, boolean stopped, Map<String, Integer> counts, Past past) {
+            this(createdAtMillis, stopped, counts, past, Map.of(), false, 0);
+        }
+    }
 
     /** The newest versions and failed runs of a deployment, oldest first. */
     record Past(List<Version> versions, List<FailedRun> failedRuns) {

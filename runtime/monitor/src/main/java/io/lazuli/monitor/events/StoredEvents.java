@@ -110,10 +110,13 @@ public final class StoredEvents implements EventLog {
 
     private EventPage scan(Filter filter, long fromId, int maxResults) {
         List<Entry> found = new ArrayList<>();
+        if (filter.afterId() >= fromId) {
+            return new EventPage(found, OptionalLong.empty());
+        }
         byte[] end = Arrays.copyOf(key(fromId), Long.BYTES + 2);
         RowPage page;
         do {
-            RowRange range = new RowRange(key(0), end, SCAN_ROWS, StoreLimits.MAX_PAGE_BYTES, true);
+            RowRange range = new RowRange(key(filter.afterId() + 1), end, SCAN_ROWS, StoreLimits.MAX_PAGE_BYTES, true);
             page = Blocking.await(store.scan(PARTITION, range, ReadPoint.latest()));
             for (Row row : page.rows()) {
                 end = row.key();

@@ -4,12 +4,15 @@ import io.lazuli.cluster.CloudView.NodeStatus;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricService.InstancePhase;
+import io.lazuli.fabric.api.RoleScaling;
+import io.lazuli.fabric.api.ScaleDecision;
 import io.lazuli.monitor.events.Picture.Deployment;
 import io.lazuli.monitor.events.Picture.Failure;
 import io.lazuli.monitor.events.Picture.Node;
 import io.lazuli.monitor.events.Picture.Past;
 import io.lazuli.monitor.events.Picture.Presence;
 import io.lazuli.monitor.events.Picture.Warning;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +64,18 @@ record Survey(
         return members.map(seen -> seen.warnings().keySet()).orElse(Set.of());
     }
 
+    /** What the scale rules have decided lately, by deployment, oldest first. */
+    Map<String, List<ScaleDecision>> decisions() {
+        Map<String, List<ScaleDecision>> all = new HashMap<>();
+        deployments.orElse(List.of()).forEach(info -> all.put(info.name(), decisionsOf(info)));
+        return all;
+    }
+
+    private static List<ScaleDecision> decisionsOf(DeploymentInfo info) {
+        return info.roles().stream().flatMap(role -> role.scaling().stream()).flatMap(scaling -> scaling.decisions().stream())
+                .sorted(Comparator.comparingLong(ScaleDecision::revision)).toList();
+    }
+
     /** @param lastWarningKeys of the survey before: a warning counts when it is seen twice in a row */
     Picture applyTo(Picture before, Set<String> lastWarningKeys, long nowMillis) {
         Map<String, Node> nodes = members.map(seen -> nodes(before.nodes(), seen)).orElse(before.nodes());
@@ -110,12 +125,19 @@ record Survey(
     private Map<String, Deployment> deployments(Map<String, Deployment> before, List<DeploymentInfo> seen) {
         Map<String, Deployment> all = new HashMap<>();
         seen.stream().filter(info -> !info.removing()).forEach(info -> {
-            Past known = Optional.ofNullable(before.get(info.name()))
-                    .filter(same -> same.createdAtMillis() == info.createdAtMillis()).map(Deployment::past).orElse(Past.NONE);
+            Optional<Deployment> known = Optional.ofNullable(before.get(info.name()))
+                    .filter(same -> same.createdAtMillis() == info.createdAtMillis());
             Map<String, Integer> counts = new HashMap<>();
-            info.roles().forEach(role -> counts.put(role.name(), role.instances()));
-            all.put(info.name(),
-                    new Deployment(info.createdAtMillis(), info.stopped(), counts, pasts.getOrDefault(info.name(), known)));
+            Map<String, Boolean> paused = new HashMap<>();
+            info.roles().forEach(role -> {
+                counts.put(role.name(), role.instances());
+                role.scaling().ifPresent(scaling -> paused.put(role.name(), scaling.mode() == RoleScaling.Mode.PAUSED));
+            });
+            long lastDecision = decisionsOf(info).stream().mapToLong(ScaleDecision::revision)
+                    .reduce(known.map(Deployment::lastDecision).orElse(0L), Math::max);
+            all.put(info.name(), new Deployment(info.createdAtMillis(), info.stopped(), counts,
+                    pasts.getOrDefault(info.name(), known.map(Deployment::past).orElse(Past.NONE)), paused, info.held(),
+                    lastDecision));
         });
         return all;
     }

@@ -175,7 +175,7 @@ class EventsTest {
     private String look(Survey survey) {
         nowMillis += 5_000;
         Picture after = survey.applyTo(picture, lastWarningKeys, nowMillis).ownedBy(owners, picture);
-        List<Event> events = Changes.between(picture, after, nowMillis);
+        List<Event> events = Changes.between(picture, after, survey.decisions(), nowMillis);
         picture = after;
         lastWarningKeys = survey.warningKeys();
         return String.join(", ", events.stream().map(event ->

@@ -36,7 +36,8 @@ class StoredEventsTest {
             Map.of("a", new Picture.Node(Picture.Presence.LOST, 1)), Map.of("a|1", new Picture.Warning("a", "full")),
             Map.of("shop", new Picture.Deployment(2, true, Map.of("web", 3), new Picture.Past(
                     List.of(new Picture.Version(1, Cause.SET, Outcome.FAILED, "ü")),
-                            List.of(new Picture.FailedRun("r", 1, 2, ""))))),
+                            List.of(new Picture.FailedRun("r", 1, 2, ""))), Map.of("web", false), true, 7),
+                    "plain", new Picture.Deployment(3, false, Map.of(), Picture.Past.NONE)),
             Map.of("shop/web/0", new Picture.Failure("shop", "crash")), Map.of("photos", 4L),
             Map.of("account/photos", "red"), "shop/web/0@5");
 
@@ -77,6 +78,10 @@ class StoredEventsTest {
 
         assertEquals(List.of(900L), few.entries().stream().map(Entry::id).toList());
         assertEquals(OptionalLong.of(600), few.nextId());
+
+        Filter news = new Filter(Optional.empty(), Severity.INFO, "", "", 500);
+        assertEquals(all.subList(0, 500), Blocking.await(log.read(news, Long.MAX_VALUE, 1_000)).entries());
+        assertEquals(List.of(), Blocking.await(log.read(news, 499, 1_000)).entries());
     }
 
     private static List<Event> events(int from, int to) {
