@@ -198,7 +198,8 @@ final class RoleValues {
 
     private static Map<String, String> described(Sizing sizing) {
         Map<String, String> values = new HashMap<>(Map.of("resources.memory", unlessZero(sizing.resources().memoryMib(), " MiB"),
-                "resources.cpu", unlessZero(sizing.resources().cpuMillicores(), "m"), "rebalance", sizing.pinned() ? "false" : ""));
+                "resources.cpu", unlessZero(sizing.resources().cpuMillicores(), "m"),
+                "rebalance", sizing.pinned() ? "false" : ""));
         ScaleRule rule = sizing.scale();
         if (rule.isSet()) {
             Map.of("min", String.valueOf(rule.min()), "max", String.valueOf(rule.max()), "queue", rule.queue(),

@@ -44,7 +44,8 @@ final class ScaledRoles {
         Map<String, Work> byName = new TreeMap<>();
         work.forEach(one -> byName.put(one.deployment(), one));
         statuses.get().forEach((name, scalings) -> {
-            Work known = byName.getOrDefault(name, new Work(name, fleet.deployment(name).tenancy().account(), List.of(), List.of()));
+            Work known = byName.getOrDefault(
+                    name, new Work(name, fleet.deployment(name).tenancy().account(), List.of(), List.of()));
             byName.put(name, new Work(name, known.account(), known.setbacks(), known.receivers(), scalings));
         });
         return List.copyOf(byName.values());
@@ -64,8 +65,8 @@ final class ScaledRoles {
                 failing++;
             }
         }
-        return new Watched(state.name(), state.createdAtMillis(), state.tenancy(), role, state.update().isPresent(), ready, failing,
-                newestReadyMillis);
+        return new Watched(state.name(), state.createdAtMillis(), state.tenancy(), role, state.update().isPresent(), ready,
+                failing, newestReadyMillis);
     }
 
     private boolean fails(InstanceStatus status) {

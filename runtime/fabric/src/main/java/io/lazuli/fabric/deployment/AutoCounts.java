@@ -79,14 +79,17 @@ public final class AutoCounts {
     }
 
     private static Version resumed(Version version, String name, boolean held) {
-        return version.role(name).filter(role -> role.scaleRule().isSet() && !follows(role, version.overrides())).isEmpty() ? version
-                : counted(version.withOverrides(version.overrides().withoutCounts(name::equals)), role ->
-                        !role.name().equals(name) ? role.instances() : held ? 0 : Math.min(role.instances(), role.scaleRule().max()));
+        if (version.role(name).filter(role -> role.scaleRule().isSet() && !follows(role, version.overrides())).isEmpty()) {
+            return version;
+        }
+        return counted(version.withOverrides(version.overrides().withoutCounts(name::equals)), role ->
+                !role.name().equals(name) ? role.instances() : held ? 0 : Math.min(role.instances(), role.scaleRule().max()));
     }
 
     /** A decision that was made for another count, or that an update forbids by now, is dropped. */
     static Decision decide(DeploymentState state, DeploymentRequest.AutoScale wanted, long nowMillis) {
-        boolean valid = wanted.to() != wanted.from() && wanted.to() >= 0 && (wanted.to() > wanted.from() || state.update().isEmpty())
+        boolean valid = wanted.to() != wanted.from() && wanted.to() >= 0
+                && (wanted.to() > wanted.from() || state.update().isEmpty())
                 && following(state).stream().anyMatch(role -> role.name().equals(wanted.role())
                         && role.instances() == wanted.from() && wanted.to() <= role.scaleRule().max());
         return valid ? Decision.persist(new AutoScaled(wanted.role(), wanted.from(), wanted.to(), wanted.reason(), nowMillis))

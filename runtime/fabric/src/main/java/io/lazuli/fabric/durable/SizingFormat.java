@@ -78,8 +78,8 @@ final class SizingFormat {
         List<ScaleDecision> decisions = new ArrayList<>();
         for (JsonNode stored : field(json, "decisions")) {
             AutoScaled one = autoScaled(stored);
-            decisions.add(
-                    new ScaleDecision(number(stored, "revision"), one.role(), one.from(), one.to(), one.reason(), one.atMillis()));
+            decisions.add(new ScaleDecision(
+                    number(stored, "revision"), one.role(), one.from(), one.to(), one.reason(), one.atMillis()));
         }
         return new Autoscaling(field(json, "held").asBoolean(), decisions, number(json, "seriesRevision"));
     }

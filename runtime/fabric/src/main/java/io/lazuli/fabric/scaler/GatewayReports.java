@@ -20,8 +20,8 @@ final class GatewayReports {
     private final Map<String, Long> lastHeldMillis = new HashMap<>();
 
     void hear(GatewayDemand.Report report, long nowMillis) {
-        Heard heard = new Heard(report.roles().stream()
-                .collect(Collectors.toMap(role -> id(role.deployment(), role.role()), role -> role, (one, same) -> one)), nowMillis);
+        Heard heard = new Heard(report.roles().stream().collect(
+                Collectors.toMap(role -> id(role.deployment(), role.role()), role -> role, (one, same) -> one)), nowMillis);
         byNode.put(report.node(), heard);
         heard.roles().forEach((id, role) -> {
             if (role.held() > 0) {

@@ -36,7 +36,8 @@ import org.apache.pekko.actor.typed.receptionist.Receptionist;
 /**
  * Reads the load of the roles that follow a rule, and asks their deployments for other counts. It is a child of the controller,
  * and is idle while no role has a rule. Nothing survives a crash: the counts are in the deployments, and a new scaler waits a
- * whole {@code shrink-after} before it lowers one. One read of each metric and one change of each deployment are under way at most.
+ * whole {@code shrink-after} before it lowers one. One read of each metric and one change of each deployment are under
+ * way at most.
  */
 public final class Scaler extends AbstractBehavior<Scaler.Command> {
     /** Also how often the queue or hub of a role at zero is read. */
@@ -104,8 +105,8 @@ public final class Scaler extends AbstractBehavior<Scaler.Command> {
         this.clock = clock;
         this.statuses = statuses;
         this.reportAdapter = context.messageAdapter(GatewayDemand.Report.class, Reported::new);
-        context.getSystem().receptionist().tell(
-                Receptionist.subscribe(GatewayDemand.KEY, context.messageAdapter(Receptionist.Listing.class, GatewaysListed::new)));
+        context.getSystem().receptionist().tell(Receptionist.subscribe(
+                GatewayDemand.KEY, context.messageAdapter(Receptionist.Listing.class, GatewaysListed::new)));
     }
 
     @Override

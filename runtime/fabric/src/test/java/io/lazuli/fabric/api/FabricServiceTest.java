@@ -25,6 +25,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.service.keys.SecretValues;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -69,6 +70,7 @@ class FabricServiceTest {
     private static ActorRef<NodeAgentProtocol.Command> agent;
     private static final MemoryPackages PACKAGES = new MemoryPackages();
     private static final NotedDisposals DISPOSALS = new NotedDisposals();
+    private static final ScriptedDemand DEMAND = new ScriptedDemand();
     private static FabricService fabric;
 
     @BeforeAll
@@ -92,8 +94,8 @@ class FabricServiceTest {
         agent = kit.spawn(FakeAgent.create(1, seen.getRef(), true, 0));
         agent.tell(new FakeAgent.LetStop());
         kit.system().receptionist().tell(Receptionist.register(NodeAgentProtocol.SERVICE_KEY, agent));
-        fabric = Fabric.start(
-                kit.system(), FabricSettings.of(config), PACKAGES, DISPOSALS, Clock.system(), Executors.newVirtualThreadPerTaskExecutor());
+        fabric = Fabric.start(kit.system(), new Fabric.Needs(FabricSettings.of(config), PACKAGES, DISPOSALS, DEMAND,
+                SecretValues.NONE, Clock.system(), Executors.newVirtualThreadPerTaskExecutor(), DEMAND));
     }
 
     @AfterAll
@@ -152,6 +154,39 @@ class FabricServiceTest {
         assertEquals(UpdateService.Effect.UNCHANGED, get(updates.set("hand", change("4", Map.of("counter.settings.queue", "a")))).effect());
         get(fabric.remove("hand", Disposal.DELETE));
         awaitGone("hand");
+    }
+
+    @Test
+    void aRuleReplacesAnEarlierCountAndYieldsToQuotasBudgetsAndLaterCounts() throws Exception {
+        FormatLevels.of(kit.system()).learn(FormatLevel.SCALING);
+        UpdateService updates = fabric.updates();
+        get(fabric.deploy("auto", jar("auto", CONF), Map.of("counter", 3), Map.of("counter", Map.of("queue", "a"))));
+        assertRefused(FabricErrorCode.INVALID_COUNT, updates.followRule("auto", "counter", change("0", Map.of())));
+        awaitVersion("auto", updates.set("auto", change("1", Map.of("counter.keys.scale.min", "0",
+                "counter.keys.scale.queue", "lines", "counter.keys.scale.shrink-after", "1 s"))), 2);
+        awaitReady("auto", 0);
+        try {
+            DEMAND.quotas = new Quotas(3, 0);
+            DEMAND.messages = 600;
+            awaitReady("auto", 3);
+            await(() -> assertEquals(List.of(Work.Obstacle.QUOTA), get(fabric.work()).stream()
+                    .flatMap(work -> work.scalings().stream()).map(Work.Scaling::obstacle).toList()));
+        } finally {
+            DEMAND.quotas = Quotas.NONE;
+        }
+        get(fabric.setHeld("auto", true));
+        awaitReady("auto", 0);
+        get(fabric.setHeld("auto", false));
+        awaitReady("auto", 6);
+        assertEquals(RoleScaling.Mode.PAUSED,
+                get(fabric.scale("auto", Map.of("counter", 1))).roles().getFirst().scaling().orElseThrow().mode());
+        awaitReady("auto", 1);
+        get(updates.followRule("auto", "counter", change("2", Map.of())));
+        awaitReady("auto", 6);
+        awaitVersion("auto", updates.rollBack("auto", 0, change("3", Map.of())), 3);
+        assertEquals(List.of(new RoleInfo("counter", RoleKind.WORKER, 6, 6)), get(fabric.deployment("auto")).roles());
+        get(fabric.remove("auto", Disposal.DELETE));
+        awaitGone("auto");
     }
 
     private static UpdateService.Change change(String requestId, Map<String, String> values) {

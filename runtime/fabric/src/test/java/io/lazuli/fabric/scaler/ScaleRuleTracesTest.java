@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** A rule against traces of load, with one look each second and instances that take their time to start. */
 class ScaleRuleTracesTest {
-    private static final String QUEUE = "kind = queue, queue = pictures, scale { min = 0, max = 20, messages-per-instance = 100 }";
+    private static final String QUEUE =
+            "kind = queue, queue = pictures, scale { min = 0, max = 20, messages-per-instance = 100 }";
     private static final String WEB = "kind = web, scale { min = 0, max = 10, requests-per-instance = 20 }";
     private static final OptionalLong NONE = OptionalLong.empty();
     private static final Load MISSING = new Load(NONE, Optional.empty(), NONE, NONE);
