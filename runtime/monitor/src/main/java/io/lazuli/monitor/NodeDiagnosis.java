@@ -5,6 +5,7 @@ import io.lazuli.cluster.ClusterView;
 import io.lazuli.cluster.PeerPorts;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.NodeUses;
+import io.lazuli.monitor.diagnosis.DiagnosisOperations;
 import io.lazuli.monitor.diagnosis.DiagnosisRoutes;
 import io.lazuli.monitor.diagnosis.Informant;
 import io.lazuli.monitor.diagnosis.Informants;
@@ -40,6 +41,7 @@ public final class NodeDiagnosis implements Service {
                 node.require(PeerPorts.class), monitoring::scrape, monitoring::load);
         node.afterAllStarted(() -> node.all(Hooks.DiagnosisTopic.class).forEach(report::add));
         Informants informants = new Informants(node.system(), id, node.spawn(Informant.create(id, report), "informant"));
+        node.provide(DiagnosisOperations.class, informants);
         ClusterView view = node.require(ClusterView.class);
         node.provide(Hooks.CloudNodes.class, () -> StatusRoutes.nodesOf(view));
         TroubleSurvey troubles = troubleSurvey(node);

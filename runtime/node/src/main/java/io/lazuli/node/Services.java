@@ -18,6 +18,7 @@ import io.lazuli.gateway.service.NodeRelay;
 import io.lazuli.meter.service.NodeBilling;
 import io.lazuli.meter.usage.NodeUsage;
 import io.lazuli.monitor.NodeDiagnosis;
+import io.lazuli.monitor.charts.NodeCharts;
 import io.lazuli.monitor.events.NodeEvents;
 import io.lazuli.monitor.metrics.NodeMonitoring;
 import io.lazuli.service.Service;
@@ -59,6 +60,7 @@ public final class Services {
                 new NodeBilling(),
                 new NodeDiagnosis(),
                 new NodeEvents(),
+                new NodeCharts(),
                 new NodeRoles(),
                 new NodeBackups(),
                 new NodeRelay(),

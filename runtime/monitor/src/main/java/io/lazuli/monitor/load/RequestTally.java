@@ -14,7 +14,8 @@ public record RequestTally(long errors, List<Long> buckets) {
     public static final int BUCKETS = 40;
     private static final double FIRST_BOUND_MILLIS = 0.125;
 
-    static final RequestTally NONE = new RequestTally(0, IntStream.range(0, BUCKETS).mapToObj(bucket -> 0L).toList());
+    public static final RequestTally NONE =
+            new RequestTally(0, IntStream.range(0, BUCKETS).mapToObj(bucket -> 0L).toList());
 
     public RequestTally {
         buckets = List.copyOf(buckets);
@@ -29,15 +30,15 @@ public record RequestTally(long errors, List<Long> buckets) {
         return Math.min(BUCKETS - 1, (int) Math.ceil(2 * Math.log(bounds) / Math.log(2)));
     }
 
-    long requests() {
+    public long requests() {
         return buckets.stream().mapToLong(Long::longValue).sum();
     }
 
-    RequestTally plus(RequestTally other) {
+    public RequestTally plus(RequestTally other) {
         return add(other, 1);
     }
 
-    RequestTally minus(RequestTally earlier) {
+    public RequestTally minus(RequestTally earlier) {
         return add(earlier, -1);
     }
 
@@ -47,7 +48,7 @@ public record RequestTally(long errors, List<Long> buckets) {
     }
 
     /** Interpolated within its bucket. Needs at least one request. */
-    double percentileMillis(double fraction) {
+    public double percentileMillis(double fraction) {
         double rank = fraction * requests();
         int bucket = 0;
         while (bucket < BUCKETS - 1 && rank > buckets.get(bucket)) {

@@ -2,6 +2,7 @@ package io.lazuli.monitor.metrics;
 
 import io.lazuli.gateway.LoggedRequest;
 import io.lazuli.gateway.RequestObserver;
+import io.lazuli.monitor.load.RoleTally;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -17,6 +18,7 @@ final class GatewayRequests implements RequestObserver {
     private final RequestLogger logger;
     private final Tracing tracing;
     private final RequestCounter all;
+    private final RoleCounters byRole = new RoleCounters();
     private final Busiest<RoleName, NamedMeters<Timer>> roles;
 
     GatewayRequests(MeterRegistry registry, int maxNames, RequestLogger logger, Tracing tracing, RequestCounter all) {
@@ -26,6 +28,10 @@ final class GatewayRequests implements RequestObserver {
         roles = new Busiest<>(maxNames, RoleName.OTHER, role -> new NamedMeters<>(registry, status -> Histograms
                 .of("lazuli.gateway.request.duration", "Web requests; streams until their answer begins")
                 .tags(role.labels("status", status)).register(registry)), NamedMeters::remove);
+    }
+
+    List<RoleTally> tallies(long nowNanos) {
+        return byRole.read(nowNanos);
     }
 
     void rank(long nowNanos) {
@@ -38,7 +44,9 @@ final class GatewayRequests implements RequestObserver {
         span.passOn(headers);
         return (request, times) -> {
             all.count(request.status(), times.totalNanos());
-            roles.use(new RoleName(deployment, request.role()))
+            RoleName role = new RoleName(deployment, request.role());
+            byRole.count(role, request.status(), times.totalNanos());
+            roles.use(role)
                     .get(STATUS_CLASSES.get(Math.clamp(request.status() / 100, 1, STATUS_CLASSES.size()) - 1))
                     .ifPresent(timer -> timer.record(times.totalNanos(), TimeUnit.NANOSECONDS));
             logger.finished(span, request.status(), times.totalNanos(), () -> details(deployment, request, times));

@@ -12,6 +12,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.monitor.load.LoadCounters;
+import io.lazuli.monitor.load.RoleTally;
 import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.service.Hooks;
 import io.lazuli.storage.chunk.node.ChunkNode;
@@ -26,6 +27,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -108,6 +110,11 @@ public final class Monitoring implements AutoCloseable {
     /** Blocks, because it looks at the disk of the directory. */
     public LoadCounters load(Path data) {
         return load.read(data);
+    }
+
+    /** The requests of the roles that have had some lately through this node's gateway. */
+    public List<RoleTally> roleRequests() {
+        return gateway.tallies(clock.nanos());
     }
 
     void watch(Hooks.MetricSource source) {

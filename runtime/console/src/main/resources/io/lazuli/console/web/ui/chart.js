@@ -21,13 +21,23 @@ function resolveColor(name, alpha = 1) {
   return `rgba(${red}, ${green}, ${blue}, ${alpha})`;
 }
 
+/** A value between two gaps makes no line, so it is drawn as a dot. */
+function loneValues(plot, series) {
+  const values = plot.data[series];
+  const lone = [...values.keys()].filter(at => values[at] !== null && (values[at - 1] ?? values[at + 1] ?? null) === null);
+  return lone.length > 0 ? lone : null;
+}
+
 /**
  * A chart over time: chart({ label, series: [{ label, color: '--bad' }], data: [timesMillis, values, ...], format, signal }).
  * `kind` is 'area', 'line' or 'bars' (stacked). `format` writes a value, `formatX` a time; `max` fixes the top; `utc` is for days
- * of bills. A value may be null. `element.update(data)` shows new data. It follows its width and the theme until `signal` aborts.
+ * of bills. A value may be null, which breaks the line; with `legend: 'latest'` the legend skips nulls at the end.
+ * `whole` keeps the axis to whole numbers. `element.update(data)` shows new data.
+ * It follows its width and the theme until `signal` aborts.
  */
 export function chart({
   label, series, data, kind = 'area', format = formatCompact, formatX = formatTime, height = 180, max, utc, signal,
+  legend: legendShows, whole,
 }) {
   const colors = series.map((one, i) => one.color ?? `--series-${i % SERIES_COLORS + 1}`);
   const canvas = h('div', { class: 'chart-canvas', role: 'img', style: { height: `${height}px` } });
@@ -43,7 +53,8 @@ export function chart({
     ? current[0].map((_, at) => current.slice(1, i + 2).reduce((sum, values) => sum + (values[at] ?? 0), 0)) : current[i + 1])];
 
   function showLegend(pointedAt) {
-    const at = pointedAt ?? (bars ? -1 : current[0].length - 1);
+    const isKnown = (_, at) => current.slice(1).some(values => values[at] !== null);
+    const at = pointedAt ?? (bars ? -1 : legendShows === 'latest' ? current[0].findLastIndex(isKnown) : current[0].length - 1);
     const entries = series.map((one, i) =>
       h('span', h('i', { style: { background: `var(${colors[i]})` } }), one.label, at >= 0 && h('b', show(current[i + 1][at]))));
     patch(legend, entries, Number.isInteger(pointedAt) && h('span', { class: 'chart-time' }, formatX(current[0][at])));
@@ -71,12 +82,14 @@ export function chart({
       ...utc && { tzDate: seconds => Plot.tzDate(new Date(seconds * 1000), 'Etc/UTC') },
       scales: { x: bars ? { range: paddedRange } : {}, y: { range: (_, low, high) => [0, max ?? (high * 1.1 || 1)] } },
       axes: [{ ...axis, grid: { show: false }, size: 26, space: 80, values: TIME_LABELS }, {
-        ...axis, grid: { stroke: resolveColor('--border'), width: 1 }, space: 30, incrs: VALUE_STEPS,
+        ...axis, grid: { stroke: resolveColor('--border'), width: 1 }, space: 30,
+        incrs: VALUE_STEPS.filter(step => !whole || step >= 1),
         values: (_, ticks) => ticks.map(tick => format(tick)),
         size: (_, texts) => 14 + 6.5 * Math.max(2, ...(texts ?? []).map(text => String(text).length)),
       }],
       series: [{}, ...order.map(i => ({
-        stroke: resolveColor(colors[i]), width: bars ? 0 : 1.75, points: { show: false },
+        stroke: resolveColor(colors[i]), width: bars ? 0 : 1.75,
+        points: bars ? { show: false } : { show: false, filter: loneValues, size: 4, fill: resolveColor(colors[i]) },
         fill: kind === 'line' ? undefined : resolveColor(colors[i], bars ? 1 : 0.1),
         ...bars && { paths: Plot.paths.bars({ size: [0.7, 40] }) },
       }))],

@@ -31,6 +31,20 @@ abstract class WatchingTests extends ConsoleTests {
     }
 
     @Test
+    void theOverviewBeginsWithThePastThatTheCloudHasRecorded() {
+        ObjectNode month = (ObjectNode) api("GET", "/charts?range=month", null);
+        month.putArray("storage").addObject().put("atMillis", month.get("fromMillis").asLong()).put("requestsPerSecond", 4321);
+        page.route("**/api/v1/charts?range=month", route -> route.fulfill(new Route.FulfillOptions().setBody(month.toString())));
+        page.waitForCondition(() -> !api("GET", "/charts", null).get("nodes").isEmpty());
+        open("/");
+        assertThat(page.getByLabel(Pattern.compile("^Memory of the cloud.*heap: latest [1-9]"))).isVisible();
+
+        button("Month").click();
+        assertThat(page.getByLabel("Storage: latest 4,321, highest 4,321")).isVisible();
+        assertThat(page).hasURL(Pattern.compile("range=month"));
+    }
+
+    @Test
     void theOverviewSaysWhatIsWrongFirstAndWhatToDo() {
         ObjectNode status = (ObjectNode) api("GET", "/status", null);
         status.putArray("problems")

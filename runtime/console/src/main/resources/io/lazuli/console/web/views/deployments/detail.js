@@ -10,6 +10,7 @@ import { poll } from '../../live.js';
 import { acceptDrops, button, errorState, h, notice, pageHeader, patch, tabs, timeAgo, toast } from '../../ui/index.js';
 import { projectLink } from '../projects/parts.js';
 import { remove, restartAll, start, stop } from './actions.js';
+import { pastCard } from './charts.js';
 import { choosePackage, deployFiles } from './deploy.js';
 import { entitiesTab } from './entities.js';
 import { historyTab } from './history.js';
@@ -77,7 +78,7 @@ export async function showDeployment(view) {
   view.root.append(stale, stopped, updatePanel(live), failing, sections);
   if (live.may('operator')) acceptDrops(view.root, files => deployFiles(files, name));
   const content = await current.show(view, live).catch(error => errorState(error, view.reload));
-  view.root.append(...[content].flat());
+  view.root.append(...[content].flat(), ...current === TABS[0] ? [pastCard(view, live)] : []);
 }
 
 async function follow(name, signal, stale) {

@@ -1,8 +1,10 @@
 /**
- * Requests, errors and latency of the whole cloud. The node keeps no history, so the tab collects it from its first overview on.
+ * The load of the whole cloud. The large figures are live. The charts show the past that the cloud keeps, or with "Live" what the
+ * tab has collected since its first overview.
  */
 import { subscribe } from '../../live.js';
 import { chart, formatCompact, formatDuration, formatNumber, h, patch } from '../../ui/index.js';
+import { columns, FIGURES, followPast, pastChart, RANGES } from '../charts/past.js';
 
 /** The charts begin with the short window and widen as samples come. */
 const MIN_WINDOW_MILLIS = 30_000;
@@ -25,29 +27,49 @@ export const formatRate = rate => rate >= 10_000 ? formatCompact(rate) : formatN
 const sum = (storage, web) => storage === undefined ? undefined : storage + web;
 const slowest = (...times) => times.every(time => time === undefined) ? undefined : Math.max(...times.map(time => time ?? 0));
 
+const LIVE = 'live';
 const PANELS = [
-  { title: 'Requests', unit: 'a second', figure: 'requestsPerSecond', format: formatRate, total: sum },
-  { title: 'Server errors', unit: 'a second', figure: 'errorsPerSecond', format: formatRate, total: sum, alarming: true },
-  { title: 'Latency', unit: '99th percentile', figure: 'p99Millis', format: formatDuration, total: slowest, kind: 'line' },
+  { ...FIGURES.requests, formatNow: formatRate, total: sum },
+  { ...FIGURES.errors, formatNow: formatRate, total: sum, alarming: true },
+  { ...FIGURES.latency, formatNow: formatDuration, total: slowest },
 ];
+const ofStorage = past => past.storage;
+const ofRoles = past => past.deployments;
+const ofNodes = past => past.nodes;
 
-export const loadCharts = signal => h('div', { class: 'load-charts' }, PANELS.map(options => panel(options, signal)));
+export function loadCharts(view) {
+  const { signal } = view;
+  const source = followPast(view, '/charts', { main: ofRoles, ranges: [{ value: LIVE, label: 'Live' }, ...RANGES] });
+  const draw = (figure, ...lines) => pastChart(source, figure, lines, { of: 'the cloud', signal, className: 'card' });
+  const roles = { label: 'Roles', points: ofRoles };
+  const kept = h('div', { class: 'past-charts' },
+    draw(FIGURES.instances, { label: 'Mean', points: ofRoles }, { label: 'Peak', points: ofRoles, field: 'peakInstances' }),
+    draw(FIGURES.cpu, roles, { label: 'Nodes', points: ofNodes }),
+    draw(FIGURES.memory, roles, { label: "Nodes' heap", points: ofNodes }),
+    draw(FIGURES.queue, { label: 'Mean', points: ofRoles }, { label: 'Peak', points: ofRoles, field: 'peakQueueLength' }));
+  source.watch(() => { kept.hidden = source.range === LIVE; });
+  return h('div', { class: 'stack' },
+    h('div', { class: 'toolbar' }, source.choice, source.note),
+    h('div', { class: 'load-charts' }, PANELS.map(options => panel(options, source, signal))), kept);
+}
 
-function panel({ title, unit, figure, format, total, alarming, kind }, signal) {
+function panel({ title, unit, field, format, formatNow, total, alarming, kind }, source, signal) {
   const value = h('div', { class: 'load-value' });
   const plot = chart({ label: `${title}, ${unit}`, series: [{ label: 'Storage' }, { label: 'Web' }], format, kind, height: 120,
-    signal });
+    legend: 'latest', signal });
+  const lines = [ofStorage, ofRoles].map(points => ({ points, field }));
+  source.watch(() => source.range === LIVE || plot.update(columns(source.past, lines)));
   const update = () => {
     const endMillis = samples.at(-1)?.atMillis ?? Date.now();
     const startMillis = Math.min(samples[0]?.atMillis ?? endMillis, endMillis - MIN_WINDOW_MILLIS) - 1;
     const points = [{ atMillis: startMillis }, ...samples.length > 0 ? samples : [{ atMillis: endMillis }]];
-    const [storage, web] = ['storage', 'web'].map(source => points.map(point => point[source]?.[figure] ?? null));
-    plot.update([points.map(point => point.atMillis), storage, web]);
+    const [storage, web] = ['storage', 'web'].map(part => points.map(point => point[part]?.[field] ?? null));
+    if (source.range === LIVE) plot.update([points.map(point => point.atMillis), storage, web]);
     const now = total(storage.at(-1) ?? undefined, web.at(-1) ?? undefined);
-    patch(value, h('span', { class: ['stat-value', alarming && now > 0 && 'tone-bad'] }, format(now)),
+    patch(value, h('span', { class: ['stat-value', alarming && now > 0 && 'tone-bad'] }, formatNow(now)),
       h('span', { class: 'stat-hint' }, unit));
   };
-  update();
+  source.watch(update);
   subscribe('load', update, signal);
   return h('section', { class: 'card load-chart' }, h('h2', { class: 'stat-label' }, title), value, plot);
 }

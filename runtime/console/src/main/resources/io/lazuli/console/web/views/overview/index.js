@@ -26,7 +26,8 @@ export async function search(text) {
     .map(node => ({ title: node.id, detail: `${node.state} · ${node.roles.join(', ')}`, href: href([]) }));
 }
 
-async function overview({ root, signal }) {
+async function overview(view) {
+  const { root, signal } = view;
   if (!mayAnywhere('reader')) {
     root.append(pageHeader({ title: 'Overview' }), emptyState({
       icon: 'lock', title: 'Your token has no grant yet',
@@ -98,7 +99,7 @@ async function overview({ root, signal }) {
       subtitle: `${chosenProject() ? `Project ${chosenProject()} of the cloud` : 'Cloud'} ${cloud.status.cloud}, `
         + `in ${cloud.status.mode} mode${chosenProject() && seesNodes ? '. Load and nodes are those of the whole cloud.' : ''}`,
     }),
-    health, steps, ...seesNodes ? [loadCharts(signal), nodeCard] : [],
+    health, steps, ...seesNodes ? [loadCharts(view), nodeCard] : [],
     h('div', { class: 'grid' },
       card({ title: 'Deployments', flush: true, actions: all('All deployments', 'deployments') }, deployments),
       card({ title: 'Recent events', flush: true, actions: all('All events', 'events') }, events)));

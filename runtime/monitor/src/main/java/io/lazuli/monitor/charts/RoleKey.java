@@ -1,0 +1,4 @@
+package io.lazuli.monitor.charts;
+
+/** Names a role in the cloud. */
+record RoleKey(String deployment, String role) {}
