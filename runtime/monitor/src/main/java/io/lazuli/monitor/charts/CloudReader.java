@@ -45,7 +45,8 @@ record CloudReader(DiagnosisOperations informants, FabricService fabric, RowStor
         informants.formatLevels().keySet().forEach(node -> asked.put(node, inTime(node,
                 informants.ask(node, NodeReading.TOPIC, "", 0).thenApply(text -> ApiJson.read(text, NodeReading.class)))));
         var deployments = inTime("the deployments", fabric.deployments());
-        Map<RoleKey, CloudReading.QueueLength> queues = queues(inTime("the roles' queues", fabric.work()).join().orElse(List.of()));
+        Map<RoleKey, CloudReading.QueueLength> queues =
+                queues(inTime("the roles' queues", fabric.work()).join().orElse(List.of()));
         Map<String, NodeReading> nodes = new HashMap<>();
         asked.forEach((node, answer) -> answer.join().ifPresent(reading -> nodes.put(node, reading)));
         return new CloudReading(nanos, nodes, deployments.join(), queues);

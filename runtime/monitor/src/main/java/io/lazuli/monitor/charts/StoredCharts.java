@@ -99,7 +99,8 @@ final class StoredCharts {
         minutes.forEach(minute -> minute.periods().forEach((subject, period) -> {
             if (subject.equals(Subject.CLOUD) || deployments.contains(subject)) {
                 for (Ring ring : Ring.values()) {
-                    additions.computeIfAbsent(new Slot(subject, ring, ring.slotOf(period.startMillis())), slot -> new ArrayList<>())
+                    Slot slot = new Slot(subject, ring, ring.slotOf(period.startMillis()));
+                    additions.computeIfAbsent(slot, key -> new ArrayList<>())
                             .add(new Period(ring.startOf(period.startMillis()), period.series()));
                 }
             }

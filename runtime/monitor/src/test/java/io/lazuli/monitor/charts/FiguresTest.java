@@ -130,7 +130,8 @@ class FiguresTest {
     }
 
     private Figures anyFigures() {
-        List<Long> buckets = IntStream.range(0, RequestTally.BUCKETS).mapToObj(i -> random.nextBoolean() ? 0 : anyCount()).toList();
+        List<Long> buckets =
+                IntStream.range(0, RequestTally.BUCKETS).mapToObj(i -> random.nextBoolean() ? 0 : anyCount()).toList();
         return new Figures(anyCount(), new RequestTally(anyCount(), buckets), anyGauge(), anyGauge(), anyGauge(), anyGauge());
     }
 
