@@ -8,6 +8,8 @@ const TIME_LABELS = [[86_400, '{MMM} {D}'], [60, '{HH}:{mm}'], [0.001, '{HH}:{mm
   .map(row => [...row, ...Array(6).fill(null), 1]);
 /** 1, 2 and 5 times the powers of ten. Steps of 2.5 would be rounded in the labels. */
 const VALUE_STEPS = Array.from({ length: 32 }, (_, i) => [1, 2, 5].map(digit => Number(`${digit}e${i - 12}`))).flat();
+export const WHOLE_STEPS = VALUE_STEPS.filter(step => step >= 1);
+export const BYTE_STEPS = Array.from({ length: 50 }, (_, power) => 2 ** power);
 let library;
 
 const loadLibrary = () => library ??= Promise.all([import('/console/lib/uplot/uPlot.esm.js'),
@@ -32,12 +34,12 @@ function loneValues(plot, series) {
  * A chart over time: chart({ label, series: [{ label, color: '--bad' }], data: [timesMillis, values, ...], format, signal }).
  * `kind` is 'area', 'line' or 'bars' (stacked). `format` writes a value, `formatX` a time; `max` fixes the top; `utc` is for days
  * of bills. A value may be null, which breaks the line; with `legend: 'latest'` the legend skips nulls at the end.
- * `whole` keeps the axis to whole numbers. `element.update(data)` shows new data.
+ * `steps` are the distances that the value axis may have. `element.update(data)` shows new data.
  * It follows its width and the theme until `signal` aborts.
  */
 export function chart({
   label, series, data, kind = 'area', format = formatCompact, formatX = formatTime, height = 180, max, utc, signal,
-  legend: legendShows, whole,
+  legend: legendShows, steps = VALUE_STEPS,
 }) {
   const colors = series.map((one, i) => one.color ?? `--series-${i % SERIES_COLORS + 1}`);
   const canvas = h('div', { class: 'chart-canvas', role: 'img', style: { height: `${height}px` } });
@@ -82,8 +84,7 @@ export function chart({
       ...utc && { tzDate: seconds => Plot.tzDate(new Date(seconds * 1000), 'Etc/UTC') },
       scales: { x: bars ? { range: paddedRange } : {}, y: { range: (_, low, high) => [0, max ?? (high * 1.1 || 1)] } },
       axes: [{ ...axis, grid: { show: false }, size: 26, space: 80, values: TIME_LABELS }, {
-        ...axis, grid: { stroke: resolveColor('--border'), width: 1 }, space: 30,
-        incrs: VALUE_STEPS.filter(step => !whole || step >= 1),
+        ...axis, grid: { stroke: resolveColor('--border'), width: 1 }, space: 30, incrs: steps,
         values: (_, ticks) => ticks.map(tick => format(tick)),
         size: (_, texts) => 14 + 6.5 * Math.max(2, ...(texts ?? []).map(text => String(text).length)),
       }],

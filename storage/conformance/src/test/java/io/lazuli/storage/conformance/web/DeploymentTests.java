@@ -48,8 +48,8 @@ abstract class DeploymentTests extends ConsoleTests {
         assertThat(dialog().getByLabel("Name")).hasValue(NAME);
         dialogButton("Deploy").click();
         assertThat(row("voice/0")).containsText("Ready");
-        assertThat(page.getByLabel("Instances of role voice, Ready.")).isVisible();
-        assertThat(page.getByLabel("CPU of role voice, cores.")).isVisible();
+        assertThat(page.getByLabel("Ready instances of role voice.")).isVisible();
+        assertThat(page.getByLabel("CPU of role voice, in cores.")).isVisible();
         link("Logs of voice/0").click();
         assertThat(log()).containsText("says Hello");
         page.getByLabel("Filter lines").fill("WAITS");

@@ -2,7 +2,7 @@
 import { api } from '../../api.js';
 import { poll } from '../../live.js';
 import {
-  chart, formatBytes, formatCompact, formatDuration, formatNumber, h, loadStyles, patch, segmented, sentence,
+  BYTE_STEPS, chart, formatBytes, formatCompact, formatDuration, formatNumber, h, loadStyles, patch, segmented, sentence, WHOLE_STEPS,
 } from '../../ui/index.js';
 
 await loadStyles(new URL('charts.css', import.meta.url));
@@ -19,10 +19,12 @@ export const FIGURES = {
   requests: { title: 'Requests', unit: 'a second', field: 'requestsPerSecond', format: formatAmount },
   errors: { title: 'Server errors', unit: 'a second', field: 'errorsPerSecond', format: formatAmount },
   latency: { title: 'Latency', unit: '99th percentile', field: 'p99Millis', format: formatDuration, kind: 'line' },
-  instances: { title: 'Instances', unit: 'Ready', field: 'instances', format: formatAmount, whole: true },
-  cpu: { title: 'CPU', unit: 'cores', field: 'cpuMillicores', format: millicores => formatAmount(millicores / 1000) },
-  memory: { title: 'Memory', unit: '', field: 'memoryBytes', format: formatBytes, whole: true },
-  queue: { title: 'Queue length', unit: 'messages', field: 'queueLength', format: formatAmount, whole: true },
+  instances: { title: 'Ready instances', unit: '', field: 'instances', format: formatAmount, steps: WHOLE_STEPS },
+  cpu: {
+    title: 'CPU', unit: 'in cores', field: 'cpuMillicores', format: value => formatAmount(value / 1000), steps: WHOLE_STEPS,
+  },
+  memory: { title: 'Memory', unit: '', field: 'memoryBytes', format: formatBytes, steps: BYTE_STEPS },
+  queue: { title: 'Queue length', unit: '', field: 'queueLength', format: formatAmount, steps: WHOLE_STEPS },
 };
 
 /**
@@ -85,11 +87,11 @@ export function columns(past, lines) {
 
 /** A titled chart of one of FIGURES. Each line is { label, points(past) }, and may have a `field` or `color` of its own. */
 export function pastChart(source, figure, lines, { of, signal, className }) {
-  const { title, unit, field, format, kind, whole } = figure;
+  const { title, unit, field, format, kind, steps } = figure;
   const plot = chart({
-    label: `${title} of ${of}${unit && `, ${unit}`}`, series: lines, format, kind, whole, legend: 'latest', height: 110, signal,
+    label: `${title} of ${of}${unit && `, ${unit}`}`, series: lines, format, kind, steps, legend: 'latest', height: 120, signal,
   });
   source.watch(() => plot.update(columns(source.past, lines.map(line => ({ field, ...line })))), signal);
   return h('div', { class: ['past-chart', className] },
-    h('div', { class: 'past-title' }, h('span', { class: 'stat-label' }, title), h('span', { class: 'stat-hint' }, unit)), plot);
+    h('div', { class: 'stat-label' }, `${title} ${unit}`), plot);
 }

@@ -44,7 +44,7 @@ function roleCharts(source, { name, kind, web, queue }, signal) {
   const draw = (figure, peak) => pastChart(source, figure,
     [{ label: 'Mean', points }, ...peak ? [{ label: 'Peak', points, field: peak }] : []], { of: `role ${name}`, signal });
   return [
-    h('div', { class: 'past-role' }, h('h3', name), h('span', { class: 'muted small' }, kind)),
+    h('div', { class: 'past-role' }, h('h3', name), h('span', { class: 'muted small' }, `${kind} role`)),
     h('div', { class: 'past-charts' },
       web && draw(FIGURES.requests), queue && draw(FIGURES.queue, 'peakQueueLength'),
       draw(FIGURES.instances, 'peakInstances'), draw(FIGURES.cpu), draw(FIGURES.memory)),

@@ -67,7 +67,7 @@ function panel({ title, unit, field, format, formatNow, total, alarming, kind },
     if (source.range === LIVE) plot.update([points.map(point => point.atMillis), storage, web]);
     const now = total(storage.at(-1) ?? undefined, web.at(-1) ?? undefined);
     patch(value, h('span', { class: ['stat-value', alarming && now > 0 && 'tone-bad'] }, formatNow(now)),
-      h('span', { class: 'stat-hint' }, unit));
+      h('span', { class: 'stat-hint' }, `${unit}, now`));
   };
   source.watch(update);
   subscribe('load', update, signal);
