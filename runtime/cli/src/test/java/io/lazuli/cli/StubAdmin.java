@@ -32,7 +32,7 @@ public final class StubAdmin implements AutoCloseable {
         server.start();
     }
 
-    /** @param request {@code METHOD /path?query} below {@code /api/v1}, without signature */
+    /** @param request {@code METHOD /path?query} below {@code /api/v1}, without signature and random request id */
     public StubAdmin answers(String request, int status, String body) {
         answers.put(request, new Answer(status, body));
         return this;
@@ -57,8 +57,8 @@ public final class StubAdmin implements AutoCloseable {
                 .replaceFirst("[?&]sv=.*", "");
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
         requests.add(request + (body.isEmpty() ? "" : " " + body));
-        Answer answer = answers.getOrDefault(
-                request, new Answer(404, "{\"error\":{\"code\":\"NotFound\",\"message\":\"nothing at " + request + "\"}}"));
+        Answer answer = answers.getOrDefault(request.replaceFirst("[?&]requestId=[-0-9a-f]{36}", ""),
+                new Answer(404, "{\"error\":{\"code\":\"NotFound\",\"message\":\"nothing at " + request + "\"}}"));
         byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(answer.status(), bytes.length == 0 ? -1 : bytes.length);
         exchange.getResponseBody().write(bytes);

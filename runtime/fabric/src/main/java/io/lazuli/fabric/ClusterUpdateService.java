@@ -52,6 +52,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes the next version of a deployment from a package and overrides, and hands it to the deployment's entity. Keeps no
@@ -94,7 +95,7 @@ final class ClusterUpdateService implements UpdateService {
     private CompletionStage<Accepted> create(String name, String digest, Change change) {
         DeploymentState absent = DeploymentState.absent(name);
         return prepare(absent, Cause.DEPLOY, digest, Overrides.NONE, change)
-                .thenCompose(checked -> preflight(absent, Cause.DEPLOY, checked)
+                .thenCompose(checked -> preflight(absent, Cause.DEPLOY, checked, change)
                         .thenCompose(warnings -> actors.create(name, checked, change.requestId(), () -> keep(digest))
                                 .thenApply(state -> new Accepted(Effect.CREATED, 1, warnings))));
     }
@@ -285,7 +286,7 @@ final class ClusterUpdateService implements UpdateService {
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change) {
         return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
-                        .thenCompose(level -> preflight(state, cause, checked))
+                        .thenCompose(level -> preflight(state, cause, checked, change))
                         .thenCompose(warnings -> despiteNote(state, known -> begin(known, cause, checked, current, change))
                                 .thenApply(accepted -> new Accepted(accepted.effect(), accepted.version(), warnings)))));
     }
@@ -311,10 +312,12 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     /** A rollback is never held up. */
-    private CompletionStage<List<String>> preflight(DeploymentState state, Cause cause, DeployablePackage checked) {
+    private CompletionStage<List<String>> preflight(DeploymentState state, Cause cause, DeployablePackage checked, Change change) {
+        List<String> paused = RoleValues.pausedRules(state.name(), checked.spec(), change);
         Optional<VersionSpec> running = state.phase() == Phase.ACTIVE ? Optional.of(state.current().spec()) : Optional.empty();
-        return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(List.of())
-                : actors.preflight().check(checked.spec(), running, () -> actors.hasSandbox(state));
+        return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(paused)
+                : actors.preflight().check(checked.spec(), running, () -> actors.hasSandbox(state))
+                        .thenApply(warnings -> Stream.concat(warnings.stream(), paused.stream()).toList());
     }
 
     private CompletionStage<?> claimRoutes(DeploymentState state, DeployablePackage checked, boolean staging) {

@@ -67,8 +67,8 @@ final class RoleValues {
      */
     static Overrides carriedOver(Overrides earlier, PackageManifest manifest, Change change) {
         Set<String> known = earlier.slots();
-        Set<String> unset = change.unset().stream().map(Overrides::slot).flatMap(key -> withinBlock(key, known))
-                .collect(Collectors.toSet());
+        Set<String> unset = change.unset().stream().map(Overrides::slot).map(key -> meant(key, known))
+                .flatMap(key -> withinBlock(key, known)).collect(Collectors.toSet());
         for (String key : new TreeSet<>(unset)) {
             if (!known.contains(key)) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE,
@@ -87,6 +87,11 @@ final class RoleValues {
                     "the values set by hand have " + bytes + " bytes together, more than " + MAX_OVERRIDES_BYTES);
         }
         return next;
+    }
+
+    /** {@code --unset web.scale.max} arrives as the name of a setting. Unless there is one, it means the key. */
+    private static String meant(String key, Set<String> known) {
+        return known.contains(key) ? key : key.replaceFirst("^([^.*]+)\\.settings\\.(?=(scale|resources)(\\.|$))", "$1.keys.");
     }
 
     /** The name of a block, such as {@code web.keys.scale}, stands for all of its keys that are set. */
@@ -110,6 +115,14 @@ final class RoleValues {
                 .filter(role -> manifest.role(role.name())
                         .filter(found -> found.kind() != RoleKind.JOB && !found.options().sizing().scale().isSet()).isPresent())
                 .toList(), role -> Math.max(1, role.instances())));
+    }
+
+    /** A sentence for each rule that a count of the change pauses. */
+    static List<String> pausedRules(String deployment, VersionSpec target, Change change) {
+        return target.roles().stream()
+                .filter(role -> role.scaleRule().isSet() && change.overrides().counts().containsKey(role.name()))
+                .map(role -> "the count of role '" + role.name() + "' pauses its scale rule; 'lazuli scale " + deployment + " "
+                        + role.name() + " --auto' resumes it").toList();
     }
 
     private static boolean applies(String property, RoleKind kind) {

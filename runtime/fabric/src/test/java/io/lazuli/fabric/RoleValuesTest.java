@@ -8,9 +8,13 @@ import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.Resources;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.ScaleRule;
+import io.lazuli.host.Sizing;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.RoleManifest;
 import java.util.List;
@@ -44,5 +48,31 @@ class RoleValuesTest {
         assertEquals(Map.of("counter.instances", "5"), carried(BY_HAND, false, "counter.settings.queue"));
         assertEquals(Map.of(), carried(Map.of("gone.instances", "1", "counter.routes", "/api"), false));
         assertThrows(FabricException.class, () -> carried(BY_HAND, false, "counter.settings.qeue"));
+    }
+
+    @Test
+    void aKeyOfABlockIsTakenBackByItsShortNameUnlessASettingHasThatName() {
+        Map<String, String> keys = Map.of("counter.keys.scale.min", "2", "counter.keys.scale.max", "5");
+        assertEquals(Map.of("counter.keys.scale.min", "2"), carried(keys, false, "counter.settings.scale.max"));
+        assertEquals(Map.of(), carried(keys, false, "counter.settings.scale"));
+        assertEquals(Map.of("counter.keys.scale.max", "5"), carried(
+                Map.of("counter.keys.scale.max", "5", "counter.settings.scale.max", "1"), false, "counter.settings.scale.max"));
+    }
+
+    @Test
+    void onlyACountThatPausesARuleIsWarnedOf() {
+        RoleSpec plain = Samples.role("counter", 5);
+        RoleSpec ruled = new RoleSpec(plain.name(), plain.kind(), plain.roleClass(), plain.isolation(), plain.memoryMib(), 0,
+                Map.of(), 5, plain.options().withSizing(
+                        new Sizing(new ScaleRule(1, 9, 0, "", 0, 0, 70, "", "UTC", 1_000), new Resources(0, 0), false)));
+        assertEquals(List.of("the count of role 'counter' pauses its scale rule; 'lazuli scale words counter --auto' resumes it"),
+                paused(ruled, Map.of("counter", 5)));
+        assertEquals(List.of(), paused(ruled, Map.of("other", 5)));
+        assertEquals(List.of(), paused(plain, Map.of("counter", 5)));
+    }
+
+    private static List<String> paused(RoleSpec role, Map<String, Integer> counts) {
+        return RoleValues.pausedRules("words", new VersionSpec("", List.of(role), Overrides.NONE),
+                new UpdateService.Change("", Overrides.ofCounts(counts), Set.of(), false, UpdatePolicy.DEFAULT));
     }
 }

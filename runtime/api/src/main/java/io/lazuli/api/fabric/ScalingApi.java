@@ -22,7 +22,7 @@ import java.util.StringJoiner;
 public final class ScalingApi {
     public static final Endpoint<FollowRule, Accepted> FOLLOW = Endpoint.post(
             "/deployments/{name}/roles/{role}/auto-scale", Permission.OPERATE, FollowRule.class, Accepted.class,
-            "Lets a role follow its scale rule, and changes keys of that rule, by an update that restarts nothing")
+            "Lets a role follow its scale rule; keys in the body change the rule by an update that restarts nothing")
             .answering(202, 200).on(Target.DEPLOYMENT);
 
     private ScalingApi() {}

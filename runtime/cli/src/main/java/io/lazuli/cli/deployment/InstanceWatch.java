@@ -48,7 +48,7 @@ final class InstanceWatch {
             long nowMillis = elapsedMillis.getAsLong();
             switch (judge.judge(deployment, instances, nowMillis, System.currentTimeMillis())) {
                 case Verdict.Failed(Instance instance, String why) -> {
-                    if (instance.node() != null && !policy.firstCrashFails()) {
+                    if (instance != null && instance.node() != null && !policy.firstCrashFails()) {
                         LastLines.ofInstance(admin, name, instance.shortName(), why).print(console);
                     }
                     console.clearProgress();

@@ -17,6 +17,9 @@ public final class KeyOptions {
 
     private static final String DEFAULT_ROLE = "web";
     private static final Pattern WITH_ROLE = Pattern.compile("(?:" + Name.ROLE.pattern() + ")=.*", Pattern.DOTALL);
+    /** Not {@code scale.queue} and {@code scale.time-zone}: these are also keys of a role whose name is {@code scale}. */
+    private static final Pattern OF_BLOCK =
+            Pattern.compile("scale\\.(min|max|[a-z]+-per-instance|cpu-percent|timetable|shrink-after)|resources\\.(memory|cpu)");
 
     @Option(names = "--health", paramLabel = "[ROLE=]PATH", description = "The path of a web role's health check.")
     private List<String> health = List.of();
@@ -88,6 +91,7 @@ public final class KeyOptions {
     }
 
     private static String withRole(String text) {
-        return text.split("=", 2)[0].contains(".") ? text : DEFAULT_ROLE + "." + text;
+        String key = text.split("=", 2)[0].strip();
+        return key.contains(".") && !OF_BLOCK.matcher(key).matches() ? text : DEFAULT_ROLE + "." + text;
     }
 }

@@ -6,6 +6,7 @@ import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.DeploymentApi.Instance;
 import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.ScalingApi.Scaling;
 import io.lazuli.api.project.ProjectApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
@@ -50,14 +51,17 @@ public final class PsCommand extends CloudCommand {
             printJson(answer);
             return 0;
         }
+        List<String> rules = staged ? List.of() : deployments.stream()
+                .flatMap(deployment -> ScalingText.of(deployment, role -> !ScalingText.is(role, Scaling.STOPPED)).stream()).toList();
         if (!answer.value().instances().isEmpty()) {
             console().print(table(answer.value().instances(), deployments));
-        } else if (stopped.isEmpty()) {
+        } else if (stopped.isEmpty() && rules.isEmpty()) {
             options().project().filter(project -> deployments.isEmpty() && admin.mayBeInOtherProject()).ifPresent(this::require);
             console().print(staged ? "Nothing is staged." : name == null
                     ? "There are no instances. 'lazuli deploy word-count' deploys a sample."
                     : name + " has no instances. 'lazuli scale " + name + " ROLE=N' starts some.");
         }
+        rules.forEach(console()::print);
         stopped.forEach(console()::print);
         return 0;
     }

@@ -1,26 +1,47 @@
 package io.lazuli.cli.deployment;
 
+import static io.lazuli.cli.admin.Patience.patiently;
+
+import io.lazuli.api.fabric.Accepted;
+import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.ScalingApi;
+import io.lazuli.api.fabric.ScalingApi.RuleKeys;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.NumberOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "scale", description = "Changes the number of instances of roles and waits until they are ready.")
+@Command(name = "scale", description = {
+    "Changes the number of instances of roles and waits until they are ready.",
+    "With --auto, one role follows its scale rule instead: 'lazuli scale shop web --auto --min 1 --max 10'. "
+            + "Options that you leave out keep their values, and an empty one returns to the package's."})
 public final class ScaleCommand extends CloudCommand {
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
     private String name;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "ROLE=N", description = "New number of instances of a role.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "ROLE=N",
+            description = "New number of instances of a role; it pauses the role's scale rule. With --auto, only ROLE.")
     private List<String> counts;
+
+    @Option(names = "--auto", description = "Let the role follow its scale rule, which the other options set or change.")
+    private boolean auto;
+
+    @Mixin
+    private RuleOptions rule;
 
     @Option(names = "--no-wait", description = "Return when the new numbers are stored.")
     private boolean noWait;
@@ -34,19 +55,81 @@ public final class ScaleCommand extends CloudCommand {
 
     @Override
     public Integer call() {
+        RuleKeys keys = rule.keys();
+        if (!auto && !keys.byKey().isEmpty()) {
+            throw new CliException("--" + keys.byKey().keySet().iterator().next() + " belongs to a scale rule: write 'lazuli scale "
+                    + name + " ROLE --auto' with it");
+        }
+        Optional<CliException> failure = auto ? followRule(keys) : setCounts();
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+        return 0;
+    }
+
+    private Optional<CliException> setCounts() {
         Map<String, Integer> wanted = Counts.parse(counts);
         AdminClient admin = admin();
-        admin.call(DeploymentApi.SCALE, new DeploymentApi.Scale(name, new DeploymentApi.Counts(wanted)));
-        Optional<CliException> failure = noWait ? Optional.empty()
-                : InstanceWatch.await(admin, console(), name, timeoutSeconds, StartJudge.Policy.DEFAULT);
+        Deployment scaled = admin.call(DeploymentApi.SCALE, new DeploymentApi.Scale(name, new DeploymentApi.Counts(wanted)));
+        ScalingText.of(scaled, role -> wanted.containsKey(role.name())).forEach(told()::print);
+        Optional<CliException> failure = awaitInstances(admin);
         if (json) {
             printJson(admin.ask(DeploymentApi.SHOW, new OfDeployment(name)));
         } else {
             console().print(PsCommand.table(InstanceWatch.instances(admin, name)));
         }
-        if (failure.isPresent()) {
-            throw failure.get();
+        return failure;
+    }
+
+    private Optional<CliException> followRule(RuleKeys keys) {
+        String role = counts.getFirst();
+        if (counts.size() > 1 || role.contains("=")) {
+            throw new CliException("--auto takes one role and no number: write 'lazuli scale " + name + " ROLE --auto', "
+                    + "and give its range with --min and --max");
         }
-        return 0;
+        AdminClient admin = admin();
+        // Fails at once if there is no cloud.
+        admin.call(DeploymentApi.SHOW, new OfDeployment(name));
+        Accepted accepted = send(admin, new ScalingApi.FollowRule(name, role, UUID.randomUUID().toString(), keys));
+        SettingWarnings.print(console(), accepted);
+        boolean updating = !accepted.effect().equals("unchanged");
+        if (updating && !noWait) {
+            new UpdateWatch(admin, told(), name, accepted.version()).withoutSummary()
+                    .follow(false, Optional.ofNullable(timeoutSeconds));
+        }
+        Optional<CliException> failure = awaitInstances(admin);
+        Reply<Deployment> now = patiently(() -> admin.ask(DeploymentApi.SHOW, new OfDeployment(name)));
+        if (json) {
+            printJson(now);
+        } else if (updating && noWait) {
+            console().print(UpdateCommand.textOfAccepted(name, accepted.version()));
+        } else {
+            printRule(now.value(), role);
+        }
+        return failure;
+    }
+
+    private static Accepted send(AdminClient admin, ScalingApi.FollowRule request) {
+        try {
+            return patiently(() -> admin.call(ScalingApi.FOLLOW, request));
+        } catch (AdminException e) {
+            throw Overrides.isOfEarlierRelease(e)
+                    ? new CliException("the cloud's version of Lazuli knows no scale rules; upgrade it first") : e;
+        }
+    }
+
+    /** The role has none if the last key that was set by hand has been taken back. */
+    private void printRule(Deployment deployment, String role) {
+        ScalingText.of(deployment, one -> one.name().equals(role)).forEach(console()::print);
+        console().print(deployment.roles().stream().filter(one -> one.name().equals(role) && one.scaling() != null).findFirst()
+                .map(one -> ScalingText.targets(one.scaling().rule())).orElse(name + "/" + role + " has no scale rule now."));
+    }
+
+    private Optional<CliException> awaitInstances(AdminClient admin) {
+        return noWait ? Optional.empty() : InstanceWatch.await(admin, console(), name, timeoutSeconds, StartJudge.Policy.DEFAULT);
+    }
+
+    private Console told() {
+        return json ? console().besideResults() : console();
     }
 }

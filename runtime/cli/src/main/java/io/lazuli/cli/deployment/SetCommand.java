@@ -16,7 +16,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "set", description = {
     "Changes settings, memory, routes or other keys of a deployment by a rolling update.",
     "KEY is memory (512M), routes (HOST/PREFIX,...), instances, or the name of a setting (also as settings.KEY).",
-    "A setting without a role applies to all roles that have none of their own."})
+    "A setting without a role applies to all roles that have none of their own.",
+    "A role's keys such as scale.max and resources.memory can be given as KEY too."})
 public final class SetCommand extends UpdateCommand {
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The deployment.")
@@ -44,12 +45,15 @@ public final class SetCommand extends UpdateCommand {
         }
         Overrides overrides = new Overrides(false);
         sources.addTo(overrides, console());
-        assignments.forEach(assignment -> OverrideOptions.addAssignment(overrides, assignment));
+        List<String> ofBlocks = BlockKeys.among(assignments, this::admin, name);
+        List<String> others = assignments.stream().filter(assignment -> !ofBlocks.contains(assignment)).toList();
+        others.forEach(assignment -> OverrideOptions.addAssignment(overrides, assignment));
         unset.forEach(key -> OverrideOptions.addUnset(overrides, key));
         AdminClient admin = admin();
         keys.addTo(overrides, () -> admin);
+        overrides.keys().addAll(ofBlocks);
         SettingWarnings.print(admin, console(), () -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)).packageDigest(),
-                OverrideOptions.settingKeys(assignments));
+                OverrideOptions.settingKeys(others));
         return overrides.send(console(),
                 (change, body) -> update(name, ConfigApi.SET, new ConfigApi.Configure(name, policy.addTo(change), body)),
                 change -> update(name, UpdateApi.SET, new UpdateApi.ChangeOf(name, policy.addTo(change))));

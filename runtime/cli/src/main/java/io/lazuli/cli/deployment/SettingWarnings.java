@@ -28,7 +28,7 @@ final class SettingWarnings {
 
     /** The cloud reads these itself, and says if they do not apply. */
     private static final Pattern OF_JAVA = Pattern.compile("(JAVA|CATALINA)_OPTS|(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS");
-    private static final Pattern LIKE_A_ROLE_KEY = Pattern.compile("[a-z]+(-[a-z]+)*");
+    private static final Pattern LIKE_A_ROLE_KEY = Pattern.compile("((scale|resources)\\.)?[a-z]+(-[a-z]+)*");
 
     private SettingWarnings() {}
 
@@ -62,10 +62,15 @@ final class SettingWarnings {
     /** For a setting that is named like a key of {@code service.conf}. */
     private static String hint(AdminClient admin, Key key) {
         try {
-            boolean isKey = LIKE_A_ROLE_KEY.matcher(key.name()).matches() && !PROPERTIES.containsKey(key.name())
-                    && admin.call(ConfigApi.KEYS).keys().contains(key.name());
-            return !isKey ? "" : "; to change the role's key of that name, use '--key "
-                    + (key.role().equals(Overrides.ALL_ROLES) ? "ROLE" : key.role()) + "." + key.name() + "=VALUE'";
+            if (!LIKE_A_ROLE_KEY.matcher(key.name()).matches() || PROPERTIES.containsKey(key.name())) {
+                return "";
+            }
+            List<String> settable = admin.call(ConfigApi.KEYS).keys();
+            Optional<String> meant = settable.contains(key.name()) ? Optional.of(key.name())
+                    : key.name().contains(".") ? Spelling.nearest(key.name(), settable) : Optional.empty();
+            return meant.map(name -> "; to change the role's key" + (name.equals(key.name()) ? " of that name" : "")
+                    + ", use '--key " + (key.role().equals(Overrides.ALL_ROLES) ? "ROLE" : key.role()) + "." + name + "=VALUE'")
+                    .orElse("");
         } catch (AdminException | CliException earlierVersion) {
             return "";
         }

@@ -42,7 +42,9 @@ public final class StartCommand extends CloudCommand {
             if (failure.isPresent()) {
                 throw failure.get();
             }
-            UpdateWatch.printUrls(console(), admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
+            Deployment started = admin.call(DeploymentApi.SHOW, new OfDeployment(name));
+            ScalingText.of(started).forEach(console()::print);
+            UpdateWatch.printUrls(console(), started);
         }
         return 0;
     }

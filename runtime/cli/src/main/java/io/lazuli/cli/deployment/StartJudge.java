@@ -2,6 +2,7 @@ package io.lazuli.cli.deployment;
 
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi.Instance;
+import io.lazuli.api.fabric.ScalingApi.Scaling;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,9 @@ import java.util.stream.Collectors;
 /**
  * Decides from one look after another whether the instances of a deployment have come up. It has no time limit for code that
  * starts, because the nodes keep each role's {@code start-timeout}. Pure.
+ *
+ * <p>Of a role that follows its scale rule, only the instances that the rule always keeps count, and one at least while it has
+ * any. The others come and go with the load. The scaler takes the last one away only after it was Ready, so zero is no failure.
  */
 final class StartJudge {
 
@@ -23,6 +27,8 @@ final class StartJudge {
     static final long MAX_UNPLACEABLE_MILLIS = 10_000;
     /** For a node that does not answer, for a package or for a predecessor. An update waits as long. */
     static final long MAX_UNSTARTED_MILLIS = 900_000;
+    /** For the scaler to raise a count to its rule's {@code min}, also while another controller takes over. */
+    static final long MAX_BELOW_MIN_MILLIS = 60_000;
 
     /** @param minReadyMillis for all kinds of roles; null for the defaults */
     record Policy(Long minReadyMillis, boolean firstCrashFails) {
@@ -35,6 +41,7 @@ final class StartJudge {
         /** @param provingMillis if all are Ready, how much longer they have to stay so; else 0 */
         record Open(long provingMillis) implements Verdict {}
 
+        /** @param instance null if a role lacks instances */
         record Failed(Instance instance, String why) implements Verdict {}
     }
 
@@ -45,6 +52,8 @@ final class StartJudge {
     private final Map<String, Seen> seen = new HashMap<>();
     /** Workers whose code ran well before the first look. */
     private final Set<String> provenRoles = new HashSet<>();
+    /** Since when the count of each role has been below its rule's {@code min}. */
+    private final Map<String, Long> shortSinceMillis = new HashMap<>();
     private boolean firstLook = true;
 
     StartJudge(Policy policy) {
@@ -55,11 +64,21 @@ final class StartJudge {
      * @param nowMillis of a monotonic clock
      * @param epochMillis is compared with the clocks of nodes only for instances that are Ready at the first look
      */
-    Verdict judge(Deployment deployment, List<Instance> instances, long nowMillis, long epochMillis) {
+    Verdict judge(Deployment deployment, List<Instance> all, long nowMillis, long epochMillis) {
+        for (Deployment.Role role : deployment.roles()) {
+            if (role.instances() >= awaitedCount(role)) {
+                shortSinceMillis.remove(role.name());
+            } else if (nowMillis - shortSinceMillis.computeIfAbsent(role.name(), name -> nowMillis) >= MAX_BELOW_MIN_MILLIS) {
+                return new Verdict.Failed(null, role.name() + " has " + role.instances() + " of the " + awaitedCount(role)
+                        + " instances that its scale rule wants at least; 'lazuli project show " + deployment.projectOrDefault()
+                        + "' tells whether a quota is in the way");
+            }
+        }
+        List<Instance> instances = awaited(deployment, all);
         Set<String> workers = deployment.roles().stream().filter(role -> role.kind().equals("worker"))
                 .map(Deployment.Role::name).collect(Collectors.toSet());
         long provingMillis = 0;
-        boolean allReady = instances.size() == deployment.roles().stream().mapToInt(Deployment.Role::instances).sum();
+        boolean allReady = instances.size() == deployment.roles().stream().mapToInt(StartJudge::awaitedCount).sum();
         for (Instance instance : instances) {
             long steadyMillis = steadyMillis(instance, nowMillis, epochMillis);
             String failure = failure(instance, steadyMillis);
@@ -71,6 +90,18 @@ final class StartJudge {
         }
         firstLook = false;
         return allReady && provingMillis == 0 ? new Verdict.Up() : new Verdict.Open(allReady ? provingMillis : 0);
+    }
+
+    private static int awaitedCount(Deployment.Role role) {
+        return ScalingText.is(role, Scaling.FOLLOWING)
+                ? Math.max(role.scaling().rule().min(), Math.min(1, role.instances())) : role.instances();
+    }
+
+    private static List<Instance> awaited(Deployment deployment, List<Instance> instances) {
+        Map<String, Integer> following = deployment.roles().stream().filter(role -> ScalingText.is(role, Scaling.FOLLOWING))
+                .collect(Collectors.toMap(Deployment.Role::name, StartJudge::awaitedCount));
+        return instances.stream().filter(instance -> !following.containsKey(instance.role())
+                || (instance.index() < following.get(instance.role()) && !instance.state().equals("Stopping"))).toList();
     }
 
     private long steadyMillis(Instance instance, long nowMillis, long epochMillis) {

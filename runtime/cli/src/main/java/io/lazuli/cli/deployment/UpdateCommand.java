@@ -8,6 +8,7 @@ import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.DeploymentApi.Instance;
 import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.ScalingApi.Scaling;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
@@ -62,7 +63,7 @@ abstract class UpdateCommand extends CloudCommand {
                 throw failure.get();
             }
         } else if (noWait) {
-            told.print("Accepted. 'lazuli history " + name + "' shows how far version " + version + " is.");
+            told.print(textOfAccepted(name, version));
         } else {
             new UpdateWatch(admin, told, name, version).follow(effect.equals("cancelling"), Optional.ofNullable(timeoutSeconds));
         }
@@ -70,6 +71,10 @@ abstract class UpdateCommand extends CloudCommand {
             printJson(patiently(() -> admin.ask(DeploymentApi.SHOW, new OfDeployment(name))));
         }
         return 0;
+    }
+
+    static String textOfAccepted(String name, int version) {
+        return "Accepted. 'lazuli history " + name + "' shows how far version " + version + " is.";
     }
 
     /** Shows a deployment that has just been created. */
@@ -90,6 +95,8 @@ abstract class UpdateCommand extends CloudCommand {
             if (!instances.isEmpty()) {
                 console().print(PsCommand.table(instances));
             }
+            // The cloud has warned of a count that pauses a rule.
+            ScalingText.of(deployed, role -> !ScalingText.is(role, Scaling.PAUSED)).forEach(console()::print);
             if (deployed.roles().stream().anyMatch(role -> role.kind().equals("job"))) {
                 console().print("'lazuli jobs " + name + "' lists its jobs, 'lazuli run " + name + "/ROLE' starts one.");
             }

@@ -7,6 +7,7 @@ import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.DeploymentApi.Instance;
 import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.ScalingApi.Scaling;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.History;
 import io.lazuli.cli.admin.AdminClient;
@@ -43,12 +44,19 @@ public final class UpdateWatch {
     private Optional<LastLines> earlierLines = Optional.empty();
     private List<Object> earlierFailure = List.of();
     private boolean linesAreShown;
+    private boolean summary = true;
 
     public UpdateWatch(AdminClient admin, Console console, String name, int version) {
         this.admin = admin;
         this.console = console;
         this.name = name;
         this.version = version;
+    }
+
+    /** For a command that tells the outcome itself: a success ends without addresses and hints. */
+    UpdateWatch withoutSummary() {
+        summary = false;
+        return this;
     }
 
     static String shortDigest(String digest) {
@@ -169,12 +177,16 @@ public final class UpdateWatch {
                 default -> name + " is being removed";
             });
         }
+        if (!summary) {
+            return;
+        }
         Deployment deployment = patiently(() -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)));
         if (Boolean.TRUE.equals(deployment.stopped())) {
             tell(name + " has version " + current);
             console.print(StartCommand.textOfStopped(deployment));
         } else {
             tell(running);
+            ScalingText.of(deployment, role -> ScalingText.is(role, Scaling.HELD)).forEach(console::print);
             printUrls(console, deployment);
         }
         if (history.staged() != null && history.staged() != 0) {

@@ -1,12 +1,18 @@
 package io.lazuli.cli.status;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.fabric.Deployment;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.ScalingApi.Scaling;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.deployment.ScalingText;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
@@ -28,7 +34,10 @@ import picocli.CommandLine.Option;
 public final class StatusCommand extends CloudCommand {
 
     private static final int MAX_TROUBLES_SHOWN = 10;
+    private static final int MAX_RULES_SHOWN = 20;
     private static final Duration TROUBLES_TIMEOUT = Duration.ofSeconds(5);
+
+    private record ScaledRole(String deployment, String role, int instances, int ready, Scaling scaling) {}
 
     @Option(names = "--partitions", description = "Show the ranges of tables instead, with size, load and node.")
     private boolean partitions;
@@ -58,32 +67,67 @@ public final class StatusCommand extends CloudCommand {
             throw new CliException("there is no cloud in " + directory().root() + "; start one with 'lazuli up'");
         }
         Reply<StatusApi.Status> status = LocalStatus.complete(askCloud(!local.isEmpty()), local);
-        Optional<Reply<TroubleApi.Troubles>> troubles = askForTroubles(status.value());
+        Optional<Reply<TroubleApi.Troubles>> answer = askForTroubles(status.value());
+        Optional<Reply<TroubleApi.Troubles>> troubles = answer.filter(told -> !told.value().troubles().isEmpty());
+        // A cloud that cannot tell its troubles is too ill or too old to tell of scale rules.
+        List<Deployment> scaled = answer.isPresent() ? askForScaled() : List.of();
         if (json) {
             troubles.ifPresent(told -> ((ObjectNode) status.json()).set("troubles", told.json().get("troubles")));
+            if (!scaled.isEmpty()) {
+                ((ObjectNode) status.json())
+                        .set("scaledRoles", ApiJson.read(ApiJson.write(scaledRoles(scaled)), JsonNode.class));
+            }
             printJson(status);
         } else {
             printForPeople(status.value());
             printRoom(status.value().nodes().stream().filter(node -> node.room() != null).toList());
+            printRules(scaled.stream().flatMap(deployment -> ScalingText.of(deployment).stream()).toList());
             troubles.map(Reply::value).ifPresent(this::printTroubles);
         }
         return 0;
     }
 
-    /** Empty if there are none. The status is needed most when the cloud is ill, so it never fails for them. */
+    /** Empty if the cloud does not tell. The status is needed most when the cloud is ill, so it never fails for them. */
     private Optional<Reply<TroubleApi.Troubles>> askForTroubles(StatusApi.Status status) {
         if (status.groups().isEmpty() || status.groups().stream().anyMatch(group -> group.leader() == null)) {
             return Optional.empty();
         }
         try {
-            return Optional.of(admin().impatient(TROUBLES_TIMEOUT).ask(TroubleApi.LIST, new TroubleApi.ListTroubles(null)))
-                    .filter(told -> !told.value().troubles().isEmpty());
+            return Optional.of(admin().impatient(TROUBLES_TIMEOUT).ask(TroubleApi.LIST, new TroubleApi.ListTroubles(null)));
         } catch (AdminException | CliException untold) {
             // A node of an earlier release has no such route.
             if (!(untold instanceof AdminException answer && answer.status() == HttpURLConnection.HTTP_NOT_FOUND)) {
                 console().note("Failing jobs and queues are not shown: " + untold.getMessage());
             }
             return Optional.empty();
+        }
+    }
+
+    /** The deployments that have a role with a scale rule. */
+    private List<Deployment> askForScaled() {
+        try {
+            return admin().impatient(TROUBLES_TIMEOUT).call(DeploymentApi.LIST).deployments().stream()
+                    .filter(deployment -> deployment.roles().stream().anyMatch(role -> role.scaling() != null)).toList();
+        } catch (AdminException | CliException untold) {
+            console().note("Roles with a scale rule are not shown: " + untold.getMessage());
+            return List.of();
+        }
+    }
+
+    private static List<ScaledRole> scaledRoles(List<Deployment> deployments) {
+        return deployments.stream().flatMap(deployment -> deployment.roles().stream().filter(role -> role.scaling() != null)
+                .map(role -> new ScaledRole(deployment.name(), role.name(), role.instances(), role.ready(), role.scaling())))
+                .toList();
+    }
+
+    private void printRules(List<String> sentences) {
+        if (sentences.isEmpty()) {
+            return;
+        }
+        console().print("");
+        sentences.stream().limit(MAX_RULES_SHOWN).forEach(console()::print);
+        if (sentences.size() > MAX_RULES_SHOWN) {
+            console().print(sentences.size() - MAX_RULES_SHOWN + " more roles have a scale rule; --json lists them.");
         }
     }
 

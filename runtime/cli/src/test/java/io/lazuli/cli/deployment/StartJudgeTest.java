@@ -2,11 +2,15 @@ package io.lazuli.cli.deployment;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi.Instance;
+import io.lazuli.api.fabric.ScalingApi.Rule;
+import io.lazuli.api.fabric.ScalingApi.Scaling;
 import io.lazuli.cli.deployment.StartJudge.Verdict;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class StartJudgeTest {
@@ -23,6 +27,51 @@ class StartJudgeTest {
         return judge.judge(
                 shop, List.of(new Instance(1, "shop", "app", 0, "node-1", 7L, state, restarts, 0, error, null, null, null)),
                 nowMillis, nowMillis);
+    }
+
+    /** A role with a rule, whose instances have these states. */
+    private Verdict lookAtScaled(long nowMillis, String mode, int min, int count, String... states) {
+        Scaling scaling = new Scaling(mode, new Rule(min, 9, null, null, 20, null, null, null, null, 1_000), List.of());
+        Deployment shop = new Deployment(
+                "shop", "", 0, false, List.of(new Deployment.Role("app", kind, count, 0, null, null, scaling)), null, null, null);
+        return judge.judge(shop, IntStream.range(0, states.length).mapToObj(index ->
+                new Instance(1, "shop", "app", index, "node-1", 7L, states[index], 0, 0, "no room", null, null, null)).toList(),
+                nowMillis, nowMillis);
+    }
+
+    @Test
+    void instancesThatTheScalerAddsAreNeitherAwaitedNorAFailure() {
+        assertEquals(OPEN, lookAtScaled(0, "following", 0, 3, "Starting", "Ready", "Pending"));
+        assertEquals(OPEN, lookAtScaled(60_000, "following", 0, 3, "Starting", "Ready", "Pending"));
+        assertEquals(UP, lookAtScaled(61_000, "following", 0, 9, "Ready", "Starting", "Pending"));
+    }
+
+    @Test
+    void theFirstInstanceOfARuleIsAwaitedAndMayFail() {
+        assertEquals(OPEN, lookAtScaled(0, "following", 0, 1));
+        assertEquals("app/0 has failed: no room", why(lookAtScaled(1, "following", 0, 1, "Failed")));
+    }
+
+    @Test
+    void aRoleThatHasGoneToZeroIsUp() {
+        kind = "worker";
+        assertEquals(new Verdict.Open(2_000), lookAtScaled(0, "following", 0, 1, "Ready"));
+        assertEquals(UP, lookAtScaled(1_500, "following", 0, 0, "Stopping"));
+    }
+
+    @Test
+    void theMinOfARuleIsAwaitedButNotForEver() {
+        assertEquals(OPEN, lookAtScaled(0, "following", 2, 2, "Ready", "Starting"));
+        assertEquals(OPEN, lookAtScaled(1_000, "following", 2, 1, "Ready"));
+        assertTrue(why(lookAtScaled(1_000 + StartJudge.MAX_BELOW_MIN_MILLIS, "following", 2, 1, "Ready"))
+                .startsWith("app has 1 of the 2 instances"));
+    }
+
+    @Test
+    void aRuleThatDoesNotDecideChangesNoWait() {
+        assertEquals(OPEN, lookAtScaled(0, "paused", 0, 2, "Ready", "Starting"));
+        assertEquals(OPEN, lookAtScaled(1, "stopped", 1, 0, "Stopping"));
+        assertEquals(UP, lookAtScaled(2, "held", 1, 0));
     }
 
     private static String why(Verdict verdict) {
