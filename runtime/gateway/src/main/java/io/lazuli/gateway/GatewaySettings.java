@@ -28,7 +28,17 @@ public record GatewaySettings(
             int waitingRequests, int logEntriesPerDeployment, int logEntries) {}
 
     /** For the requests to roles on demand that wait for an instance. */
-    public record Hold(long timeoutNanos, int requests, long memoryBytes) {}
+    public record Hold(long timeoutNanos, int requests, long memoryBytes) {
+
+        /** As many again can be on their way to instances, with two sockets each. The fourth part is the node's. */
+        private static final int FILES_PER_REQUEST = 4;
+
+        /** @param maxFiles that the process may open; 0 if that is not known */
+        Hold within(long maxFiles) {
+            return maxFiles == 0 ? this
+                    : new Hold(timeoutNanos, (int) Math.min(requests, maxFiles / FILES_PER_REQUEST), memoryBytes);
+        }
+    }
 
     public record Times(
             long instanceWaitNanos, long headNanos, long clientIdleNanos, long connectNanos, long silenceNanos,

@@ -3,6 +3,7 @@ package io.lazuli.gateway;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.host.EntityShortcut;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.config.JvmFacts;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -17,7 +18,7 @@ final class SharedState {
     final RequestLog log;
     final Semaphore waitingRequests;
     final HoldRoom holdRoom;
-    /** For connections that were held, found the port full afterwards, and end with their answer. */
+    /** For connections that were held, found the port nearly full afterwards, and end with their answer. */
     final Semaphore extraConnections;
     final AtomicLong replayBytes = new AtomicLong();
     volatile RequestObserver observer = RequestObserver.NONE;
@@ -33,8 +34,9 @@ final class SharedState {
         pages = new Pages(place, settings.security(), () -> !stopping && nodeReady.getAsBoolean());
         log = new RequestLog(settings.limits().logEntriesPerDeployment(), settings.limits().logEntries());
         waitingRequests = new Semaphore(settings.limits().waitingRequests());
-        holdRoom = new HoldRoom(settings.hold());
-        extraConnections = new Semaphore(settings.hold().requests());
+        GatewaySettings.Hold hold = settings.hold().within(JvmFacts.ofThisProcess().maxFiles());
+        holdRoom = new HoldRoom(hold);
+        extraConnections = new Semaphore(hold.requests());
         table = new RouteTable(
                 place.cloudDomain(), Stream.concat(Stream.of(place.host()), settings.roleHost().stream()).toList());
     }

@@ -140,6 +140,33 @@ class HoldingTest extends GatewayFixture {
     }
 
     @Test
+    void connectionsThatWereHeldDoNotFillThePortAfterwards() throws Exception {
+        startAtZero("max-connections = 8, trusted-proxies = [\"127.0.0.0/8\"]");
+        List<Wire> clients = new ArrayList<>();
+        for (int i = 0; i < 12; i++) {
+            clients.add(held("/"));
+        }
+        ruled(first.ready());
+        for (int i = 0; i < clients.size(); i++) {
+            first.asked().ok("");
+        }
+        int kept = 0;
+        for (Wire client : clients) {
+            kept += client.head().get("Connection") == null ? 1 : 0;
+        }
+        assertTrue(kept <= 6, kept + " connections stay open");
+        get("unknown.localhost", "/").expect(404);
+    }
+
+    @Test
+    void heldRequestsLeaveTheNodeFilesToOpen() {
+        GatewaySettings.Hold hold = new GatewaySettings.Hold(1, 16_384, 1);
+        assertEquals(2_048, hold.within(8_192).requests());
+        assertEquals(hold, hold.within(1 << 20));
+        assertEquals(hold, hold.within(0));
+    }
+
+    @Test
     void withoutAMajorityOnlyAnInstanceThatStartsAlreadyIsWaitedFor() throws Exception {
         startAtZero("");
         Wire early = held("/");

@@ -48,9 +48,9 @@ public final class ClientAcceptor implements Acceptor {
             }
         }
 
-        /** Returns whether the connection, which must be open, has its place again. */
+        /** Returns whether the connection, which must be open, has its place again. The last places are for new ones. */
         public boolean tryReturn() {
-            taken = taken || connections.tryAcquire(client);
+            taken = taken || (!connections.isNearlyFull() && connections.tryAcquire(client));
             return taken;
         }
     }
