@@ -30,6 +30,8 @@ final class Bookings {
 
     /** Since each node's last report. */
     private final Map<NodeId, Set<CopyId>> told = new HashMap<>();
+    /** A node that answers again has no report for a moment. Its size and its copies still count. */
+    private final Map<NodeId, NodeReport> lastReports = new HashMap<>();
     /** Of what was told or is reported. A report does not say what a copy needs. */
     private final Map<CopyId, InstanceSpec> specs = new HashMap<>();
     private final Map<String, List<JobBooks.Claim>> claims = new TreeMap<>();
@@ -65,7 +67,9 @@ final class Bookings {
         Map<NodeId, NodeCapacity> capacities = new HashMap<>();
         Map<NodeId, Set<CopyId>> present = new HashMap<>();
         told.forEach((node, copies) -> present.put(node, new HashSet<>(copies)));
-        reports.forEach((node, report) -> {
+        lastReports.keySet().retainAll(told.keySet());
+        lastReports.putAll(reports);
+        lastReports.forEach((node, report) -> {
             capacities.put(node, report.capacity());
             report.instances().stream().filter(status -> status.state() != InstanceState.STOPPED)
                     .forEach(status -> present.computeIfAbsent(node, any -> new HashSet<>()).add(status.copy()));

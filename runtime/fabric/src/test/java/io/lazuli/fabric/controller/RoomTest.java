@@ -100,6 +100,33 @@ class RoomTest {
                 + " MiB of memory beside its other copy: node-1 has 600 of 1000 MiB free", lastEntry().error());
     }
 
+    @ParameterizedTest
+    @EnumSource(value = RoleKind.class, names = {"WEB", "WORKER"})
+    void aNodeThatAnswersAgainHasNoMoreRoomBeforeItsNextReport(RoleKind kind) {
+        cloud.add(1, 1_000);
+        cloud.deploy("shop", role("a", kind, 1, sized(400, 0, false)));
+        cloud.invariant = () -> assertFalse(cloud.ready().isEmpty());
+        cloud.update("shop", Cause.DEPLOY, role("a", kind, 1, sized(2_000, 0, false)));
+        cloud.tick(2);
+        cloud.fleet.forgetReport(Samples.node(1));
+        cloud.fleet.replan();
+        cloud.settle();
+        assertEquals(Outcome.FAILED, lastEntry().outcome());
+    }
+
+    @Test
+    void aWorkerThatOutgrowsItsNodeWaitsForItsOldCopyAlsoWhileTheReportIsMissing() {
+        cloud.add(1, 500);
+        cloud.deploy("shop", role("a", WORKER, 1, sized(400, 0, false)));
+        cloud.add(2, 2_000);
+        cloud.update("shop", Cause.DEPLOY, role("a", WORKER, 1, sized(800, 0, false)));
+        cloud.tick(2);
+        cloud.fleet.forgetReport(Samples.node(1));
+        assertEquals(List.of(), cloud.fleet.replan().assignments().get(Samples.node(2)));
+        cloud.settle();
+        assertEquals(List.of(0, 1), cloud.counts());
+    }
+
     private HistoryEntry lastEntry() {
         return cloud.deployments.get("shop").versions().history().getLast();
     }
