@@ -40,6 +40,7 @@ abstract class DeploymentTests extends ConsoleTests {
         scaleAndChangeASettingWithAPause();
         seeTheDiffOfABadUpdateAndItsFailure();
         seeTheFailureInTheOverviewUntilAKeyIsSet();
+        setPauseAndResumeARule();
         remove();
     }
 
@@ -122,6 +123,36 @@ abstract class DeploymentTests extends ConsoleTests {
         dialogButton("Apply").click();
         assertThat(row("report.retries")).containsText("2");
         assertThat(page.locator(".page-header")).containsText("Running");
+    }
+
+    /** The queue is empty, so the rule takes the role to zero. */
+    private void setPauseAndResumeARule() {
+        api("PUT", "/queues/greetings", null);
+        link("Instances").click();
+        button("Set a rule for voice").click();
+        dialog().getByLabel("Fewest instances").fill("0");
+        dialog().getByText("Queue, timetable and shrinking").click();
+        dialog().getByLabel("Queue").fill("greetings");
+        dialog().getByLabel("Shrink after").fill("<b>soon</b>");
+        dialogButton("Apply").click();
+        assertThat(dialog().getByRole(AriaRole.ALERT)).containsText("<b>soon</b>");
+        dialog().getByLabel("Shrink after").fill("1s");
+        dialogButton("Apply").click();
+        assertThat(row("100 messages of greetings")).containsText("Following");
+        assertThat(row("2 → 0")).containsText("0 messages in the queue greetings");
+        assertThat(row("Asleep")).containsText("voice");
+        assertThat(page.locator(".page-header")).containsText("Idle");
+
+        button("Scale voice").click();
+        assertThat(dialog()).containsText("pauses the scale rule");
+        dialog().getByLabel("Instances").fill("1");
+        dialogButton("Scale").click();
+        assertThat(row("100 messages of greetings")).containsText("Paused");
+        button("Resume the rule of voice").click();
+        assertThat(row("1 → 0")).isVisible();
+        link("All events").click();
+        assertThat(row("greeter/voice shrank from 2 to 0")).containsText("0 messages in the queue greetings");
+        page.goBack();
     }
 
     private void remove() {

@@ -71,10 +71,14 @@ export function scale(live, roleName) {
   const role = live.deployment.roles.find(({ name }) => name === roleName);
   return formDialog({
     title: `Scale ${roleName}`, submit: 'Scale',
-    fields: field({
-      label: 'Instances', name: 'count', type: 'number', min: 0, step: 1, required: true, value: role.instances, autofocus: true,
-      hint: 'The number outlives updates. With 0, the role does nothing.',
-    }),
+    fields: [
+      field({
+        label: 'Instances', name: 'count', type: 'number', min: 0, step: 1, required: true, value: role.instances,
+        autofocus: true, hint: 'The number outlives updates. With 0, the role does nothing.',
+      }),
+      role.scaling && role.scaling.mode !== 'paused'
+        && notice({ tone: 'warn' }, `A count pauses the scale rule of ${roleName} until you resume it.`),
+    ],
     async onsubmit({ count }) {
       await api.post(`${live.base}/scale`, { [roleName]: Number(count) });
       begun(live, `Scaling ${roleName} to ${Number(count)}.`);

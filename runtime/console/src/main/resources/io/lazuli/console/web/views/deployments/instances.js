@@ -7,6 +7,7 @@ import { restart, scale } from './actions.js';
 import {
   address, deploymentHref, entitiesHref, instanceName, isTroubled, projectOf, roleKind, stateBadge, workflowsHref,
 } from './parts.js';
+import { isAsleep, scalingCards, setRule } from './scaling.js';
 
 export async function instancesTab(view, live) {
   const logsHref = instance => deploymentHref(live.name, { tab: 'logs', instance: instanceName(instance) });
@@ -15,11 +16,11 @@ export async function instancesTab(view, live) {
     columns: [
       { title: 'Role', cell: ({ name }) => h('span', { class: 'wrap' }, name) },
       { title: 'Kind', cell: roleKind },
-      { title: 'Ready', class: 'nowrap', cell: role => role.kind === 'job' ? '–' : `${role.ready} of ${role.instances}` },
+      { title: 'Ready', class: 'nowrap', cell: readyText },
       { title: 'Addresses', cell: ({ urls }) => urls?.length ? h('div', urls.map(url => h('div', address(url)))) : '–' },
       {
         actions: true,
-        cell: ({ name, kind }) => kind === 'job'
+        cell: ({ name, kind, scaling }) => kind === 'job'
           ? button('Runs', { small: true, href: deploymentHref(live.name, { tab: 'jobs' }) })
           : [
             kind === 'workflow' && may('operator', `project/${projectOf(live.deployment)}`) && button('Runs', {
@@ -28,15 +29,19 @@ export async function instancesTab(view, live) {
             kind === 'entity' && live.may('operator') && button('Keys', {
               small: true, kind: 'quiet', 'aria-label': `Keys of ${name}`, href: entitiesHref(live.name, name),
             }),
+            !scaling && live.may('operator') && button('Set a rule', {
+              small: true, kind: 'quiet', 'aria-label': `Set a rule for ${name}`, onclick: () => void setRule(live, name),
+            }),
             live.may('operator')
               && button('Scale', { small: true, 'aria-label': `Scale ${name}`, onclick: () => void scale(live, name) }),
           ],
       },
     ],
   });
+  const none = h('div');
   const instances = pagedTable(view, {
     label: 'Instances', key: instance => `${instanceName(instance)} ${instance.staged} ${instance.version}`,
-    empty: emptyState({ icon: 'deployment', title: 'No instances', text: 'It is stopped, scaled to 0, or has only jobs.' }),
+    empty: none,
     columns: [
       {
         title: 'Instance', cell: instance =>
@@ -72,14 +77,25 @@ export async function instancesTab(view, live) {
     const [first, ...others] = all.filter(isTroubled);
     roles.update(live.deployment.roles);
     instances.update(all);
+    patch(none, emptyState({
+      icon: 'deployment', title: 'No instances', text: live.deployment.roles.some(isAsleep)
+        ? 'A scale rule starts them when there is work.' : 'It is stopped, scaled to 0, or has only jobs.',
+    }));
     patch(trouble, first && notice({
       tone: 'bad', actions: button('Show its log', { small: true, href: logsHref(first) }),
       title: others.length ? `${instanceName(first)} and ${plural(others.length, 'other instance')} do not work`
         : `${instanceName(first)} does not work`,
     }, h('span', { class: 'wrap' }, sentence(first.lastError || `Its state is ${first.state}`))));
   });
-  return [trouble, card({ title: 'Roles', flush: true }, roles), card({ title: 'Instances', flush: true }, instances)];
+  const [rules, decisions] = scalingCards(live);
+  return [
+    trouble, card({ title: 'Roles', flush: true }, roles), rules, card({ title: 'Instances', flush: true }, instances), decisions,
+  ];
 }
+
+const readyText = role => role.kind === 'job' ? '–'
+  : isAsleep(role) ? h('span', { title: 'Its rule starts an instance when there is work' }, badge('Asleep'))
+    : `${role.ready} of ${role.instances}`;
 
 const use = ({ residentBytes, sharedBy }, text, what) => residentBytes === undefined ? '–'
   : h('span', { title: sharedBy ? `${what}: its share of a role host with ${sharedBy} instances` : what }, text);

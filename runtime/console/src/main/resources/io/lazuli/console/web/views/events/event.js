@@ -2,7 +2,7 @@
 import { href } from '../../links.js';
 import { h, icon, sentence, userText } from '../../ui/index.js';
 
-const GOOD_NEWS = ['joined', 'restarted', 'returned', 'cleared', 'recovered'];
+const GOOD_NEWS = ['joined', 'restarted', 'returned', 'cleared', 'recovered', 'released'];
 
 export function eventIcon({ severity, action }) {
   const [tone, name] = severity === 'error' ? ['bad', 'Error'] : severity === 'warning' ? ['warn', 'Warning']
