@@ -30,7 +30,8 @@ final class ScaleEvents {
      */
     static List<Event> between(String name, Deployment was, Deployment is, List<ScaleDecision> decisions, long nowMillis) {
         List<ScaleDecision> news = decisions.stream()
-                .filter(decision -> decision.revision() > was.lastDecision() && decision.revision() <= is.lastDecision()).toList();
+                .filter(decision -> decision.revision() > was.lastDecision() && decision.revision() <= is.lastDecision())
+                .toList();
         ScaleEvents told = new ScaleEvents(name);
         // A stopped deployment shows no counts.
         if (!was.stopped() && !is.stopped()) {
