@@ -35,7 +35,11 @@ abstract class WatchingTests extends ConsoleTests {
         ObjectNode month = (ObjectNode) api("GET", "/charts?range=month", null);
         month.putArray("storage").addObject().put("atMillis", month.get("fromMillis").asLong()).put("requestsPerSecond", 4321);
         page.route("**/api/v1/charts?range=month", route -> route.fulfill(new Route.FulfillOptions().setBody(month.toString())));
-        page.waitForCondition(() -> !api("GET", "/charts", null).get("nodes").isEmpty());
+        page.waitForCondition(() -> {
+            // Minutes without a request are stored late.
+            api("GET", "/storage/devstoreaccount1/table/Tables?$format=application/json", null);
+            return !api("GET", "/charts", null).get("nodes").isEmpty();
+        });
         open("/");
         assertThat(page.getByLabel(Pattern.compile("^Memory of the cloud.*heap: latest [1-9]"))).isVisible();
 
