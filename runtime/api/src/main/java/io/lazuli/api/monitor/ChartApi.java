@@ -22,23 +22,21 @@ public final class ChartApi {
             "/deployments/{name}/charts", Permission.READ, ReadDeploymentCharts.class, DeploymentCharts.class,
             "Shows the past load of a deployment and its roles").on(Target.DEPLOYMENT);
 
-    private static final String RANGE = "How far back; a month has 30 days";
-    private static final String STEP = "Of one point. It divides the range, and is whole hours for a month. "
-            + "Without it: 1 for an hour, 5 for a day, 60 for a month";
-
     private ChartApi() {}
 
     /** How far back a chart goes. */
     public enum ChartRange { HOUR, DAY, MONTH }
 
     public record ReadCloudCharts(
-            @InQuery(value = RANGE, fallback = "hour") ChartRange range,
-            @InQuery(STEP) @Range(min = 1, max = 43_200) Integer stepMinutes) {}
+            @InQuery(value = "How far back; a month has 30 days", fallback = "hour") ChartRange range,
+            @InQuery("It divides the range, and is whole hours for a month. Without it: 1, 5 or 60, by the range")
+            @Range(min = 1, max = 43_200) Integer stepMinutes) {}
 
     public record ReadDeploymentCharts(
             @InPath @Named(Name.DEPLOYMENT) String name,
-            @InQuery(value = RANGE, fallback = "hour") ChartRange range,
-            @InQuery(STEP) @Range(min = 1, max = 43_200) Integer stepMinutes) {}
+            @InQuery(value = "How far back; a month has 30 days", fallback = "hour") ChartRange range,
+            @InQuery("It divides the range, and is whole hours for a month. Without it: 1, 5 or 60, by the range")
+            @Range(min = 1, max = 43_200) Integer stepMinutes) {}
 
     /**
      * @param toMillis the end of the last step, which may be under way
