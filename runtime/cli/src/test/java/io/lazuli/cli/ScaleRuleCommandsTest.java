@@ -31,7 +31,8 @@ class ScaleRuleCommandsTest {
             .answers("GET /deployments/shop", 200, shop("following"))
             .answers("GET /instances?deployment=shop", 200, "{\"instances\":[]}")
             .answers("GET /deployments/shop/history", 200, """
-                    {"current":2,"versions":[{"version":2,"cause":"set","packageDigest":"ab","outcome":"succeeded","error":""}]}""")
+                    {"current":2,"versions":
+                    [{"version":2,"cause":"set","packageDigest":"ab","outcome":"succeeded","error":""}]}""")
             .answers("GET /role-keys", 200, "{\"keys\":[\"resources.memory\",\"scale.max\",\"scale.min\"]}")
             .answers("GET /deployments/shop/config", 200, """
                     {"version":1,"settings":[{"role":"web","key":"scale.min","source":"package","value":"0.5"}]}""")
@@ -43,7 +44,8 @@ class ScaleRuleCommandsTest {
         assertEquals(0, lazuli("scale", "shop", "web", "--auto", "--min", "0", "--cpu-percent", "", "--timetable",
                 "Mon 08:00-09:00 = 2", "--timetable", "Tue 08:00-09:00 = 3"), err::toString);
 
-        assertEquals("{\"min\":\"0\",\"cpu-percent\":\"\",\"timetable\":\"Mon 08:00-09:00 = 2; Tue 08:00-09:00 = 3\"}", body(AUTO));
+        assertEquals("{\"min\":\"0\",\"cpu-percent\":\"\",\"timetable\":\"Mon 08:00-09:00 = 2; Tue 08:00-09:00 = 3\"}",
+                body(AUTO));
         assertEquals(List.of(AT_ZERO, TARGETS), lines());
     }
 

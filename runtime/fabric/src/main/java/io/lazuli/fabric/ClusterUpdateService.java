@@ -312,7 +312,8 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     /** A rollback is never held up. */
-    private CompletionStage<List<String>> preflight(DeploymentState state, Cause cause, DeployablePackage checked, Change change) {
+    private CompletionStage<List<String>> preflight(
+            DeploymentState state, Cause cause, DeployablePackage checked, Change change) {
         List<String> paused = RoleValues.pausedRules(state.name(), checked.spec(), change);
         Optional<VersionSpec> running = state.phase() == Phase.ACTIVE ? Optional.of(state.current().spec()) : Optional.empty();
         return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(paused)

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
  * may have dots too, so a role that has a setting of that name keeps it.
  */
 final class BlockKeys {
-    private static final Pattern ASSIGNMENT = Pattern.compile("([^.=*]+)\\.((?:scale|resources)\\.[^=]+)=.*", Pattern.DOTALL);
+    private static final Pattern ASSIGNMENT =
+            Pattern.compile("([^.=*]+)\\.((?:scale|resources)\\.[^=]+)=.*", Pattern.DOTALL);
 
     private BlockKeys() {}
 

@@ -52,7 +52,8 @@ public final class PsCommand extends CloudCommand {
             return 0;
         }
         List<String> rules = staged ? List.of() : deployments.stream()
-                .flatMap(deployment -> ScalingText.of(deployment, role -> !ScalingText.is(role, Scaling.STOPPED)).stream()).toList();
+                .flatMap(deployment -> ScalingText.of(deployment, role -> !ScalingText.is(role, Scaling.STOPPED)).stream())
+                .toList();
         if (!answer.value().instances().isEmpty()) {
             console().print(table(answer.value().instances(), deployments));
         } else if (stopped.isEmpty() && rules.isEmpty()) {

@@ -57,8 +57,8 @@ public final class ScaleCommand extends CloudCommand {
     public Integer call() {
         RuleKeys keys = rule.keys();
         if (!auto && !keys.byKey().isEmpty()) {
-            throw new CliException("--" + keys.byKey().keySet().iterator().next() + " belongs to a scale rule: write 'lazuli scale "
-                    + name + " ROLE --auto' with it");
+            throw new CliException("--" + keys.byKey().keySet().iterator().next()
+                    + " belongs to a scale rule: write 'lazuli scale " + name + " ROLE --auto' with it");
         }
         Optional<CliException> failure = auto ? followRule(keys) : setCounts();
         if (failure.isPresent()) {

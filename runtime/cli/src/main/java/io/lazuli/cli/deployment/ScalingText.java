@@ -21,7 +21,8 @@ public final class ScalingText {
     /** @param told is given only roles with a rule */
     static List<String> of(Deployment deployment, Predicate<Deployment.Role> told) {
         return deployment.roles().stream().filter(role -> role.scaling() != null && !deployment.removing()).filter(told)
-                .map(role -> Console.plain(deployment.name() + "/" + role.name() + " " + state(deployment.name(), role))).toList();
+                .map(role -> Console.plain(deployment.name() + "/" + role.name() + " " + state(deployment.name(), role)))
+                .toList();
     }
 
     static boolean is(Deployment.Role role, String mode) {

@@ -49,8 +49,8 @@ record ScalingRoutes(FabricService fabric) {
                 unset.add(Overrides.key(request.role(), Overrides.KEYS + BLOCK + key));
             }
         });
-        return ChangeParameters.read(
-                new UpdateApi.Change(request.requestId(), List.of(), List.of(), List.of(), List.of(), 0, null, null, unset, false),
+        return ChangeParameters.read(new UpdateApi.Change(
+                        request.requestId(), List.of(), List.of(), List.of(), List.of(), 0, null, null, unset, false),
                 new ConfigApi.Settings(List.of(), List.of(), set));
     }
 
