@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the keys of the blocks {@code scale} and {@code resources} among the arguments of {@code lazuli set}. The name of a setting
- * may have dots too, so a role that has a setting of that name keeps it.
+ * Finds the keys of the blocks {@code scale} and {@code resources} among the arguments of {@code lazuli set}. The name of a
+ * setting may have dots too, so a role that has a setting of that name keeps it.
  */
 final class BlockKeys {
     private static final Pattern ASSIGNMENT =
