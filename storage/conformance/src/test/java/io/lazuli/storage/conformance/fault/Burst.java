@@ -6,6 +6,7 @@ import io.lazuli.host.HostSettings.QueueSettings;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.role.RoleQueue;
+import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
 import io.lazuli.testing.Await;
@@ -181,7 +182,9 @@ sealed interface Burst extends AutoCloseable {
         @Override
         public long begin(Cloud cloud, List<String> nodes) {
             CompletableFuture<Long> beganNanos = new CompletableFuture<>();
-            client = new ConstantRateClient(perSecond, nodes.stream().map(cloud::gatewayEndpoint)
+            // All nodes share the port of the first, also one that is to be killed.
+            Stream<String> gateways = nodes.stream().filter(node -> !node.equals(Clouds.OLDEST)).map(cloud::gatewayEndpoint);
+            client = new ConstantRateClient(perSecond, gateways
                     .map(gateway -> new Operation(WEB, gateway, number -> {
                         beganNanos.complete(System.nanoTime());
                         return seconds == 0 && number > 0 ? null : call(gateway, number);

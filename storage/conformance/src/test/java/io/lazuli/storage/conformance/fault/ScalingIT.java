@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A queue role and a web role follow bursts from zero and back on three nodes, also while the controller's node is killed. No
  * request may fail and no message be lost. Times are printed, not asserted.
- * {@code -Dlazuli.fault.bursts=wake,bill,kill-worker,kill-web} chooses the steps of the long form.
+ * {@code -Dlazuli.fault.bursts=wake,bill,kill-web,kill-worker} chooses the steps of the long form.
  */
 class ScalingIT {
     private static final int NODES = 3;
@@ -97,7 +97,7 @@ class ScalingIT {
     }
 
     private void longBursts() throws Exception {
-        for (String step : System.getProperty("lazuli.fault.bursts", "wake,bill,kill-worker,kill-web").split(",")) {
+        for (String step : System.getProperty("lazuli.fault.bursts", "wake,bill,kill-web,kill-worker").split(",")) {
             if (running.size() < NODES) {
                 cloud.awaitWhole();
                 running.clear();
