@@ -70,13 +70,13 @@ class ScaleRuleCommandsTest {
         assertEquals(1, lazuli("scale", "shop", "web", "--max", "3"));
 
         assertEquals(List.of(), admin.requests());
-        assertTrue(err.toString().contains("--max belongs to a scale rule"), err::toString);
+        assertTrue(err.toString(StandardCharsets.UTF_8).contains("--max belongs to a scale rule"), err::toString);
     }
 
     @Test
     void aCloudWithoutRulesIsNamedAsTheCause() {
         assertEquals(1, lazuli("scale", "shop", "mail", "--auto"));
-        assertTrue(err.toString().contains("knows no scale rules"), err::toString);
+        assertTrue(err.toString(StandardCharsets.UTF_8).contains("knows no scale rules"), err::toString);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /** Shows the past of the cloud and of its deployments. */
-final class ChartRoutes {
+public final class ChartRoutes {
 
     private static final int MAX_READERS = 32;
     private static final String NOT_UPGRADED = "the past is recorded when all nodes are upgraded and have started";
@@ -28,14 +29,14 @@ final class ChartRoutes {
     private final Clock clock;
     private final Semaphore readers = new Semaphore(MAX_READERS);
 
-    ChartRoutes(StoredCharts charts, FabricService fabric, FormatLevel level, Clock clock) {
-        this.charts = charts;
+    public ChartRoutes(RowStore rows, FabricService fabric, FormatLevel level, Clock clock) {
+        this.charts = new StoredCharts(rows);
         this.fabric = fabric;
         this.level = level;
         this.clock = clock;
     }
 
-    void addTo(Routes routes) {
+    public void addTo(Routes routes) {
         routes.serve(ChartApi.OF_CLOUD, (request, call) -> {
             Window window = Window.of(request.range(), request.stepMinutes(), clock.epochMillis());
             return reading(() -> ofCloud(window));

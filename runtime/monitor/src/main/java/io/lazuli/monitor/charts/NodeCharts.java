@@ -43,7 +43,7 @@ public final class NodeCharts implements Service {
                     node.require(ConfiguredAccounts.class).home().account(), node.clock());
             node.repeat(new ChartRecorder(charts, reader::read, node::leadsStore, node.clock()).task());
         }
-        node.routes(routes -> new ChartRoutes(charts, fabric, node.formatLevel(), node.clock()).addTo(routes));
+        node.routes(routes -> new ChartRoutes(node.rows(), fabric, node.formatLevel(), node.clock()).addTo(routes));
     }
 
     private static List<NodeUse.InstanceUse> uses(ServiceContext node) {

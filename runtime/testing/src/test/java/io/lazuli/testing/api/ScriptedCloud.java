@@ -25,11 +25,13 @@ import io.lazuli.gateway.routes.GatewayRoutes;
 import io.lazuli.gateway.routes.GatewayView;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.meter.routes.BillingRoutes;
 import io.lazuli.meter.routes.BudgetRoutes;
 import io.lazuli.meter.routes.KnownOwners;
 import io.lazuli.meter.routes.QuotaRoutes;
+import io.lazuli.monitor.charts.ChartRoutes;
 import io.lazuli.monitor.diagnosis.DiagnosisRoutes;
 import io.lazuli.monitor.events.EventRoutes;
 import io.lazuli.monitor.status.StatusRoutes;
@@ -42,6 +44,8 @@ import io.lazuli.storage.service.routes.AccountRoutes;
 import io.lazuli.storage.service.routes.LinkRoutes;
 import io.lazuli.storage.service.routes.PartitionRoutes;
 import io.lazuli.storage.service.routes.QueueRoutes;
+import io.lazuli.storage.store.RowPage;
+import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.workflow.service.manage.WorkflowRoutes;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -98,6 +102,10 @@ final class ScriptedCloud implements AutoCloseable {
         new StatusRoutes(view, monitor.diagnosis(), deployments, NodeUses.none()).addTo(routes);
         new EventRoutes(monitor.events(), script.fake(Projects.class, Map.of())).addTo(routes);
         new TroubleRoutes(() -> CompletableFuture.completedStage(ScriptedMonitor.TROUBLES)).addTo(routes);
+        // A script of its own, because the many reads of an empty past tell nothing.
+        RowStore noRows = new Script().fake(
+                RowStore.class, Map.of("get", Optional.empty(), "scan", new RowPage(List.of(), false)));
+        new ChartRoutes(noRows, deployments, FormatLevel.at(FormatLevel.SCALING), clock).addTo(routes);
         new DiagnosisRoutes(monitor.diagnosis()).addTo(routes);
         new NodeRoutes(monitor.nodes()).addTo(routes);
         new RebalanceRoutes(deployments).addTo(routes);

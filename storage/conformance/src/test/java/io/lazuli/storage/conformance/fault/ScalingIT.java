@@ -236,7 +236,7 @@ class ScalingIT {
         System.out.printf(Locale.ROOT, "| by the rules: %s | %d | %s | %2$d | %3$s |%n", used, seconds, billed);
         for (int workers : List.of(MAX_WORKERS, 1)) {
             int web = Math.min(workers, FULL_WEB);
-            long fixed = workers + web;
+            long fixed = (long) workers + web;
             System.out.printf(Locale.ROOT, "| fixed: worker=%d web=%d | %d | %s | %d | %s |%n", workers, web,
                     fixed * runSeconds, dollars(fixed * runSeconds), fixed * SECONDS_PER_HOUR, dollars(fixed * SECONDS_PER_HOUR));
         }
