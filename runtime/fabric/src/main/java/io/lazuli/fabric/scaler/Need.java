@@ -66,8 +66,10 @@ record Need(int instances, String reason, String missing) {
         if (requests.waking()) {
             return new Need(1, "requests wait for an instance", "the requests under way");
         }
-        return new Need(share(requests.underWay(), rule.requestsPerInstance()),
-                String.format(Locale.ROOT, "%.1f requests under way", requests.underWay()) + each(rule.requestsPerInstance()),
+        double underWay = requests.underWay();
+        String number = underWay > 0 && underWay < 0.1 ? "fewer than 0.1" : String.format(Locale.ROOT, "%.1f", underWay);
+        return new Need(share(underWay, rule.requestsPerInstance()),
+                number + " requests under way" + each(rule.requestsPerInstance()),
                 requests.complete() ? "" : "the requests at some gateways");
     }
 

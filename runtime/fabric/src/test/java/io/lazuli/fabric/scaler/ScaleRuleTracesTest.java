@@ -151,6 +151,13 @@ class ScaleRuleTracesTest {
     }
 
     @Test
+    void theReasonOfAWakeUpNeverNamesALoadOfZero() {
+        given(WEB, 0);
+        run(1, at -> requests(0.02, false, true));
+        assertEquals(List.of("fewer than 0.1 requests under way, 20 for each instance"), reasons);
+    }
+
+    @Test
     void aMissingMetricChangesNothingAndIsNamed() {
         given(QUEUE, 7);
         run(1_000, at -> MISSING);
