@@ -33,7 +33,7 @@ public final class FabricJobWireCatalog implements WireCatalog {
                 .message(1933, Work.Kind.class)
                 .message(1934, Work.Setback.class)
                 .message(1935, Work.Receiver.class)
-                .message(2160, Work.Obstacle.class)
-                .message(2161, Work.Scaling.class);
+                .message(2260, Work.Obstacle.class)
+                .message(2261, Work.Scaling.class);
     }
 }

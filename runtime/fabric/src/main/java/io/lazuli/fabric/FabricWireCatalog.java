@@ -37,7 +37,7 @@ import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.deployment.Versions;
 import io.lazuli.kernel.wire.WireCatalog;
 
-/** The fabric's messages: 1400–1499. A number never changes its meaning. */
+/** The fabric's messages: 1400–1499, and some of 2200–2299. A number never changes its meaning. */
 public final class FabricWireCatalog implements WireCatalog {
 
     @Override
@@ -129,12 +129,12 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1497, DeploymentRequest.StartRestart.class)
                 .message(1498, DeploymentRequest.NoteFirstStart.class)
                 .message(1499, Holding.Standing.class)
-                .message(2190, Autoscaling.class)
-                .message(2191, ScaleDecision.class)
-                .message(2192, RoleScaling.class)
-                .message(2193, RoleScaling.Mode.class)
-                .message(2194, DeploymentRequest.AutoScale.class)
-                .message(2195, DeploymentRequest.SetHeld.class)
-                .message(2196, DeploymentRequest.FollowRule.class);
+                .message(2290, Autoscaling.class)
+                .message(2291, ScaleDecision.class)
+                .message(2292, RoleScaling.class)
+                .message(2293, RoleScaling.Mode.class)
+                .message(2294, DeploymentRequest.AutoScale.class)
+                .message(2295, DeploymentRequest.SetHeld.class)
+                .message(2296, DeploymentRequest.FollowRule.class);
     }
 }

@@ -32,7 +32,7 @@ import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.wire.WireCatalog;
 import io.lazuli.role.delivery.QueueOptions;
 
-/** Messages of this module that travel between nodes: 1300–1399 and 2100–2139. A number never changes its meaning. */
+/** Messages of this module that travel between nodes: 1300–1399 and 2100–2199. A number never changes its meaning. */
 public final class HostWireCatalog implements WireCatalog {
 
     @Override
