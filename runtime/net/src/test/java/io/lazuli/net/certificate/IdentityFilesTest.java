@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.interfaces.ECPublicKey;
+import java.security.spec.ECPoint;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -90,11 +92,16 @@ class IdentityFilesTest {
             StringBuilder damaged = new StringBuilder(pem);
             damaged.setCharAt(random.nextInt(pem.length()), (char) random.nextInt(128));
             try {
-                assertEquals(whole.certificate().getPublicKey(), Identity.parse(damaged.toString()).certificate().getPublicKey());
+                assertEquals(pointOf(whole), pointOf(Identity.parse(damaged.toString())));
             } catch (IOException refused) {
                 assertFalse(refused.getMessage().isBlank());
             }
         }
+    }
+
+    /** The JDK compares keys by their encoding, of which a few bits do not change the key. */
+    private static ECPoint pointOf(Identity identity) {
+        return ((ECPublicKey) identity.certificate().getPublicKey()).getW();
     }
 
     private static Identity read(String certificate, String key, String password) throws IOException {
