@@ -12,6 +12,7 @@
   <description>The command line.</description>
 
   <dependencies>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <!-- Only what needs none of its libraries: the command line starts fast. -->
     <dependency>
       <groupId>io.lazuli</groupId>

@@ -1,0 +1,44 @@
+package io.lazuli.database.model;
+
+import java.util.List;
+
+/**
+ * A database as its supervisor sees it.
+ *
+ * @param appliedSerial of the newest definition that the primary has applied and a standby has received
+ * @param primary the node of the present or last primary; empty before the first
+ * @param failovers how often another copy became the primary without a switchover
+ * @param wantedCopies 3, or as many as it has in a cloud with fewer than three storage nodes
+ * @param problems what is wrong, for whom it waits and what helps; a sentence each, without the database's name
+ */
+public record DatabaseStatus(String id, Health health, long appliedSerial, long epoch, String primary, long failovers,
+        int wantedCopies, Room room, List<Copy> copies, List<String> problems) {
+
+    public enum Health {
+        CREATING,
+        /** It serves, and all wanted copies follow and vote. */
+        READY,
+        /** It serves with fewer. */
+        DEGRADED,
+        /** It changes its primary, or starts. */
+        CHANGING,
+        /** It does not serve until a copy comes back. */
+        WAITING,
+        DELETED
+    }
+
+    public enum Role { PRIMARY, STANDBY, STARTING, COPYING, REWINDING, FAILED, AWAY }
+
+    /**
+     * @param lagBytes of WAL that it has not replayed; -1 if that is unknown
+     * @param sizeBytes of the user's database, without WAL. It is 0 if that is unknown
+     * @param pid of its postmaster, or 0
+     * @param port of its server, or 0
+     */
+    public record Copy(
+            String node, Role role, boolean votes, long lagBytes, long sizeBytes, int connections, long pid, int port) {}
+
+    public boolean serves() {
+        return health == Health.READY || health == Health.DEGRADED;
+    }
+}

@@ -1,0 +1,43 @@
+package io.lazuli.database.model;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The databases by their names. The methods block, so they are for virtual threads. They throw {@link DatabaseException}. */
+public interface Databases {
+
+    /** @param passwordVersion from 1, and one more for each roll. The login in use is {@code (passwordVersion - 1) % 2} */
+    record Entry(Definition definition, long createdMillis, int passwordVersion) {}
+
+    /** @param passwords of the two logins, in clear */
+    record Logins(int passwordVersion, List<String> passwords) {
+        public int activeIndex() {
+            return (passwordVersion - 1) % 2;
+        }
+
+        @Override
+        public String toString() {
+            return "passwords of version " + passwordVersion;
+        }
+    }
+
+    /** The live ones, sorted by name. It is empty below the format level of databases. */
+    List<Entry> list();
+
+    Optional<Entry> find(String name);
+
+    /** Of a live or hidden database. */
+    Logins logins(String id);
+
+    /** Makes a database of the newest major version that enough nodes have, and waits until it serves. */
+    Entry create(String name, String project);
+
+    /** Makes a hidden database of that major version, else of a newer one, and waits until it serves. Its name may be taken. */
+    Entry createHidden(String name, String project, int majorVersion, Optional<Logins> logins);
+
+    /** Makes a hidden database live. With {@code replace}, the same write deletes the one that has its name. */
+    void publish(String id, boolean replace);
+
+    /** Deletes a hidden database. It does nothing to any other. */
+    void discard(String id);
+}

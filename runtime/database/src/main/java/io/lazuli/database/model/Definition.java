@@ -1,0 +1,54 @@
+package io.lazuli.database.model;
+
+import java.util.List;
+
+/**
+ * What people have ordered for one database. The catalog keeps it, and hands it to the database's supervisor.
+ *
+ * @param id 16 random hexadecimal digits. A database that is made again under its name, restored or recovered has a new one
+ * @param serial from one counter of the catalog. Of two definitions of an id or of a name, the greater one counts
+ * @param name of the database in PostgreSQL too: {@code [a-z][a-z0-9_-]*}, at most 40 characters
+ * @param verifiers the SCRAM-SHA-256 verifiers of the two logins, as PostgreSQL stores them
+ * @param seedNode has the data that the database begins with, after a recovery. It is empty for a database that begins empty
+ */
+public record Definition(String id, long serial, String name, String project, int majorVersion, Life life,
+        List<String> verifiers, String seedNode, NodeOrders nodes) {
+
+    /** The superuser, which only the cloud uses. */
+    public static final String ADMIN = "lazuli_admin";
+
+    public enum Life {
+        /** It runs, but the address does not lead to it. A restore fills it. */
+        HIDDEN,
+        LIVE,
+        /** All copies are erased. This is final. */
+        DELETED
+    }
+
+    /**
+     * What people have said of nodes, by their ids.
+     *
+     * @param drained they run no primary if another node can
+     * @param retired their copies move to other nodes at once
+     * @param fewerCopies those of the retired whose copies go even if no other node takes them
+     */
+    public record NodeOrders(List<String> drained, List<String> retired, List<String> fewerCopies) {
+        public static final NodeOrders NONE = new NodeOrders(List.of(), List.of(), List.of());
+    }
+
+    /** The role that owns the database. It cannot log in. */
+    public static String owner(String database) {
+        return database + "_owner";
+    }
+
+    /** @param index 0 or 1, as in {@link #verifiers} */
+    public static String login(String database, int index) {
+        return database + (index == 0 ? "_a" : "_b");
+    }
+
+    /** Leaves out the verifiers. */
+    @Override
+    public String toString() {
+        return name + " (" + id + ", " + life + ", serial " + serial + ")";
+    }
+}
