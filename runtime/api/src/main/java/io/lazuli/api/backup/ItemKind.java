@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /**
  * What an {@link Item} is. A service may define a kind of its own. The name is part of the backup format, and says all that a
  * backup needs to know of the kind. A restore goes through the kinds in their natural order, in which an item follows what it
- * needs: projects, accounts with their data, secrets, deployments, the billing, other kinds by name, access and the audit log.
+ * needs: projects, accounts with their data, secrets, databases, deployments, the billing, other kinds by name, access and the
+ * audit log.
  *
  * @param name 1 to 40 of A-Z, 0-9 and _, with a letter first. It begins with {@code ACCOUNT_} if the items lie in accounts
  */
@@ -30,6 +31,8 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     public static final ItemKind PROJECT = new ItemKind("PROJECT");
     /** One secret with its versions. Its name is {@code PROJECT/NAME}. */
     public static final ItemKind SECRET = new ItemKind("SECRET");
+    /** A SQL database. */
+    public static final ItemKind DATABASE = new ItemKind("DATABASE");
     /** Tokens and grants. */
     public static final ItemKind ACCESS = new ItemKind("ACCESS");
     public static final ItemKind AUDIT = new ItemKind("AUDIT");
@@ -38,7 +41,8 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     public static final List<ItemKind> BUILT_IN = List.of(ACCOUNT, QUEUE, TABLE, CONTAINER, DEPLOYMENT, BILLING);
 
     private static final List<ItemKind> OF_ACCOUNTS = List.of(ACCOUNT, QUEUE, TABLE, CONTAINER);
-    private static final List<ItemKind> FIRST = List.of(PROJECT, ACCOUNT, QUEUE, TABLE, CONTAINER, SECRET, DEPLOYMENT, BILLING);
+    private static final List<ItemKind> FIRST =
+            List.of(PROJECT, ACCOUNT, QUEUE, TABLE, CONTAINER, SECRET, DATABASE, DEPLOYMENT, BILLING);
     private static final List<ItemKind> LAST = List.of(ACCESS, AUDIT);
 
     /** @throws IllegalArgumentException if that is no name of a kind */
