@@ -17,4 +17,17 @@
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-sharding-typed_${scala.binary.version}</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Tests of the modules above have the same condition. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions><execution>
+          <goals><goal>test-jar</goal></goals>
+          <configuration><includes><include>**/NeedsPostgres*.class</include></includes></configuration>
+        </execution></executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-node</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-cli</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-database</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>2.1.49</version><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version><scope>test</scope></dependency>
   </dependencies>
