@@ -1,9 +1,9 @@
 package io.lazuli.gateway;
 
-import io.lazuli.gateway.relay.RelayCall;
 import io.lazuli.gateway.routing.Upstream;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.LoopbackPort;
+import io.lazuli.net.relay.RelayCall;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelFuture;

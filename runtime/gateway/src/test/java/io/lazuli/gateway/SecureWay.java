@@ -2,7 +2,6 @@ package io.lazuli.gateway;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.lazuli.gateway.relay.InstanceRelay;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.NodeId;
@@ -10,6 +9,7 @@ import io.lazuli.net.certificate.CaDirectory;
 import io.lazuli.net.certificate.KeyStores;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.Listeners;
+import io.lazuli.net.relay.PortRelay;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.net.tls.ServerCertificates;
 import io.lazuli.net.tls.TlsMode;
@@ -48,7 +48,8 @@ final class SecureWay {
         tls = new CloudTls(TlsSettings.of(withTls(ConfigFactory.defaultReference())), LOOPBACK, Clock.system());
         relayPort = fixture.reservePort();
         GatewayFixture.await(
-                new InstanceRelay(relayLoops, tls.nodes().orElseThrow(), new HostPort(LOOPBACK, relayPort), port -> true)
+                new PortRelay("instances", relayLoops, tls.nodes().orElseThrow(), new HostPort(LOOPBACK, relayPort),
+                        port -> true)
                 .listen());
     }
 

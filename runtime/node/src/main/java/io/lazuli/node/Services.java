@@ -9,6 +9,7 @@ import io.lazuli.certs.acme.NodeAcme;
 import io.lazuli.cluster.NodeCluster;
 import io.lazuli.cluster.NodeMembership;
 import io.lazuli.cluster.voters.NodeReplicas;
+import io.lazuli.database.tunnel.NodeDatabaseTunnel;
 import io.lazuli.entity.NodeEntities;
 import io.lazuli.fabric.service.NodeFabric;
 import io.lazuli.fabric.service.NodeRoles;
@@ -50,6 +51,7 @@ public final class Services {
                 new NodeWorkflows(),
                 new NodeWorkflowLinks(),
                 new NodeSecrets(),
+                new NodeDatabaseTunnel(),
                 new NodeFabric(),
                 new NodeEntities(),
                 new NodeUsage(),

@@ -17,6 +17,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.NodeId;
@@ -78,7 +79,7 @@ class ArchitectureTest {
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
         check(noClasses().that().resideInAPackage("io.lazuli.cli..").should().dependOnClassesThat(resideInAPackage(OURS)
                 .and(not(belongToAnyOf(FormatLevel.class, FormatRange.class, NodeId.class, SettingsException.class,
-                        WorkflowPorts.class)))
+                        WorkflowPorts.class, DatabasePorts.class)))
                 .and(not(resideInAnyPackage("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
                         "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.packing..",
                         CLIENT, NET)))));
@@ -249,6 +250,7 @@ class ArchitectureTest {
                 .that(not(resideInAnyPackage(
                         "io.lazuli.storage.protocol..", "io.lazuli.admin..", "io.lazuli.gateway..", "io.lazuli.console..",
                         "io.lazuli.storage.store.raft..", "io.lazuli.monitor.metrics..", "io.lazuli.storage.workflow.grpc..",
+                        "io.lazuli.database.proxy..", "io.lazuli.database.tunnel..",
                         STORAGE_SERVICE, WORKFLOW_SERVICE, NET, NODE)))
                 .should().dependOnClassesThat().resideInAPackage("io.vertx.."));
     }

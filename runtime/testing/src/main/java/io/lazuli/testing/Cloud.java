@@ -6,6 +6,9 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.HostPort;
+import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.security.ConfiguredAccounts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -168,6 +171,12 @@ public interface Cloud extends AutoCloseable {
     /** The URL of a node's own workflow port. All nodes share that of the first. */
     default String workflowEndpoint(String nodeId) {
         return endpoint(nodeId, "workflow");
+    }
+
+    /** A node's own port for SQL databases. All nodes share that of the first. */
+    default HostPort databaseAddress(String nodeId, DatabasePorts port) {
+        LocalNode node = localNode(nodeId);
+        return new HostPort(node.conf().host(), port.own(ConfigFile.parse(node.confFile()).withOnlyPath("lazuli.ports")));
     }
 
     /** What an Azure SDK is given to use this node's services. */

@@ -1,6 +1,7 @@
 package io.lazuli.testing;
 
 import io.lazuli.cli.local.PortPlan;
+import io.lazuli.kernel.DatabasePorts;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -63,6 +64,11 @@ final class NodePorts implements AutoCloseable {
     /** The last of the block. */
     int workflow() {
         return claim.getLocalPort() + BLOCK_PORTS - 1;
+    }
+
+    /** Those before the workflow port. */
+    int database(DatabasePorts port) {
+        return workflow() - (port == DatabasePorts.WRITE ? 2 : 1);
     }
 
     boolean contains(int port) {

@@ -1,5 +1,6 @@
 package io.lazuli.testing;
 
+import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.MasterKey;
 import io.lazuli.kernel.files.MasterKeyFile;
@@ -62,6 +63,10 @@ final class TestNode {
         lines.add("lazuli.ports.shared-gateway = " + first.orElse(this).ports.of("gateway"));
         lines.add("lazuli.ports.workflow = " + ports.workflow());
         lines.add("lazuli.ports.shared-workflow = " + first.orElse(this).ports.workflow());
+        for (DatabasePorts port : DatabasePorts.values()) {
+            lines.add("lazuli.ports." + port.key() + " = " + ports.database(port));
+            lines.add("lazuli.ports.shared-" + port.key() + " = " + first.orElse(this).ports.database(port));
+        }
         first.ifPresent(node -> lines.add("lazuli.join = [\"" + NodePorts.HOST + ":" + node.ports.of("cluster") + "\"]"));
         lines.add(settings);
         Files.write(configFile, lines);

@@ -1,9 +1,9 @@
 package io.lazuli.gateway.service;
 
-import io.lazuli.gateway.relay.InstanceRelay;
 import io.lazuli.host.HostSettings;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.net.relay.PortRelay;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.RelayPort;
@@ -27,7 +27,8 @@ public final class NodeRelay implements Service {
     public void start(ServiceContext node) {
         RelayPort.address(node).ifPresent(address -> {
             HostSettings.PortSettings ports = HostSettings.of(node.config()).ports();
-            InstanceRelay relay = new InstanceRelay(node.require(Vertx.class), node.require(CloudTls.class).nodes().orElseThrow(),
+            PortRelay relay = new PortRelay("instances", node.require(Vertx.class),
+                    node.require(CloudTls.class).nodes().orElseThrow(),
                     new HostPort(node.place().bindHost(), address.port()), port -> port >= ports.first() && port <= ports.last());
             Steps.await(relay.listen(), BIND_TIMEOUT_MILLIS, "the relay at lazuli.ports.instances");
             node.onStop(StopStage.UNBIND, relay::stop);

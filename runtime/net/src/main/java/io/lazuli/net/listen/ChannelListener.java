@@ -5,10 +5,13 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.unix.UnixChannelOption;
 import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -51,9 +54,11 @@ public final class ChannelListener {
                         accept.accept(channel);
                     }
                 });
-        takesTurns = sharedWithOthers && !vertx.isNativeTransportEnabled();
+        boolean sharesByNio = Listeners.canSharePorts(vertx);
+        takesTurns = sharedWithOthers && !sharesByNio && !vertx.isNativeTransportEnabled();
         if (sharedWithOthers && !takesTurns) {
-            bootstrap.option(UnixChannelOption.SO_REUSEPORT, true);
+            bootstrap.option(
+                    sharesByNio ? NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT) : UnixChannelOption.SO_REUSEPORT, true);
         }
     }
 
@@ -66,6 +71,11 @@ public final class ChannelListener {
             beginAttempt(false);
         }
         return bound.thenApply(channel -> null);
+    }
+
+    /** The number that the system has chosen for port 0. {@link #bind} must have succeeded. */
+    public synchronized int boundPort() {
+        return ((InetSocketAddress) bound.resultNow().localAddress()).getPort();
     }
 
     private boolean stopped() {

@@ -12,7 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ClientPorts implements AutoCloseable {
 
     /** Those that roles or the console use. */
-    private static final Set<String> WITH_LOOPBACK = Set.of("blob", "queue", "table", "gateway", "workflow");
+    private static final Set<String> WITH_LOOPBACK =
+            Set.of("blob", "queue", "table", "gateway", "workflow", "database", "database-read");
 
     private final Config config;
     private final CloudTls tls;

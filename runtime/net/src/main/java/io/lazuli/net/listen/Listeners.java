@@ -32,6 +32,7 @@ import java.util.function.Supplier;
  */
 public final class Listeners {
 
+    private static final boolean SPREADS_CONNECTIONS = System.getProperty("os.name").equals("Linux");
     /** Vert.x asks its transport for the server's channel within {@code listen}, and tells it nothing of the server. */
     private static final ThreadLocal<Listening> LISTENING = ThreadLocal.withInitial(() -> new Listening(Acceptor.ALL, false));
 
@@ -98,6 +99,10 @@ public final class Listeners {
         return behind(vertx, new Listening(acceptor, false), vertx.createNetServer(options).connectHandler(connected)::listen);
     }
 
+    static boolean canSharePorts(VertxInternal vertx) {
+        return SPREADS_CONNECTIONS && vertx.transport() instanceof AcceptingTransport;
+    }
+
     private static <T> T behind(Vertx vertx, Listening listening, Supplier<T> listen) {
         if (!(((VertxInternal) vertx).transport() instanceof AcceptingTransport)) {
             throw new IllegalArgumentException("only the event loops of Listeners.vertx have acceptors");
@@ -116,7 +121,7 @@ public final class Listeners {
         public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
             ChannelFactory<? extends ServerChannel> channels = super.serverChannelFactory(domainSocket);
             Acceptor acceptor = LISTENING.get().acceptor();
-            boolean shared = LISTENING.get().shared() && System.getProperty("os.name").equals("Linux");
+            boolean shared = LISTENING.get().shared() && SPREADS_CONNECTIONS;
             return () -> {
                 ServerChannel server = channels.newChannel();
                 if (shared) {

@@ -26,6 +26,7 @@ public enum TlsMode {
         String key = switch (port) {
             case "blob", "queue", "table" -> "storage";
             case "console" -> "admin";
+            case "database-read" -> "database";
             default -> port;
         };
         return read(config, key).or(() -> read(config, "clients")).orElse(OFF);

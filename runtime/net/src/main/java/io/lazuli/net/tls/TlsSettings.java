@@ -32,7 +32,8 @@ public record TlsSettings(
         SettingsReader keys = new SettingsReader(config).under("lazuli.tls");
         Optional<Path> directory = path(config, "lazuli.tls.directory");
         Map<String, TlsMode> modes = new LinkedHashMap<>();
-        List.of("storage", "admin", "metrics", "gateway", "workflow").forEach(key -> modes.put(key, TlsMode.ofPort(config, key)));
+        List.of("storage", "admin", "metrics", "gateway", "workflow", "database")
+                .forEach(key -> modes.put(key, TlsMode.ofPort(config, key)));
         TlsSettings settings = new TlsSettings(modes, TlsMode.read(config, "nodes"), authoritiesOf(config),
                 identity(config, config, "lazuli.tls.node.")
                         .or(() -> directory.map(place -> new IdentityFiles(place.resolve(CaDirectory.NODE)))),
@@ -48,7 +49,9 @@ public record TlsSettings(
         boolean hasCertificates = settings.node.isPresent() || settings.issuer.isPresent() || !settings.certificates.isEmpty();
         modes.forEach((key, mode) -> {
             boolean ordered = key.equals("gateway") && !text(config, "lazuli.tls.acme.directory").isBlank();
-            if (mode != TlsMode.OFF && !hasCertificates && !ordered) {
+            // A file that has switched off all other ports one by one stays valid.
+            boolean inherited = key.equals("database") && TlsMode.read(config, key).isEmpty();
+            if (mode != TlsMode.OFF && !hasCertificates && !ordered && !inherited) {
                 throw keys.wrong(key,
                         "is " + mode.word() + ", but neither lazuli.tls.directory nor lazuli.tls.certificates is set");
             }

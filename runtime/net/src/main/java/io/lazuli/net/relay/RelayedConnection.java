@@ -1,4 +1,4 @@
-package io.lazuli.gateway.relay;
+package io.lazuli.net.relay;
 
 import io.lazuli.net.listen.TlsChannels;
 import io.netty.buffer.Unpooled;
@@ -16,82 +16,82 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes bytes between a gateway and an instance, at the pace of the slower one. Both channels are on one event loop. The
- * gateway learns how the instance has ended: TLS's closing alert stands for a regular end, and its absence for a reset.
+ * Passes bytes between a peer node and a local program, at the pace of the slower one. Both channels are on one event loop. The
+ * peer learns how the program has ended: TLS's closing alert stands for a regular end, and its absence for a reset.
  */
-final class RelayedConnection {
+public final class RelayedConnection {
 
     private static final Logger LOG = LoggerFactory.getLogger(RelayedConnection.class);
     /** For so long after one end has gone, the other may take what was left for it. */
     private static final long LINGER_SECONDS = 10;
 
-    private final Channel gateway;
-    private Channel instance;
-    private boolean instanceFailed;
+    private final Channel peer;
+    private Channel program;
+    private boolean programFailed;
 
-    RelayedConnection(Channel gateway) {
-        this.gateway = gateway;
+    public RelayedConnection(Channel peer) {
+        this.peer = peer;
     }
 
-    ChannelHandler fromInstance() {
+    public ChannelHandler fromProgram() {
         return new Half() {
             @Override
             public void handlerAdded(ChannelHandlerContext context) {
-                instance = context.channel();
+                program = context.channel();
             }
 
             @Override
             Channel other() {
-                return gateway;
+                return peer;
             }
 
             @Override
             public void channelReadComplete(ChannelHandlerContext context) {
                 super.channelReadComplete(context);
-                if (instance.isActive()) {
+                if (program.isActive()) {
                     // A server without TCP_NODELAY holds the rest of its answer back until this part is acknowledged.
-                    instance.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_QUICKACK), true);
+                    program.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_QUICKACK), true);
                 }
             }
 
             @Override
             public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-                instanceFailed = true;
+                programFailed = true;
                 super.exceptionCaught(context, cause);
             }
 
             @Override
             public void channelInactive(ChannelHandlerContext context) {
-                endTowardsGateway();
+                endTowardsPeer();
             }
         };
     }
 
-    ChannelHandler fromGateway() {
+    public ChannelHandler fromPeer() {
         return new Half() {
             @Override
             Channel other() {
-                return instance;
+                return program;
             }
 
             @Override
             public void channelInactive(ChannelHandlerContext context) {
-                instance.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
-                closeLater(instance);
+                program.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+                closeLater(program);
             }
         };
     }
 
-    /** What the gateway still sends is read and dropped. To close with unread bytes would reset, and could lose the answer. */
-    private void endTowardsGateway() {
-        gateway.config().setAutoRead(true);
-        gateway.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
-            if (instanceFailed) {
-                ((DuplexChannel) gateway).shutdownOutput();
+    /** What the peer still sends is read and dropped. To close with unread bytes would reset, and could lose the answer. */
+    private void endTowardsPeer() {
+        peer.config().setAutoRead(true);
+        peer.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
+            if (programFailed) {
+                ((DuplexChannel) peer).shutdownOutput();
             } else {
-                TlsChannels.shutdownOutput(gateway);
+                TlsChannels.shutdownOutput(peer);
             }
-            closeLater(gateway);
+            closeLater(peer);
         });
     }
 

@@ -1,4 +1,4 @@
-package io.lazuli.gateway.relay;
+package io.lazuli.net.relay;
 
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.PeerAcceptor;
@@ -17,22 +17,22 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A gateway's end of one connection through an {@link InstanceRelay}. Behind it the channel is like one to the instance. */
+/** A caller's end of one connection through a {@link PortRelay}. Behind it the channel is like one to the server. */
 public final class RelayCall extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(RelayCall.class);
 
     private final NodeTls tls;
     private final HostPort relay;
-    private final int instancePort;
+    private final int serverPort;
     private final long timeoutNanos;
     private ChannelPromise ready;
 
-    /** @param timeoutNanos from the connection until the relay has reached the instance */
-    public RelayCall(NodeTls tls, HostPort relay, int instancePort, long timeoutNanos) {
+    /** @param timeoutNanos from the connection until the relay has reached the server */
+    public RelayCall(NodeTls tls, HostPort relay, int serverPort, long timeoutNanos) {
         this.tls = tls;
         this.relay = relay;
-        this.instancePort = instancePort;
+        this.serverPort = serverPort;
         this.timeoutNanos = timeoutNanos;
     }
 
@@ -41,7 +41,7 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
         channel.pipeline().addLast(this);
     }
 
-    /** Completes when the relay has reached the instance, or the channel is closed. Until then no request has left. */
+    /** Completes when the relay has reached the server, or the channel is closed. Until then no request has left. */
     public ChannelFuture after(ChannelFuture connected) {
         if (connected.isDone() && !connected.isSuccess()) {
             return connected;
@@ -57,7 +57,7 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
                     .schedule(() -> TlsChannels.abort(channel), timeoutNanos, TimeUnit.NANOSECONDS);
             ready.addListener(over -> timeout.cancel(false));
             channel.closeFuture().addListener(closed -> ready.trySuccess());
-            channel.writeAndFlush(channel.alloc().buffer(Short.BYTES).writeShort(instancePort));
+            channel.writeAndFlush(channel.alloc().buffer(Short.BYTES).writeShort(serverPort));
         });
         return ready;
     }
@@ -69,7 +69,7 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
             context.fireChannelRead(bytes);
             return;
         }
-        boolean reached = bytes.readableBytes() == 1 && bytes.readByte() == InstanceRelay.REACHED;
+        boolean reached = bytes.readableBytes() == 1 && bytes.readByte() == PortRelay.REACHED;
         bytes.release();
         if (reached) {
             ready.trySuccess();

@@ -1,7 +1,8 @@
-package io.lazuli.gateway.relay;
+package io.lazuli.net.relay;
 
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.ChannelListener;
+import io.lazuli.net.listen.KeepAlive;
 import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.net.listen.PeerAcceptor;
 import io.lazuli.net.listen.RefusalLog;
@@ -24,57 +25,61 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 
 /**
- * Lets the gateways of other nodes reach this node's instances, which listen on loopback. A gateway proves itself by mutual TLS
- * and sends an instance's port in two bytes. The relay answers with one byte when it has reached the instance, and then passes
- * bytes on in both directions. So a request leaves a gateway only for an instance that is there.
+ * Lets other nodes reach this node's servers, which listen on loopback. A caller proves itself by mutual TLS
+ * and sends a server's port in two bytes. The relay answers with one byte when it has reached the server, and then passes
+ * bytes on in both directions. So a request leaves a caller only for a server that is there.
  */
-public final class InstanceRelay {
+public final class PortRelay {
 
     static final byte REACHED = 1;
 
-    /** Far more than all gateways of a cloud open to one node; each takes two file descriptors. */
+    /** Far more than all callers of a cloud open to one node; each takes two file descriptors. */
     private static final int MAX_CONNECTIONS = 16_384;
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
     private final VertxInternal vertx;
     private final PeerAcceptor acceptor;
-    private final IntPredicate isOfInstances;
+    private final IntPredicate isOfServers;
     private final long portTimeoutMillis;
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
-    private final RefusalLog log = new RefusalLog("instances");
+    private final RefusalLog log;
     private final ChannelListener listener;
 
-    /** @param isOfInstances whether a port on loopback is one that instances get */
-    public InstanceRelay(Vertx vertx, NodeTls tls, HostPort bound, IntPredicate isOfInstances) {
+    /**
+     * @param name of the servers, for messages, such as {@code instances}
+     * @param isOfServers whether a port on loopback is one that they get
+     */
+    public PortRelay(String name, Vertx vertx, NodeTls tls, HostPort bound, IntPredicate isOfServers) {
         this.vertx = (VertxInternal) vertx;
-        this.acceptor = new PeerAcceptor("instances", tls);
-        this.isOfInstances = isOfInstances;
+        this.acceptor = new PeerAcceptor(name, tls);
+        this.log = new RefusalLog(name);
+        this.isOfServers = isOfServers;
         this.portTimeoutMillis = 2 * tls.limits().handshakeTimeoutMillis();
         this.listener =
-                new ChannelListener(this.vertx, "the relay to instances", bound.host(), bound.port(), false, this::accept);
+                new ChannelListener(this.vertx, "the relay to " + name, bound.host(), bound.port(), false, this::accept);
     }
 
     public CompletionStage<Void> listen() {
         return listener.bind();
     }
 
-    /** Open connections go on until their instances or gateways end them. */
+    /** Open connections go on until their servers or callers end them. */
     public CompletionStage<Void> stop() {
         return listener.close();
     }
 
-    private void accept(Channel gateway) {
+    private void accept(Channel caller) {
         if (!connections.tryAcquire()) {
-            log.refused(gateway.remoteAddress(), MAX_CONNECTIONS + " connections are open");
-            gateway.close();
+            log.refused(caller.remoteAddress(), MAX_CONNECTIONS + " connections are open");
+            caller.close();
             return;
         }
-        gateway.closeFuture().addListener(closed -> connections.release());
-        gateway.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-        if (acceptor.admit(gateway)) {
-            gateway.pipeline().addLast(new PortReader());
+        caller.closeFuture().addListener(closed -> connections.release());
+        KeepAlive.enable(caller);
+        if (acceptor.admit(caller)) {
+            caller.pipeline().addLast(new PortReader());
         } else {
-            gateway.close();
+            caller.close();
         }
     }
 
@@ -99,8 +104,8 @@ public final class InstanceRelay {
                 port = port << Byte.SIZE | bytes.readUnsignedByte();
             }
             bytes.release();
-            if (early || missingBytes == 0 && !isOfInstances.test(port)) {
-                log.refused(context.channel().remoteAddress(), "it asks for no port of an instance");
+            if (early || missingBytes == 0 && !isOfServers.test(port)) {
+                log.refused(context.channel().remoteAddress(), "it asks for no port of a server");
                 TlsChannels.abort(context.channel());
             } else if (missingBytes == 0) {
                 connect(context);
@@ -114,21 +119,21 @@ public final class InstanceRelay {
         }
 
         private void connect(ChannelHandlerContext context) {
-            Channel gateway = context.channel();
-            RelayedConnection both = new RelayedConnection(gateway);
-            new Bootstrap().group(gateway.eventLoop()).channelFactory(vertx.transport().channelFactory(false)).disableResolver()
+            Channel caller = context.channel();
+            RelayedConnection both = new RelayedConnection(caller);
+            new Bootstrap().group(caller.eventLoop()).channelFactory(vertx.transport().channelFactory(false)).disableResolver()
                     .option(ChannelOption.TCP_NODELAY, true).option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                    // An instance may answer and close during an upload. The write fails then, and the answer is still read.
-                    .option(ChannelOption.AUTO_CLOSE, false).handler(both.fromInstance())
+                    // A server may answer and close during an upload. The write fails then, and the answer is still read.
+                    .option(ChannelOption.AUTO_CLOSE, false).handler(both.fromProgram())
                     .connect(new InetSocketAddress(LoopbackPort.HOST, port)).addListener((ChannelFuture connected) -> {
                         timeout.cancel(false);
                         if (!connected.isSuccess()) {
-                            TlsChannels.abort(gateway);
-                        } else if (!gateway.isActive()) {
+                            TlsChannels.abort(caller);
+                        } else if (!caller.isActive()) {
                             connected.channel().close();
                         } else {
-                            context.pipeline().replace(this, null, both.fromGateway());
-                            gateway.writeAndFlush(gateway.alloc().buffer(1).writeByte(REACHED));
+                            context.pipeline().replace(this, null, both.fromPeer());
+                            caller.writeAndFlush(caller.alloc().buffer(1).writeByte(REACHED));
                         }
                     });
         }
