@@ -53,7 +53,7 @@ final class Exclusions {
         if (!unmatched.isEmpty()) {
             throw new BackupException(Reason.FAILED, "there is no " + Examples.of(unmatched) + " to leave out; write "
                     + "account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, hub:ACCOUNT/NAME, "
-                    + "deployment:NAME, project:NAME, secret:PROJECT/NAME, access, audit or billing");
+                    + "database:NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, access, audit or billing");
         }
     }
 

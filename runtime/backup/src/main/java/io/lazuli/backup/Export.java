@@ -10,13 +10,16 @@ import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.Page;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.api.backup.TransferLimits;
+import io.lazuli.backup.work.Interrupts;
 import io.lazuli.backup.work.Workers;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,6 +30,17 @@ final class Export implements AutoCloseable {
     private static final int PARALLEL_ITEMS = 4;
     private static final int MAX_WAITING_ITEMS = 64;
     private static final int PARALLEL_PARTS = 8;
+    private static final int MAX_TRIES_OF_A_DATABASE = 3;
+    /** Lets a failover end. */
+    private static final Duration PAUSE_BETWEEN_TRIES = Duration.ofSeconds(5);
+
+    /** The cloud answers, but does not give all entries of a database. */
+    private static final class BrokenDump extends RuntimeException {
+
+        BrokenDump(BackupException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
 
     private final RunContext context;
     private final Checkpoint checkpoint;
@@ -37,6 +51,7 @@ final class Export implements AutoCloseable {
     private final Workers partReaders = new Workers(PARALLEL_PARTS);
     private final Map<ItemKind, Totals> totals = new TreeMap<>();
     private final Map<ItemKind, List<String>> lists = new TreeMap<>();
+    private final Map<String, String> gaps = new ConcurrentSkipListMap<>();
 
     Export(RunContext context, Checkpoint checkpoint, PieceSink sink, Optional<SecretBox> box, LongAdder readBytes) {
         this.context = context;
@@ -57,7 +72,7 @@ final class Export implements AutoCloseable {
         partReaders.awaitAll();
         return new Manifest(Manifest.FORMAT, Manifest.VERSION, run, info.cloud(), info.from().toString(), info.to().toString(),
                 selection, accounts, box.isPresent() ? Generation.Secrets.ENCRYPTED : Generation.Secrets.OMITTED,
-                box.map(SecretBox::encryption).orElse(null), totals, lists);
+                box.map(SecretBox::encryption).orElse(null), totals, lists, gaps);
     }
 
     @Override
@@ -74,7 +89,8 @@ final class Export implements AutoCloseable {
             totals.merge(kind, stored.totals(), Totals::plus);
         });
         for (String account : accounts) {
-            forEach(cursor -> checkpoint.items(kind, account, cursor), (Item item) -> items.add(() -> exportItem(item)));
+            forEach(cursor -> context.tuning().retry().get(() -> checkpoint.items(kind, account, cursor)),
+                    (Item item) -> items.add(() -> exportOrNoteGap(item)));
         }
         items.finish();
         lists.put(kind, list.finish());
@@ -85,14 +101,41 @@ final class Export implements AutoCloseable {
         }
     }
 
+    /** A database fails apart from the rest of the cloud, and then must not cost the rest its backup. */
+    private StoredItem exportOrNoteGap(Item item) {
+        for (int tries = 1; ; tries++) {
+            try {
+                return exportItem(item);
+            } catch (BrokenDump e) {
+                Interrupts.check();
+                if (tries == MAX_TRIES_OF_A_DATABASE) {
+                    gaps.put(StoredItem.describe(item), e.getMessage());
+                    return new StoredItem(bare(item), false, "", List.of(), false, Totals.NONE);
+                }
+            }
+            context.tuning().ticker().sleep(PAUSE_BETWEEN_TRIES);
+        }
+    }
+
+    private Page<Entry> entries(Item item, String cursor) {
+        try {
+            return context.tuning().retry().get(() -> checkpoint.entries(item, cursor));
+        } catch (BackupException e) {
+            throw item.kind().equals(ItemKind.DATABASE) && e.reason() != Reason.GONE ? new BrokenDump(e) : e;
+        }
+    }
+
+    private static Item bare(Item item) {
+        return new Item(item.kind(), item.account(), item.name(), item.properties(), TransferJson.object(), "");
+    }
+
     private StoredItem exportItem(Item item) {
         requireRestorable(TransferJson.bytes(TransferJson.toJson(item)), StoredItem.describe(item), "its definition");
         ItemReader reader = new ItemReader(item);
-        forEach(cursor -> checkpoint.entries(item, cursor), reader::add);
+        forEach(cursor -> entries(item, cursor), reader::add);
         boolean hasSecrets = !item.secrets().isEmpty();
-        return new StoredItem(new Item(item.kind(), item.account(), item.name(), item.properties(), TransferJson.object(), ""),
-                hasSecrets, hasSecrets && box.isPresent() ? box.get().encrypt(item) : "", reader.stretches.finish(),
-                reader.hasContents, new Totals(1, reader.entries, reader.bytes));
+        return new StoredItem(bare(item), hasSecrets, hasSecrets && box.isPresent() ? box.get().encrypt(item) : "",
+                reader.stretches.finish(), reader.hasContents, new Totals(1, reader.entries, reader.bytes));
     }
 
     private static void requireRestorable(byte[] json, String item, String part) {
@@ -106,8 +149,7 @@ final class Export implements AutoCloseable {
         String next = "";
         do {
             partReaders.check();
-            String cursor = next;
-            Page<T> page = context.tuning().retry().get(() -> listing.apply(cursor));
+            Page<T> page = listing.apply(next);
             page.values().forEach(consumer);
             next = page.next();
         } while (!next.isEmpty());

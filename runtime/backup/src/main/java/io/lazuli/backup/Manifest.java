@@ -1,5 +1,6 @@
 package io.lazuli.backup;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.backup.pack.Sha256;
 import java.time.Instant;
@@ -15,10 +16,14 @@ import java.util.Map;
  */
 record Manifest(String format, int version, String run, String cloud, String from, String to, List<String> selection,
         List<String> accounts, Generation.Secrets secrets, SecretBox.Encryption encryption, Map<ItemKind, Totals> totals,
-        Map<ItemKind, List<String>> items) {
+        Map<ItemKind, List<String>> items, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> gaps) {
 
     static final String FORMAT = "lazuli-backup";
     static final int VERSION = 1;
+
+    Manifest {
+        gaps = gaps == null ? Map.of() : gaps;
+    }
 
     /** Names the backups of one cloud and selection, which replace each other: 16 hex digits. */
     static String seriesOf(String cloud, List<String> selection) {
@@ -44,6 +49,6 @@ record Manifest(String format, int version, String run, String cloud, String fro
     }
 
     Generation describe(String id) {
-        return new Generation(id, cloud, from, to, selection, accounts, secrets, totals);
+        return new Generation(id, cloud, from, to, selection, accounts, secrets, totals, gaps);
     }
 }

@@ -96,7 +96,10 @@ final class Removal {
         for (Manifests.Found found : manifests.readable().reversed()) {
             Manifest manifest = found.manifest();
             context.reporter().advance("generation " + found.id(), 0);
-            if (counts.getOrDefault(manifest.series(), 0) >= keep && !found.equals(writtenLast.get(manifest.series()))) {
+            // One with gaps replaces only those with the same gaps, so the last backups of a database that waits stay.
+            String peers = manifest.series() + String.join(",", manifest.gaps().keySet());
+            int successors = Math.max(counts.getOrDefault(manifest.series(), 0), counts.getOrDefault(peers, 0));
+            if (successors >= keep && !found.equals(writtenLast.get(manifest.series()))) {
                 destination.delete(Manifests.fileOf(found.id()));
                 removed.add(found.id());
                 continue;
@@ -105,7 +108,7 @@ final class Removal {
             if (!walk.walk(manifest, piece -> { })) {
                 doubts.add("generation " + found.id() + " is damaged");
             } else if (notes.stream().noneMatch(note -> note.run().equals(manifest.run()))) {
-                counts.merge(manifest.series(), 1, Integer::sum);
+                counts.merge(peers, 1, Integer::sum);
             }
         }
         if (!doubts.isEmpty()) {

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param cloud needed if the destination has generations of several clouds
  * @param at only generations whose interval ended at or before this time
  * @param accounts only these, without deployments and billing
- * @param as a new name for the only account. It gets new keys
+ * @param as a new name for the only account or database. It gets new keys or passwords
  * @param items only these. A queue, table or container is looked for in {@code accounts}; its name must be of one account
  * @param except what is left out, each as {@code KIND:NAME} with its name in the backup, such as {@code table:shop/orders}
  * @param withoutSecrets leaves encrypted keys and secrets out, so that no passphrase is needed
@@ -30,6 +30,12 @@ public record RestoreRequest(Optional<String> generation, Optional<String> cloud
         accounts = accounts.stream().distinct().sorted().toList();
         items = List.copyOf(items);
         except = List.copyOf(except);
+    }
+
+    /** The name of the database, if that is all that is asked for. */
+    Optional<String> onlyDatabase() {
+        return items.stream().filter(item -> accounts.isEmpty() && items.size() == 1 && item.kind().equals(ItemKind.DATABASE))
+                .map(ItemName::name).findAny();
     }
 
     @Override

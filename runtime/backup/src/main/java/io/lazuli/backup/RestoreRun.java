@@ -84,7 +84,8 @@ final class RestoreRun {
         this.target = target;
         this.request = request;
         this.generation = GenerationChoice.of(Manifests.read(context.destination()), request);
-        this.newName = request.as().filter(name -> !request.accounts().contains(name));
+        this.newName = request.as().filter(name -> !request.accounts().contains(name))
+                .filter(name -> !request.onlyDatabase().equals(Optional.of(name)));
         SecretBox.Encryption encryption = generation.manifest().encryption();
         this.box = request.passphrase().filter(given -> encryption != null && !request.withoutSecrets())
                 .map(passphrase -> SecretBox.open(passphrase, encryption));
@@ -98,8 +99,12 @@ final class RestoreRun {
     }
 
     static RestoreResult run(RunContext context, RestoreTarget target, RestoreRequest request) {
-        if (request.as().isPresent() && request.accounts().size() != 1) {
-            throw new BackupException(Reason.FAILED, "a new name can be given to exactly one account: name that account");
+        if (request.as().isPresent() && request.accounts().size() != 1 && request.onlyDatabase().isEmpty()) {
+            throw new BackupException(Reason.FAILED, "a new name can be given to exactly one account or database: name that one");
+        }
+        if (request.as().isPresent() && request.onlyDatabase().isEmpty()
+                && request.items().stream().anyMatch(item -> item.kind().equals(ItemKind.DATABASE))) {
+            throw new BackupException(Reason.FAILED, "a new name is either for the account or for the database: name only one");
         }
         Manifests.requireAny(context.destination());
         RunLock lock = new RunLock(context, RunLock.Purpose.RESTORE);
@@ -211,7 +216,9 @@ final class RestoreRun {
         State state = stateOf(item);
         // An account that is kept gets the data all the same. It may be another project's by now.
         boolean checked = isToRestore(item, state) || (item.kind().equals(ItemKind.ACCOUNT) && request.as().isEmpty());
-        return new Answer(stored, item, state, checked ? check.quick(item, optionsOf(item)) : Optional.empty());
+        Optional<String> gap = Optional.ofNullable(generation.manifest().gaps().get(StoredItem.describe(stored.item())))
+                .map(reason -> "this generation lacks its data, so take it from an earlier one; the cause was: " + reason);
+        return new Answer(stored, item, state, checked ? gap.or(() -> check.quick(item, optionsOf(item))) : Optional.empty());
     }
 
     private boolean isToRestore(Item item, State state) {
@@ -323,6 +330,9 @@ final class RestoreRun {
     /** As the cloud gets it. */
     private Item open(StoredItem stored) {
         Item item = stored.item();
+        if (isRenamed(item) && !item.kind().hasAccount()) {
+            return new Item(item.kind(), "", newName.orElseThrow(), item.properties(), TransferJson.object(), "");
+        }
         if (isRenamed(item)) {
             String name = item.kind().equals(ItemKind.ACCOUNT) ? newName.orElseThrow() : item.name();
             return new Item(item.kind(), newName.orElseThrow(), name, item.properties(), TransferJson.object(), "");
@@ -333,7 +343,8 @@ final class RestoreRun {
     }
 
     private boolean isRenamed(Item item) {
-        return newName.isPresent() && item.kind().hasAccount();
+        return newName.isPresent()
+                && (request.onlyDatabase().isPresent() ? item.kind().equals(ItemKind.DATABASE) : item.kind().hasAccount());
     }
 
     private synchronized void noteKept(Item account) {

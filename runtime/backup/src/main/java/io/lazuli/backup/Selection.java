@@ -31,7 +31,7 @@ final class Selection {
     private final Set<String> accountsOfNamed = new TreeSet<>();
     private final Set<String> askedProjects = new TreeSet<>();
     private final Set<String> accountsOfProjects = new TreeSet<>();
-    /** The projects, accounts and secrets without which those that are asked for would not work. */
+    /** The projects, accounts, secrets and databases without which those that are asked for would not work. */
     private final Set<ItemName> needed = new HashSet<>();
 
     /** Fails if a single item is not there, or is in several accounts. */
@@ -97,13 +97,18 @@ final class Selection {
         Set<ItemName> found = new HashSet<>();
         Set<String> projectsWithCode = new HashSet<>();
         forEach(ItemKind.ACCOUNT, stored -> found.add(new ItemName(ItemKind.PROJECT, StoredItem.projectOf(stored.item()))));
+        forEach(ItemKind.DATABASE, stored -> found.add(new ItemName(ItemKind.PROJECT, StoredItem.projectOf(stored.item()))));
         forEach(ItemKind.DEPLOYMENT, stored -> {
             String project = StoredItem.projectOf(stored.item());
             projectsWithCode.add(project);
             found.add(new ItemName(ItemKind.PROJECT, project));
             stored.item().properties().path(Item.SECRETS)
                     .forEach(secret -> found.add(new ItemName(ItemKind.SECRET, project + "/" + secret.asText())));
+            stored.item().properties().path(Item.DATABASES)
+                    .forEach(database -> found.add(new ItemName(ItemKind.DATABASE, database.asText())));
         });
+        // A database that is asked for by its name may be replaced.
+        found.removeIf(name -> name.kind().equals(ItemKind.DATABASE) && named.containsKey(name));
         // Every cloud has the default project.
         found.remove(new ItemName(ItemKind.PROJECT, Resource.DEFAULT_PROJECT));
         forAll(ItemKind.PROJECT, stored -> {

@@ -45,12 +45,12 @@ record StoredItem(Item item, boolean hasSecrets, String encryptedSecrets, List<S
         return item.kind().equals(ItemKind.HUB) ? item.properties().path(Item.DEPLOYMENT).asText() : "";
     }
 
-    /** The project of a project, an account, a secret or a deployment; empty for other items. */
+    /** The project of a project, an account, a secret, a database or a deployment; empty for other items. */
     static String projectOf(Item item) {
         if (item.kind().equals(ItemKind.PROJECT)) {
             return item.name();
         }
-        return List.of(ItemKind.ACCOUNT, ItemKind.SECRET, ItemKind.DEPLOYMENT).contains(item.kind())
+        return List.of(ItemKind.ACCOUNT, ItemKind.SECRET, ItemKind.DATABASE, ItemKind.DEPLOYMENT).contains(item.kind())
                 ? item.properties().path(Item.PROJECT).asText(Resource.DEFAULT_PROJECT) : "";
     }
 

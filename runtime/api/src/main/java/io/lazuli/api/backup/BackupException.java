@@ -7,6 +7,8 @@ public final class BackupException extends RuntimeException {
     public enum Reason {
         /** The same call may succeed later. */
         BUSY,
+        /** The cloud works on the call, perhaps for hours. Repeat it until the answer is another. */
+        WORKING,
         /** The checkpoint or the unfinished restore of an item has ended. Begin it again. */
         GONE,
         /** The item exists, and may not be replaced. */

@@ -17,10 +17,12 @@ public record Item(ItemKind kind, String account, String name, ObjectNode proper
 
     /** The property by which an item of an account says that it is restored and left out with that deployment. */
     public static final String DEPLOYMENT = "deployment";
-    /** The property that names the project of an account, a deployment or a secret. It may be missing for the default project. */
+    /** The property that names the project of an account, a deployment, a secret or a database. The default may be missing. */
     public static final String PROJECT = "project";
     /** The property of a project that names its own account. */
     public static final String ACCOUNT = "account";
     /** The property of a deployment that lists the secrets which its versions use, without their project. */
     public static final String SECRETS = "secretNames";
+    /** The property of a deployment that lists the databases which it names. */
+    public static final String DATABASES = "databaseNames";
 }

@@ -13,6 +13,9 @@ public final class TransferApi {
             "Carries out one step of a backup or a restore, in the command line's own format")
             .revealing(Reveals.SECRETS).by(Endpoint.Transport.STREAM);
 
+    /** The error code of {@link BackupException.Reason#WORKING}. */
+    public static final String WORKING = "StillWorking";
+
     private TransferApi() {}
 
     public record Transfer(@InPath String operation) {}

@@ -11,18 +11,18 @@ import org.junit.jupiter.api.Test;
 class ItemKindTest {
 
     private static final ItemKind HUB = ItemKind.of("ACCOUNT_HUB");
-    private static final ItemKind DATABASE = ItemKind.of("DATABASE");
+    private static final ItemKind CACHE = ItemKind.of("CACHE");
 
     @Test
     void newKindsAreRestoredAfterThoseThatAreBuiltIn() {
-        assertEquals(List.of(ItemKind.ACCOUNT, ItemKind.QUEUE, ItemKind.BILLING, HUB, DATABASE),
-                Stream.of(DATABASE, ItemKind.BILLING, HUB, ItemKind.QUEUE, ItemKind.ACCOUNT).sorted().toList());
+        assertEquals(List.of(ItemKind.ACCOUNT, ItemKind.QUEUE, ItemKind.BILLING, HUB, CACHE),
+                Stream.of(CACHE, ItemKind.BILLING, HUB, ItemKind.QUEUE, ItemKind.ACCOUNT).sorted().toList());
     }
 
     @Test
     void theNameSaysWhetherItemsLieInAccounts() {
         assertEquals(List.of(ItemKind.ACCOUNT, ItemKind.QUEUE, ItemKind.TABLE, ItemKind.CONTAINER, HUB),
-                Stream.concat(ItemKind.BUILT_IN.stream(), Stream.of(HUB, DATABASE)).filter(ItemKind::hasAccount).toList());
+                Stream.concat(ItemKind.BUILT_IN.stream(), Stream.of(HUB, CACHE)).filter(ItemKind::hasAccount).toList());
     }
 
     @Test

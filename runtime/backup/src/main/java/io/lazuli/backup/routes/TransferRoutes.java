@@ -62,6 +62,7 @@ public final class TransferRoutes implements AutoCloseable {
         } catch (BackupException e) {
             throw switch (e.reason()) {
                 case BUSY -> new ApiException(503, "Unavailable", e.getMessage());
+                case WORKING -> new ApiException(503, TransferApi.WORKING, e.getMessage());
                 case GONE -> new ApiException(410, "Gone", e.getMessage());
                 case EXISTS -> new ApiException(409, "AlreadyExists", e.getMessage());
                 case FAILED -> new ApiException(422, "TransferFailed", e.getMessage());

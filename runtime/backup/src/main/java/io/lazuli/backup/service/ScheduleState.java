@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param notBeforeMillis when the runner's lease ends, or when a failed backup is tried again
  * @param attempts of the backup that is due
  * @param error why the last backup has failed; empty if it has not
- * @param removalProblem why unused data have stayed after the last backup; empty if none have
+ * @param removalProblem why old data have stayed after the last backup, such as a gap in it; empty if none have
  */
 public record ScheduleState(long coveredMillis, String runner, long notBeforeMillis, int attempts, String error,
         String removalProblem) {

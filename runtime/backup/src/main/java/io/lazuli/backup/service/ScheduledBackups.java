@@ -34,6 +34,7 @@ public final class ScheduledBackups implements Lease {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduledBackups.class);
     private static final String WARNING = "backup";
+    private static final String HAS_GAPS = "the last scheduled backup lacks ";
 
     private final ScheduleSettings settings;
     private final BackupSource source;
@@ -73,6 +74,8 @@ public final class ScheduledBackups implements Lease {
     private void warnOf(ScheduleState state) {
         if (!state.error().isEmpty()) {
             warnings.raise(WARNING, "the last scheduled backup has failed, so the newest data have no backup: " + state.error());
+        } else if (state.removalProblem().startsWith(HAS_GAPS)) {
+            warnings.raise(WARNING, state.removalProblem());
         } else if (!state.removalProblem().isEmpty()) {
             warnings.raise(WARNING, "the scheduled backup was made, but old ones keep their room: " + state.removalProblem());
         } else {
@@ -109,17 +112,22 @@ public final class ScheduledBackups implements Lease {
         }
     }
 
-    /** Returns why unused data stay, or nothing. That is no failed backup: further tries would push out older generations. */
+    /**
+     * Returns what the backup lacks, else why unused data stay, else nothing. Neither is a failed backup: further tries would
+     * push out older generations.
+     */
     public static String backUpAndPrune(ScheduleSettings settings, BackupSource source) {
         try (Destination destination = settings.destination().get()) {
             Repository repository = new Repository(destination);
             BackupResult result = repository.backup(source, settings.request(), progress -> { });
             LOG.info("backup {} is in {}; {} bytes were added", result.generation().id(), destination, result.writtenBytes());
+            String removalProblem;
             try {
-                return repository.prune(settings.keep(), progress -> { }).deferred();
+                removalProblem = repository.prune(settings.keep(), progress -> { }).deferred();
             } catch (BackupException e) {
-                return e.getMessage();
+                removalProblem = e.getMessage();
             }
+            return result.generation().gaps().isEmpty() ? removalProblem : HAS_GAPS + result.generation().describeGaps();
         }
     }
 

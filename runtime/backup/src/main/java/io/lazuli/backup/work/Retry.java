@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 /**
  * Repeats a call that fails with {@link Reason#BUSY}, with growing pauses, until {@code patience} has passed since it first did.
+ * {@link Reason#WORKING} renews the patience: the cloud limits that work.
  */
 public record Retry(Ticker ticker, Duration patience) {
 
@@ -17,15 +18,17 @@ public record Retry(Ticker ticker, Duration patience) {
 
     public <T> T get(Supplier<T> call) {
         long firstFailureNanos = 0;
-        for (int attempt = 1; ; attempt++) {
+        int attempt = 0;
+        while (true) {
             Interrupts.check();
             try {
                 return call.get();
             } catch (BackupException e) {
+                attempt = e.reason() == Reason.WORKING ? 1 : attempt + 1;
                 if (attempt == 1) {
                     firstFailureNanos = ticker.nanos();
                 }
-                if (e.reason() != Reason.BUSY || ticker.hasPassed(patience, firstFailureNanos)) {
+                if ((e.reason() != Reason.BUSY && e.reason() != Reason.WORKING) || ticker.hasPassed(patience, firstFailureNanos)) {
                     throw e;
                 }
             }

@@ -47,9 +47,11 @@ record NodeConnection(AdminClient admin, String endpoint) implements Connection 
         if (status == 200) {
             return response.body();
         }
-        String message = admin.refusal(status, new String(response.body(), StandardCharsets.UTF_8)).getMessage();
+        AdminException refusal = admin.refusal(status, new String(response.body(), StandardCharsets.UTF_8));
+        String message = refusal.getMessage();
         throw switch (status) {
-            case 400, 502, 503, 504 -> new BackupException(Reason.BUSY, message);
+            case 400, 502, 503, 504 ->
+                    new BackupException(TransferApi.WORKING.equals(refusal.code()) ? Reason.WORKING : Reason.BUSY, message);
             case 404 -> new BackupException(Reason.FAILED,
                     endpoint + " runs a version of Lazuli without backups; upgrade it first");
             case 409 -> new BackupException(Reason.EXISTS, message);

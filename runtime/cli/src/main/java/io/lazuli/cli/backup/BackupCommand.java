@@ -69,6 +69,9 @@ public final class BackupCommand extends RepositoryCommand {
         } finally {
             print(json, text);
         }
+        if (!result.generation().gaps().isEmpty()) {
+            throw new CliException(BackupTexts.gaps(result.generation()) + "; it holds all else");
+        }
         return 0;
     }
 
@@ -88,6 +91,8 @@ public final class BackupCommand extends RepositoryCommand {
         public Integer call() {
             GenerationList list = inRepository(place, Repository::list);
             print(list, BackupTexts.generations(list.generations()));
+            list.generations().stream().filter(generation -> !generation.gaps().isEmpty())
+                    .forEach(generation -> console().note("lazuli: " + BackupTexts.gaps(generation)));
             list.unreadable().forEach(line -> console().note("lazuli: " + line));
             return list.unreadable().isEmpty() ? 0 : 1;
         }

@@ -31,11 +31,21 @@ final class BackupTexts {
         Table table = new Table("GENERATION", "CLOUD", "TIME", "OF", "ITEMS", "SIZE", "SECRETS");
         for (Generation generation : generations) {
             Totals sum = generation.totals().values().stream().reduce(Totals.NONE, Totals::plus);
-            table.row(generation.id(), generation.cloud(), generation.to(),
-                    generation.selection().isEmpty() ? "everything" : String.join(" ", generation.selection()), sum.items(),
+            table.row(generation.id(), generation.cloud(), generation.to(), scope(generation), sum.items(),
                     ByteCount.of(sum.bytes()), generation.secrets() == Generation.Secrets.ENCRYPTED ? "encrypted" : "left out");
         }
         return generations.isEmpty() ? "No backups." : table.toString();
+    }
+
+    private static String scope(Generation generation) {
+        if (!generation.gaps().isEmpty()) {
+            return "all but " + String.join(", ", generation.gaps().keySet());
+        }
+        return generation.selection().isEmpty() ? "everything" : String.join(" ", generation.selection());
+    }
+
+    static String gaps(Generation generation) {
+        return Console.plain("backup " + generation.id() + " LACKS " + generation.describeGaps());
     }
 
     static String removal(PruneResult result) {

@@ -39,7 +39,8 @@ public final class RestoreCommand extends RepositoryCommand {
     @Option(names = "--account", paramLabel = "NAME", split = ",", description = "Only this account; may be repeated.")
     private List<String> accounts = List.of();
 
-    @Option(names = "--as", paramLabel = "NAME", description = "Restores the one account under this name, with new keys.")
+    @Option(names = "--as", paramLabel = "NAME",
+            description = "Restores the one account or database under this name, with new keys or passwords.")
     private String as;
 
     @Option(names = "--queue", paramLabel = "NAME", description = "Only this queue; may be repeated.")
@@ -54,6 +55,9 @@ public final class RestoreCommand extends RepositoryCommand {
     @Option(names = "--hub", paramLabel = "NAME", description = "Only this hub of workflows; may be repeated.")
     private List<String> hubs = List.of();
 
+    @Option(names = "--database", paramLabel = "NAME", description = "Only this SQL database; may be repeated.")
+    private List<String> databases = List.of();
+
     @Option(names = "--deployment", paramLabel = "NAME", description = "Only this deployment; may be repeated.")
     private List<String> deployments = List.of();
 
@@ -62,8 +66,8 @@ public final class RestoreCommand extends RepositoryCommand {
 
     @Option(names = "--except", paramLabel = "KIND:NAME", split = ",",
             description = "Leaves this out: account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, "
-                    + "hub:ACCOUNT/NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, access, audit or billing; "
-                    + "may be repeated.")
+                    + "hub:ACCOUNT/NAME, database:NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, access, audit or "
+                    + "billing; may be repeated.")
     private List<String> except = List.of();
 
     @Option(names = "--replace", description = "Replaces what exists under the same names. Its present data are lost.")
@@ -86,6 +90,7 @@ public final class RestoreCommand extends RepositoryCommand {
         tables.forEach(name -> items.add(new ItemName(ItemKind.TABLE, name)));
         containers.forEach(name -> items.add(new ItemName(ItemKind.CONTAINER, name)));
         hubs.forEach(name -> items.add(new ItemName(ItemKind.HUB, name)));
+        databases.forEach(name -> items.add(new ItemName(ItemKind.DATABASE, name)));
         deployments.forEach(name -> items.add(new ItemName(ItemKind.DEPLOYMENT, name)));
         secrets.forEach(name -> items.add(new ItemName(ItemKind.SECRET,
                 name.contains("/") ? name : options().project().orElse(Resource.DEFAULT_PROJECT) + "/" + name)));
@@ -115,6 +120,9 @@ public final class RestoreCommand extends RepositoryCommand {
         if (!result.withoutSecrets().isEmpty()) {
             text.add("Without their secrets: " + String.join(", ", result.withoutSecrets()) + ". 'lazuli account keys' shows new "
                     + "keys, 'lazuli ps' the settings that are missing.");
+        }
+        if (result.restored().containsKey(ItemKind.DATABASE)) {
+            text.add("'lazuli database password NAME' shows a database's password. One that was replaced keeps those it had.");
         }
         if (!result.deployments().isEmpty()) {
             text.add("Deployments and their schedules are stopped. This starts them: lazuli start "
