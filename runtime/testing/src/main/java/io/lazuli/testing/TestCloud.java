@@ -297,7 +297,8 @@ public final class TestCloud implements Cloud {
             nodes.forEach(node -> network.detach(node.ports));
             CompletableFuture.allOf(nodes.stream()
                     .map(node -> CompletableFuture.runAsync(node::kill, work -> Thread.ofPlatform().daemon().start(work)))
-                    .toArray(CompletableFuture<?>[]::new)).join();
+                    .toArray(CompletableFuture<?>[]::new))
+                    .whenComplete((ended, failure) -> DatabaseProcesses.killAll(data)).join();
             for (TestNode node : nodes) {
                 node.ports.close();
             }

@@ -8,6 +8,7 @@ import io.lazuli.cli.local.Processes;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.CommandLine;
+import io.lazuli.testing.DatabaseProcesses;
 import io.lazuli.testing.Output;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -327,6 +328,7 @@ public final class LazuliCloud implements Cloud {
 
     private void end() {
         killAll(processes().stream().flatMap(node -> Stream.concat(Stream.of(node), node.descendants())).toList());
+        DatabaseProcesses.killAll(data);
         ports.ifPresent(PortClaim::close);
         if (keepLogs) {
             System.out.println("the cloud's directory is kept: " + data);

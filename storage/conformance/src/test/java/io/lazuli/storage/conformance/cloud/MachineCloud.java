@@ -9,6 +9,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.CommandLine;
+import io.lazuli.testing.DatabaseProcesses;
 import io.lazuli.testing.Output;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -229,6 +230,7 @@ public final class MachineCloud implements AutoCloseable {
     /** The disk of a node that does not run is replaced by an empty one. */
     public void replaceDisk(String id) throws IOException {
         Path data = nodes.get(id).data;
+        DatabaseProcesses.killAll(data);
         DurableFiles.deleteTree(data);
         Files.createDirectory(data);
     }
@@ -274,6 +276,7 @@ public final class MachineCloud implements AutoCloseable {
         }
         powered.cutPower();
         kill(ids());
+        DatabaseProcesses.killAll(powered.root());
         powered.restart();
     }
 
@@ -400,6 +403,7 @@ public final class MachineCloud implements AutoCloseable {
     private synchronized void release() {
         try {
             kill(nodes.entrySet().stream().filter(node -> node.getValue().process != null).map(Map.Entry::getKey).toList());
+            ids().forEach(id -> DatabaseProcesses.killAll(data(id)));
             network.close();
             if (disk.isPresent()) {
                 disk.get().close();
