@@ -9,6 +9,7 @@ import io.lazuli.certs.acme.NodeAcme;
 import io.lazuli.cluster.NodeCluster;
 import io.lazuli.cluster.NodeMembership;
 import io.lazuli.cluster.voters.NodeReplicas;
+import io.lazuli.database.proxy.NodeDatabasePorts;
 import io.lazuli.database.tunnel.NodeDatabaseTunnel;
 import io.lazuli.entity.NodeEntities;
 import io.lazuli.fabric.service.NodeFabric;
@@ -69,6 +70,7 @@ public final class Services {
                 new NodeGateway(),
                 new NodeAcme(),
                 new NodeFrontEnds(),
+                new NodeDatabasePorts(),
                 new NodeWorkflowPort(),
                 new NodeWorkflowRoutes(),
                 new NodeAdmin(),

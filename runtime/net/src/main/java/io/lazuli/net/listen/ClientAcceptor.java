@@ -5,8 +5,10 @@ import io.lazuli.net.tls.ServerCertificates;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SniHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
@@ -60,7 +62,7 @@ public final class ClientAcceptor implements Acceptor {
     private final HandshakeSlots handshakes;
     private final BooleanSupplier busy;
     private final RefusalLog log;
-    private volatile boolean http2;
+    private volatile String protocol = "";
 
     /**
      * @param port its name, for the log
@@ -82,10 +84,20 @@ public final class ClientAcceptor implements Acceptor {
                 List.of(AddressRange.parse("0.0.0.0/0").orElseThrow()), () -> false);
     }
 
-    /** Its handshakes agree on HTTP/2 from now on. */
+    /** Its handshakes agree on HTTP/2 from now on. Clients of gRPC hang up otherwise. */
     public ClientAcceptor withHttp2() {
-        http2 = true;
+        return withProtocol(ApplicationProtocolNames.HTTP_2);
+    }
+
+    /** Its handshakes agree on this name of ALPN from now on. */
+    public ClientAcceptor withProtocol(String name) {
+        protocol = name;
         return this;
+    }
+
+    /** For a protocol that asks for TLS in plain text. All further bytes pass TLS. The port must have certificates. */
+    public void startTls(Channel channel) {
+        new Handshake(channel).handlers().reversed().forEach(channel.pipeline()::addFirst);
     }
 
     public PortSecurity security() {
@@ -109,7 +121,7 @@ public final class ClientAcceptor implements Acceptor {
                 () -> (connections.isNearlyFull() || busy.getAsBoolean()) && !connections.isProxy(client),
                 () -> log.refused(remote, "its request is too slow while the port is nearly full"));
         channel.attr(PACE).set(pace);
-        channel.pipeline().addLast(new FirstByte(client, pace));
+        channel.pipeline().addLast(new FirstByte(pace));
         return true;
     }
 
@@ -131,14 +143,11 @@ public final class ClientAcceptor implements Acceptor {
     }
 
     /** Tells TLS from plain text, and steps aside. */
-    private final class FirstByte extends ChannelInboundHandlerAdapter implements HandshakeGuard.Steps {
+    private final class FirstByte extends ChannelInboundHandlerAdapter {
 
-        private final InetAddress client;
         private final RequestPace pace;
-        private HandshakeSlots.Slot slot;
 
-        FirstByte(InetAddress client, RequestPace pace) {
-            this.client = client;
+        FirstByte(RequestPace pace) {
             this.pace = pace;
         }
 
@@ -152,20 +161,33 @@ public final class ClientAcceptor implements Acceptor {
             ByteBuf bytes = (ByteBuf) message;
             if (security.certificates().isPresent() && bytes.isReadable()
                     && bytes.getByte(bytes.readerIndex()) == HANDSHAKE_RECORD) {
-                slot = handshakes.take(client, () -> {
-                    failed(context, "too many handshakes are in progress");
-                    TlsChannels.abort(context.channel());
-                });
                 // Each is put right behind this handler, so the guard comes last.
-                context.pipeline()
-                        .addAfter(context.name(), null, new HandshakeGuard(security.limits().handshakeTimeoutMillis(), this))
-                        .addAfter(context.name(), null,
-                                new NamedTls(context.channel(), security.certificates().get(), http2));
+                new Handshake(context.channel()).handlers().reversed()
+                        .forEach(handler -> context.pipeline().addAfter(context.name(), null, handler));
             }
             context.fireChannelRead(message);
             if (!context.isRemoved()) {
                 context.pipeline().remove(this);
             }
+        }
+    }
+
+    private final class Handshake implements HandshakeGuard.Steps {
+
+        private final Channel channel;
+        private final HandshakeSlots.Slot slot;
+
+        Handshake(Channel channel) {
+            this.channel = channel;
+            this.slot = handshakes.take(placeOf(channel).client, () -> {
+                log.refused(channel.remoteAddress(), "too many handshakes are in progress");
+                TlsChannels.abort(channel);
+            });
+        }
+
+        List<ChannelHandler> handlers() {
+            return List.of(new NamedTls(channel, security.certificates().orElseThrow(), protocol),
+                    new HandshakeGuard(security.limits().handshakeTimeoutMillis(), this));
         }
 
         @Override
@@ -188,14 +210,14 @@ public final class ClientAcceptor implements Acceptor {
 
         private final Executor threads;
 
-        NamedTls(Channel channel, ServerCertificates certificates, boolean http2) {
+        NamedTls(Channel channel, ServerCertificates certificates, String protocol) {
             super((String name, Promise<SslContext> chosen) -> {
                 String host = name != null ? name : ((InetSocketAddress) channel.localAddress()).getAddress().getHostAddress();
                 // Meanwhile nothing is read, so nothing piles up.
                 channel.config().setAutoRead(false);
                 certificates.handshakeThreads().execute(() -> {
                     try {
-                        chosen.setSuccess(certificates.contextFor(host, http2));
+                        chosen.setSuccess(certificates.contextFor(host, protocol));
                     } catch (SSLException | RuntimeException e) {
                         // The handler looks again when the channel closes, and would then fail where nobody listens.
                         if (channel.isActive()) {

@@ -6,7 +6,6 @@ import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.certificate.Issuer;
 import io.lazuli.net.client.Trust;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
-import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -45,12 +44,8 @@ public final class ServerCertificates {
     /** Of all clients of one certificate. */
     private static final int MAX_SESSIONS = 4_096;
     private static final Pattern ACME_TOKEN = Pattern.compile("[A-Za-z0-9_-]{16,256}");
-    /** Clients of gRPC hang up unless ALPN names HTTP/2. */
-    private static final ApplicationProtocolConfig HTTP_2 = new ApplicationProtocolConfig(
-            ApplicationProtocolConfig.Protocol.ALPN, ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, ApplicationProtocolNames.HTTP_2);
 
-    private record ContextKey(List<X509Certificate> chain, boolean http2) {}
+    private record ContextKey(List<X509Certificate> chain, String protocol) {}
 
     private final boolean nativeEngine;
     private final Clock clock;
@@ -123,16 +118,16 @@ public final class ServerCertificates {
      * For one handshake. It may sign a certificate or load libraries, so it is not for event loops.
      *
      * @param asked the name that the client has asked for, or else the address that it has reached
-     * @param http2 whether the port speaks HTTP/2
+     * @param protocol that ALPN agrees on; empty for none
      */
-    public SslContext contextFor(String asked, boolean http2) throws SSLException {
+    public SslContext contextFor(String asked, String protocol) throws SSLException {
         String host;
         try {
             host = Certificates.normalized(asked);
         } catch (IllegalArgumentException malformed) {
             host = "";
         }
-        return contextOf(choose(host).orElseThrow(() -> new SSLException("this node has no certificate")), http2);
+        return contextOf(choose(host).orElseThrow(() -> new SSLException("this node has no certificate")), protocol);
     }
 
     private Optional<Identity> choose(String host) {
@@ -149,8 +144,8 @@ public final class ServerCertificates {
         });
     }
 
-    private synchronized SslContext contextOf(Identity identity, boolean http2) throws SSLException {
-        ContextKey key = new ContextKey(identity.chain(), http2);
+    private synchronized SslContext contextOf(Identity identity, String protocol) throws SSLException {
+        ContextKey key = new ContextKey(identity.chain(), protocol);
         SslContext context = contexts.get(key);
         if (context == null) {
             if (contexts.isEmpty() && nativeEngine && !OpenSsl.isAvailable()) {
@@ -161,7 +156,10 @@ public final class ServerCertificates {
             context = SslContextBuilder.forServer(identity.key(), identity.chainArray())
                     .sslProvider(nativeEngine && OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                     .trustManager(Trust.PUBLIC_ROOTS).sessionCacheSize(MAX_SESSIONS)
-                    .applicationProtocolConfig(http2 ? HTTP_2 : null)
+                    .applicationProtocolConfig(protocol.isEmpty() ? null : new ApplicationProtocolConfig(
+                            ApplicationProtocolConfig.Protocol.ALPN,
+                            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, protocol))
                     .protocols(PROTOCOLS).ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE).build();
         }
         return keep(contexts, key, context);

@@ -1,0 +1,59 @@
+package io.lazuli.database.proxy;
+
+import io.netty.buffer.ByteBuf;
+
+/** Finds the messages in one direction of a session, however they are cut. It copies and keeps none of their bytes. */
+final class MessageScanner {
+
+    interface Listener {
+        /** A message has passed as a whole. */
+        void passed(char type, byte lastByte);
+    }
+
+    private final Listener listener;
+    private int seenHeaderBytes;
+    private char type;
+    /** The length as far as it is read, and after the header what is missing of the body. */
+    private int missingBytes;
+
+    MessageScanner(Listener listener) {
+        this.listener = listener;
+    }
+
+    boolean isBetweenMessages() {
+        return seenHeaderBytes == 0;
+    }
+
+    /** False if a length is impossible. The indexes of the buffer stay. */
+    boolean scan(ByteBuf bytes) {
+        int next = bytes.readerIndex();
+        while (next < bytes.writerIndex()) {
+            if (seenHeaderBytes == Message.HEADER_BYTES) {
+                int skipped = Math.min(missingBytes, bytes.writerIndex() - next);
+                missingBytes -= skipped;
+                next += skipped;
+            } else if (!readHeader(bytes.getUnsignedByte(next++))) {
+                return false;
+            }
+            if (seenHeaderBytes == Message.HEADER_BYTES && missingBytes == 0) {
+                seenHeaderBytes = 0;
+                listener.passed(type, bytes.getByte(next - 1));
+            }
+        }
+        return true;
+    }
+
+    private boolean readHeader(int value) {
+        if (seenHeaderBytes == 0) {
+            type = (char) value;
+        } else {
+            missingBytes = (missingBytes << Byte.SIZE) | value;
+        }
+        if (++seenHeaderBytes < Message.HEADER_BYTES) {
+            return true;
+        }
+        boolean possible = missingBytes >= Integer.BYTES;
+        missingBytes -= Integer.BYTES;
+        return possible;
+    }
+}
