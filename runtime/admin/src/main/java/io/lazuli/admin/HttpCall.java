@@ -74,14 +74,18 @@ record HttpCall(RoutingContext context, Visit visit, long timeoutMillis, Package
 
     /** The host by which the client has reached this node leads to its front ends too. A proxy's host does not. */
     @Override
+    public String host() {
+        ConsoleOrigin origin = ConsoleOrigin.of(context.request());
+        return origin.proxied() ? setup.announcedHost() : origin.host();
+    }
+
+    @Override
     public URI storageEndpoint(String service, String account) {
         StorageService known = StorageService.valueOf(service.toUpperCase(Locale.ROOT));
         if (setup.publicUrls().containsKey(known)) {
             return URI.create(setup.publicUrls().get(known) + "/" + account);
         }
-        ConsoleOrigin origin = ConsoleOrigin.of(context.request());
-        String host = origin.proxied() ? setup.announcedHost() : origin.host();
-        return URI.create(ConnectionString.root(setup.scheme(), host, setup.ports().get(known)) + "/" + account);
+        return URI.create(ConnectionString.root(setup.scheme(), host(), setup.ports().get(known)) + "/" + account);
     }
 
     @Override

@@ -44,6 +44,9 @@ public interface Call {
      */
     default void actsOn(Resource resource, String project) {}
 
+    /** The host by which this client reaches the other ports of the node. */
+    String host();
+
     /** Where this client reaches the service {@code blob}, {@code queue} or {@code table} of an account. */
     URI storageEndpoint(String service, String account);
 

@@ -1,8 +1,8 @@
 package io.lazuli.api;
 
 /**
- * What a request acts on, and the scope of a grant. Text forms: {@code cloud}, {@code project/shop}, {@code deployment/cart}
- * and {@code account/photos}.
+ * What a request acts on, and the scope of a grant. Text forms: {@code cloud}, {@code project/shop}, {@code deployment/cart},
+ * {@code account/photos} and {@code database/orders}.
  */
 public record Resource(Kind kind, String name) {
 
@@ -12,7 +12,7 @@ public record Resource(Kind kind, String name) {
     public static final Resource CLOUD = new Resource(Kind.CLOUD, "");
 
     /** The cloud contains projects, and a project contains the others. */
-    public enum Kind { CLOUD, PROJECT, DEPLOYMENT, ACCOUNT }
+    public enum Kind { CLOUD, PROJECT, DEPLOYMENT, ACCOUNT, DATABASE }
 
     public static Resource project(String name) {
         return new Resource(Kind.PROJECT, name);
@@ -24,6 +24,10 @@ public record Resource(Kind kind, String name) {
 
     public static Resource account(String name) {
         return new Resource(Kind.ACCOUNT, name);
+    }
+
+    public static Resource database(String name) {
+        return new Resource(Kind.DATABASE, name);
     }
 
     /**
@@ -39,7 +43,9 @@ public record Resource(Kind kind, String name) {
             case "project/" -> project(Name.PROJECT.checked(name));
             case "deployment/" -> deployment(Name.DEPLOYMENT.checked(name));
             case "account/" -> account(Name.ACCOUNT.checked(name));
-            default -> throw ApiException.invalid("a scope is cloud, project/NAME, deployment/NAME or account/NAME");
+            case "database/" -> database(Name.DATABASE.checked(name));
+            default -> throw ApiException.invalid(
+                    "a scope is cloud, project/NAME, deployment/NAME, account/NAME or database/NAME");
         };
     }
 
@@ -50,6 +56,7 @@ public record Resource(Kind kind, String name) {
             case PROJECT -> new ApiException(404, "ProjectNotFound", "there is no project named '" + name + "'");
             case DEPLOYMENT -> new ApiException(404, "DeploymentNotFound", "there is no deployment named '" + name + "'");
             case ACCOUNT -> new ApiException(404, "AccountNotFound", "there is no account '" + name + "'");
+            case DATABASE -> new ApiException(404, "DatabaseNotFound", "there is no database '" + name + "'");
         };
     }
 

@@ -23,17 +23,20 @@ public record Target(Kind kind, String parameter, boolean creates, boolean optio
     public static final Target DEPLOYMENT = new Target(Kind.DEPLOYMENT, "name");
     /** The account at {@code {account}}. */
     public static final Target ACCOUNT = new Target(Kind.ACCOUNT, "account");
+    /** The database at {@code {database}}. */
+    public static final Target DATABASE = new Target(Kind.DATABASE, "database");
+
     /** The project at {@code {project}}. */
     public static final Target PROJECT = new Target(Kind.PROJECT, "project");
 
     /** {@code RESOURCE} is any of them in its text form, such as {@code account/photos}. */
-    public enum Kind { CLOUD, ANY, CALLS_PROJECT, PROJECT, DEPLOYMENT, ACCOUNT, RESOURCE }
+    public enum Kind { CLOUD, ANY, CALLS_PROJECT, PROJECT, DEPLOYMENT, ACCOUNT, DATABASE, RESOURCE }
 
     private Target(Kind kind, String parameter) {
         this(kind, parameter, false, false);
     }
 
-    /** The resource whose text form the parameter has. A text that names no project, deployment or account is the cloud's. */
+    /** The resource whose text form the parameter has. A text that names none is the cloud's. */
     public static Target resourceIn(String parameter) {
         return new Target(Kind.RESOURCE, parameter);
     }
@@ -63,7 +66,7 @@ public record Target(Kind kind, String parameter, boolean creates, boolean optio
             case CLOUD -> Optional.of(Resource.CLOUD);
             case ANY -> Optional.empty();
             case CALLS_PROJECT -> Optional.of(Resource.project(project.orElse(Resource.DEFAULT_PROJECT)));
-            case PROJECT, DEPLOYMENT, ACCOUNT, RESOURCE -> {
+            case PROJECT, DEPLOYMENT, ACCOUNT, DATABASE, RESOURCE -> {
                 String name = path.contains("{" + parameter + "}") ? raw.pathPart(parameter) : inQuery(raw);
                 if (name == null) {
                     yield optional ? Optional.empty() : Optional.of(Resource.CLOUD);
@@ -94,6 +97,7 @@ public record Target(Kind kind, String parameter, boolean creates, boolean optio
             case "project" -> Resource.project(Name.PROJECT.checked(name));
             case "deployment" -> Resource.deployment(Name.DEPLOYMENT.checked(name));
             case "account" -> Resource.account(Name.ACCOUNT.checked(name));
+            case "database" -> Resource.database(Name.DATABASE.checked(name));
             default -> Resource.CLOUD;
         };
     }

@@ -56,7 +56,7 @@ public final class NodeCluster implements Service {
         node.provide(ClusterView.class, view);
         node.provide(PeerPorts.class, new PeerPorts(node.system(), roster, arrival::others));
         node.provide(ReadyNotice.class, new ReadyNotice(node.system(), card));
-        node.routes(routes -> new NodeRoutes(new NodeRetirements(view, node.stores(), moved)).addTo(routes));
+        node.routes(routes -> new NodeRoutes(new NodeRetirements(view, node, moved)).addTo(routes));
     }
 
     private static boolean isAmongOthers(ServiceContext node) {

@@ -6,26 +6,27 @@ import io.lazuli.cluster.CloudView.NodeStatus;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.config.MovedAddresses;
+import io.lazuli.service.Hooks;
+import io.lazuli.service.ServiceContext;
 import io.lazuli.storage.store.RetirementRefusedException;
 import io.lazuli.storage.store.keeper.Retirement;
-import io.lazuli.storage.store.wiring.Stores;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Finds the node that a person means and has the store give it up. Keeps nothing. */
+/** Finds the node that a person means and has the store and the services give it up. Keeps nothing. */
 public final class NodeRetirements implements NodeOperations {
 
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
 
     private final CloudView view;
-    private final Stores stores;
+    private final ServiceContext context;
     private final MovedAddresses moved;
 
-    public NodeRetirements(CloudView view, Stores stores, MovedAddresses moved) {
+    public NodeRetirements(CloudView view, ServiceContext context, MovedAddresses moved) {
         this.view = view;
-        this.stores = stores;
+        this.context = context;
         this.moved = moved;
     }
 
@@ -40,13 +41,21 @@ public final class NodeRetirements implements NodeOperations {
     }
 
     private CompletionStage<Void> retire(String node, Retirement.Kind kind, boolean fewerCopies) {
+        Hooks.Retire.Order order = new Hooks.Retire.Order(node, kind == Retirement.Kind.REPLACED, fewerCopies);
         return view.status()
-                .thenCompose(
-                status -> stores.retire(new Retirement(moved.nameAt(addressOf(node, status)), node, kind, fewerCopies)))
+                .thenApply(status -> new Retirement(moved.nameAt(addressOf(node, status)), node, kind, fewerCopies))
+                .thenCompose(wish -> askServices(order).thenCompose(agreed -> context.stores().retire(wish)))
+                .thenCompose(stored -> context.runAll(Hooks.Retire.class, hook -> hook.retired(order)))
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(
                         Failures.cause(failure) instanceof RetirementRefusedException refused
                                 ? new ApiException(CONFLICT, "NodeNeeded", refused.getMessage())
                                 : Failures.cause(failure)));
+    }
+
+    private CompletionStage<Void> askServices(Hooks.Retire.Order order) {
+        return context.runAll(Hooks.Retire.class, hook -> hook.refusal(order).thenAccept(refusal -> refusal.ifPresent(reason -> {
+            throw new RetirementRefusedException(reason);
+        })));
     }
 
     /** Of the node's Raft port. */

@@ -10,6 +10,7 @@ import io.lazuli.cluster.NodeCluster;
 import io.lazuli.cluster.NodeMembership;
 import io.lazuli.cluster.voters.NodeReplicas;
 import io.lazuli.database.proxy.NodeDatabasePorts;
+import io.lazuli.database.catalog.NodeDatabases;
 import io.lazuli.database.tunnel.NodeDatabaseTunnel;
 import io.lazuli.entity.NodeEntities;
 import io.lazuli.fabric.service.NodeFabric;
@@ -53,6 +54,7 @@ public final class Services {
                 new NodeWorkflowLinks(),
                 new NodeSecrets(),
                 new NodeDatabaseTunnel(),
+                new NodeDatabases(),
                 new NodeFabric(),
                 new NodeEntities(),
                 new NodeUsage(),

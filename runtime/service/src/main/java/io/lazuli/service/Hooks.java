@@ -47,6 +47,22 @@ public final class Hooks {
         CompletionStage<Void> setDrained(NodeId node, boolean drained);
     }
 
+    /** A service that keeps data on storage nodes beside the store, which a person gives up. */
+    public interface Retire {
+
+        /**
+         * @param node its id, or the address of its Raft port
+         * @param replaced whether it is dead and may come back empty; otherwise it leaves for good
+         */
+        record Order(String node, boolean replaced, boolean fewerCopies) {}
+
+        /** Why the node is needed, as a sentence. */
+        CompletionStage<Optional<String>> refusal(Order order);
+
+        /** The store has taken the order. A crash may leave the call out. */
+        CompletionStage<Void> retired(Order order);
+    }
+
     /** Lists the nodes of the cloud as this one knows them, without waiting for the store. */
     public interface CloudNodes {
         CompletionStage<List<StatusApi.Node>> list();

@@ -159,7 +159,7 @@ public final class Gate {
     }
 
     private static boolean isOwned(Resource resource) {
-        return resource.kind() == Resource.Kind.DEPLOYMENT || resource.kind() == Resource.Kind.ACCOUNT;
+        return resource.kind() != Resource.Kind.CLOUD && resource.kind() != Resource.Kind.PROJECT;
     }
 
     private static Future<Predicate<Caller>> admitIn(Visit visit, Permission needed, Resource resource, String project) {

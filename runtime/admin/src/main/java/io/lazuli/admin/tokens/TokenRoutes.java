@@ -157,7 +157,8 @@ public final class TokenRoutes {
             Project project = all.stream().filter(known -> known.name().equals(scope.project())).findFirst()
                     .orElseThrow(() -> Resource.project(scope.project()).notFound());
             actsOn(scope, call);
-            return new Place(scope, !project.sandbox() && resource.kind() != Resource.Kind.ACCOUNT);
+            boolean runsCode = resource.kind() == Resource.Kind.PROJECT || resource.kind() == Resource.Kind.DEPLOYMENT;
+            return new Place(scope, !project.sandbox() && runsCode);
         });
     }
 

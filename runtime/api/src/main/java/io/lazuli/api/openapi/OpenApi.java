@@ -93,7 +93,7 @@ public final class OpenApi {
     private static String scope(Endpoint<?, ?> endpoint) {
         return endpoint.permission() == Permission.NONE ? "any" : switch (endpoint.target().kind()) {
             case CALLS_PROJECT, PROJECT -> "project";
-            case CLOUD, ANY, DEPLOYMENT, ACCOUNT, RESOURCE -> ApiJson.word(endpoint.target().kind());
+            case CLOUD, ANY, DEPLOYMENT, ACCOUNT, DATABASE, RESOURCE -> ApiJson.word(endpoint.target().kind());
         };
     }
 

@@ -77,7 +77,8 @@ public final class ProjectApi {
      */
     public record Project(
             String name, String account, boolean sandbox, long createdAtMillis, List<String> deployments,
-            List<String> removedDeployments, List<String> accounts, @Omittable Quota instances, @Omittable Quota memoryMib) {}
+            List<String> removedDeployments, List<String> accounts, List<String> databases, @Omittable Quota instances,
+            @Omittable Quota memoryMib) {}
 
     /** @param limit 0 for none */
     public record Quota(long used, long limit) {}

@@ -9,7 +9,7 @@ public interface Databases {
     /** @param passwordVersion from 1, and one more for each roll. The login in use is {@code (passwordVersion - 1) % 2} */
     record Entry(Definition definition, long createdMillis, int passwordVersion) {}
 
-    /** @param passwords of the two logins, in clear */
+    /** @param passwords of the two logins, in clear. That of the idle login is empty if it is lost */
     record Logins(int passwordVersion, List<String> passwords) {
         public int activeIndex() {
             return (passwordVersion - 1) % 2;
@@ -24,12 +24,15 @@ public interface Databases {
     /** The live ones, sorted by name. It is empty below the format level of databases. */
     List<Entry> list();
 
+    /** Those that restores fill. */
+    List<Entry> hidden();
+
     Optional<Entry> find(String name);
 
-    /** Of a live or hidden database. */
+    /** Of a live or hidden database. It is refused if the password in use is lost. */
     Logins logins(String id);
 
-    /** Makes a database of the newest major version that enough nodes have, and waits until it serves. */
+    /** Makes a database of the newest major version that enough nodes have, unless the project has it. Waits until it serves. */
     Entry create(String name, String project);
 
     /** Makes a hidden database of that major version, else of a newer one, and waits until it serves. Its name may be taken. */

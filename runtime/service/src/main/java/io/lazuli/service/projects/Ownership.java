@@ -4,7 +4,7 @@ import io.lazuli.api.Resource;
 import java.util.Map;
 import java.util.Optional;
 
-/** The project of each deployment and account at one moment. */
+/** The project of each deployment, account and database at one moment. */
 public record Ownership(Map<Resource, String> projects) {
 
     public Ownership {

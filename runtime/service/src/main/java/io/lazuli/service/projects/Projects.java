@@ -12,11 +12,11 @@ public interface Projects {
     CompletionStage<List<Project>> list();
 
     /**
-     * The project of a deployment or an account, as its one writer knows it. A removed deployment has one while state or logs
-     * of it remain. A project is its own. It is empty for the cloud and for a name that nobody has.
+     * The project of a deployment, account or database, as its one writer knows it. A removed deployment has one while state or
+     * logs of it remain. A project is its own. It is empty for the cloud and for a name that nobody has.
      */
     CompletionStage<Optional<String>> of(Resource resource);
 
-    /** The projects of all deployments and accounts, for lists. It may lag behind a change by a moment. */
+    /** The projects of all deployments, accounts and databases, for lists. It may lag behind a change by a moment. */
     CompletionStage<Ownership> ownership();
 }

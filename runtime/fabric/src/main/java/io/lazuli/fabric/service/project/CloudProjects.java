@@ -9,6 +9,7 @@ import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.databases.DatabaseOwners;
 import io.lazuli.service.projects.Ownership;
 import io.lazuli.service.projects.Project;
 import io.lazuli.service.projects.Projects;
@@ -24,8 +25,8 @@ import java.util.concurrent.CompletionStage;
  *
  * @param homeAccount the one that the roles of the default project get
  */
-record CloudProjects(StoredProjects stored, FabricService fabric, AccountOwners accounts, String homeAccount)
-        implements Projects {
+record CloudProjects(StoredProjects stored, FabricService fabric, AccountOwners accounts, DatabaseOwners databases,
+        String homeAccount) implements Projects {
 
     @Override
     public CompletionStage<List<Project>> list() {
@@ -50,6 +51,7 @@ record CloudProjects(StoredProjects stored, FabricService fabric, AccountOwners 
             case PROJECT -> CompletableFuture.completedStage(Optional.of(resource.name()));
             case DEPLOYMENT -> fabric.tenure(resource.name()).thenApply(Tenure::project);
             case ACCOUNT -> accounts.of(resource.name());
+            case DATABASE -> databases.all().thenApply(all -> Optional.ofNullable(all.get(resource.name())));
         };
     }
 
@@ -60,6 +62,9 @@ record CloudProjects(StoredProjects stored, FabricService fabric, AccountOwners 
             holdings.stream().filter(holding -> holding.standing() != Holding.Standing.ARRIVING)
                     .forEach(holding -> owners.put(Resource.deployment(holding.name()), holding.project()));
             ofAccounts.forEach((account, project) -> owners.put(Resource.account(account), project));
+            return owners;
+        }).thenCombine(databases.all(), (owners, ofDatabases) -> {
+            ofDatabases.forEach((database, project) -> owners.put(Resource.database(database), project));
             return new Ownership(owners);
         });
     }
@@ -68,7 +73,8 @@ record CloudProjects(StoredProjects stored, FabricService fabric, AccountOwners 
     CompletionStage<Inventory> inventory() {
         CompletionStage<Map<String, String>> ofAccounts = accounts.all();
         CompletionStage<List<Holding>> ofDeployments = fabric.holdings();
-        return table().thenCompose(
-                table -> ofDeployments.thenCombine(ofAccounts, (holdings, owners) -> new Inventory(table, holdings, owners)));
+        CompletionStage<Map<String, String>> ofDatabases = databases.all();
+        return table().thenCompose(table -> ofDeployments.thenCompose(holdings -> ofAccounts.thenCombine(ofDatabases,
+                (accountOwners, databaseOwners) -> new Inventory(table, holdings, accountOwners, databaseOwners))));
     }
 }

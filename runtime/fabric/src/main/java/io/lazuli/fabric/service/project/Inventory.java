@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 /**
  * The projects and what they own. Pure.
  *
- * @param accounts the project of each
+ * @param accounts the project of each, so also {@code databases}
  */
-record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String> accounts) {
+record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String> accounts, Map<String, String> databases) {
 
     private static final int MAX_NAMED = 5;
 
@@ -32,14 +32,19 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
         return accounts.keySet().stream().filter(account -> accounts.get(account).equals(project));
     }
 
+    private Stream<String> databasesOf(String project) {
+        return databases.keySet().stream().filter(database -> databases.get(database).equals(project));
+    }
+
     /** Empty if the caller sees neither the project nor anything in it. */
     Optional<ProjectApi.Project> describe(ProjectEntry entry, String account, View view) {
         String name = entry.name();
         List<String> deployments = seen(deployments(name, Standing.DEPLOYED), Resource::deployment, name, view);
         List<String> removed = seen(deployments(name, Standing.REMOVED), Resource::deployment, name, view);
         List<String> ownAccounts = seen(accountsOf(name), Resource::account, name, view);
+        List<String> ownDatabases = seen(databasesOf(name), Resource::database, name, view);
         boolean whole = view.sees(Resource.project(name), name);
-        if (!whole && deployments.isEmpty() && removed.isEmpty() && ownAccounts.isEmpty()) {
+        if (!whole && deployments.isEmpty() && removed.isEmpty() && ownAccounts.isEmpty() && ownDatabases.isEmpty()) {
             return Optional.empty();
         }
         ProjectApi.Quota instances =
@@ -47,7 +52,7 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
         ProjectApi.Quota memoryMib =
                 new ProjectApi.Quota(holdingsOf(name).mapToLong(Holding::memoryMib).sum(), entry.quotas().maxMemoryMib());
         return Optional.of(new ProjectApi.Project(name, account, entry.sandbox(), entry.createdAtMillis(), deployments, removed,
-                ownAccounts, whole ? instances : null, whole ? memoryMib : null));
+                ownAccounts, ownDatabases, whole ? instances : null, whole ? memoryMib : null));
     }
 
     /** Why the project cannot be removed, if it owns anything beside its own account. */
@@ -58,6 +63,11 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
                         + "deployment " + holding.name()),
                 accountsOf(name).filter(account -> !account.equals(entry.account())).map(account -> "account " + account))
                 .sorted().toList();
+        List<String> ownDatabases = databasesOf(name).sorted().map(database -> "database " + database).toList();
+        if (owned.isEmpty() && !ownDatabases.isEmpty()) {
+            return Optional.of("project '" + name + "' still owns " + some(ownDatabases)
+                    + "; 'lazuli database delete' deletes one with its data");
+        }
         return owned.isEmpty() ? Optional.empty() : Optional.of("project '" + name + "' still owns " + some(owned)
                 + "; move them to another project, or remove them with 'lazuli rm NAME --purge' and 'lazuli account delete'");
     }

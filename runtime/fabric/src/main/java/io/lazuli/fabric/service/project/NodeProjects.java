@@ -14,6 +14,7 @@ import io.lazuli.service.Descriptor;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.databases.DatabaseOwners;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.Departure;
 import io.lazuli.service.projects.DeploymentAccounts;
@@ -39,7 +40,7 @@ public final class NodeProjects implements Service {
     public void start(ServiceContext node) {
         FabricService fabric = node.require(FabricService.class);
         CloudProjects projects = new CloudProjects(node.require(StoredProjects.class), fabric, node.require(AccountOwners.class),
-                node.require(ConfiguredAccounts.class).home().account());
+                node.require(DatabaseOwners.class), node.require(ConfiguredAccounts.class).home().account());
         ProjectChanges changes = new ProjectChanges(projects, new ComputeNodes(node.system()), new AccountContents(node),
                 node.config().hasPath(ADMIN_TOKEN) && !node.config().getString(ADMIN_TOKEN).isEmpty());
         ProjectUpkeep upkeep = new ProjectUpkeep(changes);

@@ -1,0 +1,207 @@
+package io.lazuli.database.catalog;
+
+import io.lazuli.api.Resource;
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.DatabaseStatus;
+import io.lazuli.database.model.Databases;
+import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.Definition.Life;
+import io.lazuli.database.model.Definition.NodeOrders;
+import io.lazuli.database.model.Topology;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.databases.DatabaseUsers;
+import io.lazuli.service.projects.ProjectData;
+import io.lazuli.service.projects.Projects;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes and deletes databases within their projects. It keeps no state. */
+record CloudDatabases(ServiceContext node, StoredCatalog catalog, StorageNodes nodes, Passwords passwords) implements Databases {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CloudDatabases.class);
+    private static final int ID_BYTES = 8;
+
+    /** For all copies of a new database. After that it is enough that it serves. */
+    private static final Duration READY_WAIT = Duration.ofSeconds(30);
+    private static final Duration SERVING_WAIT = Duration.ofMinutes(2);
+
+    @Override
+    public List<Entry> list() {
+        return catalog.read().all(Life.LIVE).stream().map(CatalogEntry::summary).toList();
+    }
+
+    @Override
+    public List<Entry> hidden() {
+        return catalog.read().all(Life.HIDDEN).stream().map(CatalogEntry::summary).toList();
+    }
+
+    @Override
+    public Optional<Entry> find(String name) {
+        return catalog.read().named(name).map(CatalogEntry::summary);
+    }
+
+    @Override
+    public Logins logins(String id) {
+        return logins(catalog.read().get(id));
+    }
+
+    Logins logins(CatalogEntry entry) {
+        Logins logins = passwords.open(entry);
+        if (logins.passwords().get(logins.activeIndex()).isEmpty()) {
+            throw new DatabaseException(Reason.CONFLICT, "the password of database '" + entry.name()
+                    + "' is lost; 'lazuli database password " + entry.name() + " --roll' makes a new one");
+        }
+        return logins;
+    }
+
+    @Override
+    public Entry create(String name, String project) {
+        return serving(begin(name, project, "", existing -> true));
+    }
+
+    /**
+     * Stores a live database, and does not wait for it.
+     *
+     * @param accepted whether one that the project has under this name counts as the result
+     */
+    CatalogEntry begin(String name, String project, String requestId, Predicate<CatalogEntry> accepted) {
+        CatalogEntry entry = catalog.read().named(name).orElseGet(
+                () -> add(draft(name, project, Life.LIVE, EngineChoice::newest, Optional.empty(), requestId)));
+        if (!entry.project().equals(project) || !accepted.test(entry)) {
+            throw Catalog.taken(name);
+        }
+        return entry;
+    }
+
+    /** Returns the database that has the name afterwards. */
+    private CatalogEntry add(CatalogEntry draft) {
+        CatalogEntry entry = catalog.change(stored -> stored.named(draft.name()).isPresent() ? stored : stored.added(draft))
+                .named(draft.name()).orElseThrow();
+        if (entry.id().equals(draft.id())) {
+            // A removal closes its project and then reads the catalog. So one of the two sees the other.
+            if (!isOpen(entry.project())) {
+                catalog.change(stored -> stored.deleted(entry.id()));
+                throw noProject(entry.project());
+            }
+            announce(entry);
+        }
+        return entry;
+    }
+
+    @Override
+    public Entry createHidden(String name, String project, int majorVersion, Optional<Logins> logins) {
+        CatalogEntry draft = draft(name, project, Life.HIDDEN, engines -> engines.nearest(majorVersion), logins, "");
+        CatalogEntry entry = catalog.change(stored -> stored.added(draft)).get(draft.id());
+        try {
+            return serving(entry);
+        } catch (DatabaseException e) {
+            discard(entry.id());
+            throw e;
+        }
+    }
+
+    @Override
+    public void publish(String id, boolean replace) {
+        Catalog before = catalog.read();
+        CatalogEntry hidden = before.get(id);
+        if (!isOpen(hidden.project())) {
+            throw noProject(hidden.project());
+        }
+        before.named(hidden.name()).filter(former -> replace && !former.project().equals(hidden.project()))
+                .ifPresent(this::release);
+        CatalogEntry live = catalog.change(stored -> stored.published(id, replace)).get(id);
+        announce(live);
+        if (!catalog.await(live, READY_WAIT, status -> admits(live, status))) {
+            LOG.warn("the address does not lead to the restored database {} yet", live);
+        }
+    }
+
+    @Override
+    public void discard(String id) {
+        catalog.change(stored -> stored.discarded(id));
+    }
+
+    void delete(CatalogEntry entry) {
+        release(entry);
+        catalog.change(stored -> stored.deleted(entry.id()));
+        LOG.info("database '{}' ({}) is deleted", entry.name(), entry.id());
+    }
+
+    List<DatabaseUsers.User> users(CatalogEntry entry) {
+        return node.all(DatabaseUsers.class).stream()
+                .flatMap(users -> Blocking.await(users.of(entry.project(), entry.name())).stream()).toList();
+    }
+
+    /** Whether it has got all its copies in time, and the address leads to it. */
+    boolean awaitReady(CatalogEntry entry, Duration limit) {
+        return catalog.await(entry, limit, status -> status.health() == DatabaseStatus.Health.READY && admits(entry, status));
+    }
+
+    private Entry serving(CatalogEntry entry) {
+        if (!awaitReady(entry, READY_WAIT) && !catalog.await(entry, SERVING_WAIT, status -> admits(entry, status))) {
+            throw new DatabaseException(Reason.BUSY, "database '" + entry.name() + "' does not serve yet. "
+                    + catalog.status(entry).map(status -> String.join(" ", status.problems())).orElse("Its state is not known."));
+        }
+        return entry.summary();
+    }
+
+    private boolean admits(CatalogEntry entry, DatabaseStatus status) {
+        return status.serves() && (entry.life() == Life.HIDDEN
+                || Optional.ofNullable(node.require(Topology.class).routes().get(entry.name()))
+                        .filter(route -> route.id().equals(entry.id()) && route.primary().isPresent()).isPresent());
+    }
+
+    private CatalogEntry draft(String name, String project, Life life, ToIntFunction<EngineChoice> version,
+            Optional<Logins> logins, String requestId) {
+        Catalog.checkName(name);
+        catalog.requireLevel();
+        if (!isOpen(project)) {
+            throw noProject(project);
+        }
+        int majorVersion = version.applyAsInt(nodes.engines());
+        nodes.catchUp();
+        List<String> clear = logins.map(Logins::passwords).orElse(List.of("", "")).stream()
+                .map(given -> given.isEmpty() ? Passwords.random() : given).toList();
+        Definition definition = new Definition(HexFormat.of().formatHex(Passwords.randomBytes(ID_BYTES)), 0, name, project,
+                majorVersion, life, clear.stream().map(Passwords::verifier).toList(), "", NodeOrders.NONE);
+        return new CatalogEntry(definition, node.clock().epochMillis(), logins.map(Logins::passwordVersion).orElse(1),
+                clear.stream().map(password -> passwords.seal(name, password)).toList(), 0, requestId);
+    }
+
+    /** Grants and budgets go before the name is free, so that no crash leaves them to the next database. */
+    private void release(CatalogEntry entry) {
+        List<String> users = users(entry).stream().map(DatabaseUsers.User::deployment).toList();
+        if (!users.isEmpty()) {
+            throw new DatabaseException(Reason.CONFLICT, "database '" + entry.name() + "' is named by these deployments: "
+                    + String.join(", ", users) + "; remove them, or update them without it");
+        }
+        node.all(ProjectData.class).forEach(service -> Blocking.await(service.forget(Resource.database(entry.name()))));
+    }
+
+    private void announce(CatalogEntry entry) {
+        LOG.info("project '{}' has the new database '{}' ({})", entry.project(), entry.name(), entry.id());
+        for (ProjectData service : node.all(ProjectData.class)) {
+            service.arrived(Resource.database(entry.name()), false).exceptionally(failure -> {
+                LOG.warn("not all services know the project of database '{}' yet: {}", entry.name(), failure.toString());
+                return null;
+            });
+        }
+    }
+
+    private boolean isOpen(String project) {
+        return Blocking.await(node.require(Projects.class).list()).stream()
+                .anyMatch(known -> known.name().equals(project) && !known.closing());
+    }
+
+    private static DatabaseException noProject(String project) {
+        return new DatabaseException(Reason.INVALID, "there is no project named '" + project + "', or it is being removed");
+    }
+}

@@ -1,0 +1,55 @@
+package io.lazuli.database.catalog;
+
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.EngineOffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the major version of a new database. Pure.
+ *
+ * @param offers of the storage nodes that have answered and are not retired
+ * @param silent the other storage nodes that are not retired
+ */
+record EngineChoice(List<EngineOffer> offers, List<String> silent) {
+
+    private static final int REPLICATED_COPIES = 3;
+
+    int newest() {
+        return usable(0).getLast();
+    }
+
+    /** That version, else the next newer one. */
+    int nearest(int majorVersion) {
+        return usable(majorVersion).getFirst();
+    }
+
+    private List<Integer> usable(int oldest) {
+        int needed = offers.size() + silent.size() >= REPLICATED_COPIES ? REPLICATED_COPIES : 1;
+        List<Integer> usable = offers.stream().flatMap(offer -> offer.majorVersions().stream()).distinct().sorted()
+                .filter(major -> major >= oldest)
+                .filter(major -> offers.stream().filter(offer -> offer.majorVersions().contains(major)).count() >= needed)
+                .toList();
+        if (usable.isEmpty()) {
+            boolean onlySilence = offers.size() < needed && offers.stream().noneMatch(offer -> offer.majorVersions().isEmpty());
+            throw new DatabaseException(onlySilence ? Reason.BUSY : Reason.NO_ENGINE, "nothing was created: a database needs "
+                    + "PostgreSQL" + (oldest == 0 ? "" : " " + oldest + " or newer")
+                    + (needed == 1 ? " on a storage node" : " of one major version on three storage nodes") + findings());
+        }
+        return usable;
+    }
+
+    /** Nodes of which the same is to say are named together. */
+    private String findings() {
+        Map<String, String> byNode = new TreeMap<>();
+        silent.forEach(node -> byNode.put(node, "no answer"));
+        offers.forEach(offer -> byNode.put(offer.node(), offer.majorVersions().isEmpty() ? offer.obstacle()
+                : offer.majorVersions().stream().map(String::valueOf).collect(Collectors.joining(" and ", "PostgreSQL ", ""))));
+        return byNode.keySet().stream().collect(Collectors.groupingBy(byNode::get, LinkedHashMap::new, Collectors.joining(", ")))
+                .entrySet().stream().map(same -> ". On " + same.getValue() + ": " + same.getKey()).collect(Collectors.joining());
+    }
+}

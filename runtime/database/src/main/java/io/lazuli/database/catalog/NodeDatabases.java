@@ -1,0 +1,79 @@
+package io.lazuli.database.catalog;
+
+import com.typesafe.config.Config;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.database.model.Databases;
+import io.lazuli.database.model.Definition.Life;
+import io.lazuli.database.model.Supervisors;
+import io.lazuli.database.routes.DatabaseRoutes;
+import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.net.tls.TlsMode;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
+import io.lazuli.service.RowKind;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.databases.DatabaseOwners;
+import io.lazuli.service.keys.Keyring;
+import io.lazuli.service.periodic.Periodic;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+
+/** The names, projects and passwords of SQL databases, and their routes. */
+public final class NodeDatabases implements Service {
+
+    private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(3);
+
+    /** The server limits the requests, and so these threads. */
+    private static final Executor WAITING = Thread::startVirtualThread;
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("databases")
+                .storing(RowKind.documents(Catalog.DOCUMENT, new RowKind.BackedUp(ItemKind.DATABASE)));
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        StoredCatalog catalog = new StoredCatalog(node.documents(),
+                () -> node.formatLevel().hasReached(FormatLevel.DATABASES), () -> node.require(Supervisors.class));
+        Passwords passwords = new Passwords(node.require(Keyring.class));
+        StorageNodes nodes = new StorageNodes(node, catalog);
+        CloudDatabases databases = new CloudDatabases(node, catalog, nodes, passwords);
+        node.provide(Databases.class, databases);
+        node.provide(DatabaseOwners.class, () -> catalog.reading().thenApply(
+                read -> read.all(Life.LIVE).stream().collect(Collectors.toMap(CatalogEntry::name, CatalogEntry::project))));
+        node.provide(Hooks.Retire.class, new Retiring(nodes));
+        node.onDrain((id, drained) -> CompletableFuture.runAsync(() -> nodes.setDrained(id.value(), drained), WAITING));
+        node.repeat(new Periodic.OnLeader(
+                "database-upkeep", UPKEEP_INTERVAL, FormatLevel.DATABASES, new CatalogUpkeep(catalog, nodes, passwords)));
+        node.routes(new DatabaseRoutes(new CatalogOperations(node, catalog, databases, new PasswordRolls(catalog, passwords)),
+                host -> address(node.config(), host), WAITING)::addTo);
+    }
+
+    private static DatabaseApi.Address address(Config config, String host) {
+        return new DatabaseApi.Address(host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host,
+                DatabasePorts.WRITE.advertised(config), DatabasePorts.READ.advertised(config),
+                ApiJson.word(TlsMode.ofPort(config, DatabasePorts.WRITE.key())));
+    }
+
+    private record Retiring(StorageNodes nodes) implements Hooks.Retire {
+
+        @Override
+        public CompletionStage<Optional<String>> refusal(Hooks.Retire.Order order) {
+            return CompletableFuture.supplyAsync(() -> nodes.refusal(order), WAITING);
+        }
+
+        @Override
+        public CompletionStage<Void> retired(Hooks.Retire.Order order) {
+            return CompletableFuture.runAsync(() -> nodes.retire(order), WAITING);
+        }
+    }
+}

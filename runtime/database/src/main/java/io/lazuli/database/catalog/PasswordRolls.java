@@ -1,0 +1,63 @@
+package io.lazuli.database.catalog;
+
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.DatabaseStatus;
+import io.lazuli.service.databases.DatabaseUsers;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Lets the two logins of a database take turns. It blocks.
+ *
+ * <pre>
+ * store a new password for the idle login ▶ wait until the servers have it ▶ store that this login is the current one
+ * </pre>
+ *
+ * <p>The current password works at every step. The next request finishes a roll that was interrupted, and requests that overlap
+ * make one roll together.
+ */
+record PasswordRolls(StoredCatalog catalog, Passwords passwords) {
+
+    /**
+     * Returns the entry with a later version of the password than the one that was seen.
+     *
+     * @param users the deployments that name the database
+     */
+    CatalogEntry roll(CatalogEntry seen, List<DatabaseUsers.User> users, Duration limit) {
+        CatalogEntry begun = begin(seen, users);
+        if (begun.passwordVersion() > seen.passwordVersion()) {
+            return begun;
+        }
+        if (catalog.await(begun, limit, status -> status.appliedSerial() >= begun.rollSerial())) {
+            CatalogEntry ended = catalog.change(stored -> stored.rollEnded(begun)).get(seen.id());
+            if (ended.passwordVersion() > seen.passwordVersion()) {
+                return ended;
+            }
+        }
+        throw new DatabaseException(Reason.BUSY, "the servers of database '" + seen.name()
+                + "' have not taken the new password yet, so the current one stays in use; roll again to finish");
+    }
+
+    private CatalogEntry begin(CatalogEntry seen, List<DatabaseUsers.User> users) {
+        List<String> known = passwords.open(seen).passwords();
+        if (seen.rollSerial() != 0 && !known.get(seen.idleIndex()).isEmpty()) {
+            return seen;
+        }
+        List<String> behind = users.stream().filter(user -> user.oldestPasswordVersion() < seen.passwordVersion())
+                .map(DatabaseUsers.User::deployment).toList();
+        // Nobody can catch up with a password that is lost.
+        if (!behind.isEmpty() && !known.get(seen.activeIndex()).isEmpty()) {
+            throw new DatabaseException(Reason.CONFLICT, "a roll would end the former password of database '" + seen.name()
+                    + "', with which these deployments still run: " + String.join(", ", behind)
+                    + "; wait for their updates and jobs, or run 'lazuli restart NAME'");
+        }
+        if (catalog.status(seen).filter(DatabaseStatus::serves).isEmpty()) {
+            throw new DatabaseException(Reason.BUSY, "database '" + seen.name() + "' does not serve now, so its passwords stay");
+        }
+        String password = Passwords.random();
+        String sealed = passwords.seal(seen.name(), password);
+        String verifier = Passwords.verifier(password);
+        return catalog.change(stored -> stored.rollBegun(seen, sealed, verifier)).get(seen.id());
+    }
+}
