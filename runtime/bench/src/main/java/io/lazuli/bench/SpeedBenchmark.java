@@ -37,7 +37,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private static final double SECOND_MILLIS = 1e3;
     private static final int STARTS_PER_ROUND = 5;
 
-    enum Part { START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS, SANDBOX, DECISION }
+    enum Part { START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS, SANDBOX, DECISION, DATABASE }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
     private Path distribution;
@@ -55,7 +55,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private Optional<Path> azurite;
 
     @Option(names = "--parts", split = ",",
-            description = "What to measure. GATEWAY needs nginx and wrk, SANDBOX bubblewrap."
+            description = "What to measure. GATEWAY needs nginx and wrk, SANDBOX bubblewrap, DATABASE pgbench and haproxy."
                     + " TLS and the parts after it run only if named.")
     private Set<Part> parts = EnumSet.range(Part.START, Part.GATEWAY);
 
@@ -126,6 +126,9 @@ public final class SpeedBenchmark implements Callable<Integer> {
             }
             if (parts.contains(Part.SANDBOX)) {
                 new SandboxLoad(cloud(distribution, nodes), directory).measure(STARTS_PER_ROUND * roundCount, table);
+            }
+            if (parts.contains(Part.DATABASE)) {
+                new DatabaseLoad(cloud(distribution, nodes), directory, servers, table).measure(rounds);
             }
             if (parts.contains(Part.DECISION)) {
                 new DecisionLoad(cloud(distribution, nodes), table).measure(Duration.ofSeconds((long) roundCount * seconds));

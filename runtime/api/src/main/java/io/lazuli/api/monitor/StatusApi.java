@@ -88,7 +88,7 @@ public final class StatusApi {
 
         private static final String EDGE = "edge";
         private static final Set<String> FOR_CLIENTS =
-                Set.of("blob", "queue", "table", "workflow", "admin", "console", "gateway");
+                Set.of("blob", "queue", "table", "workflow", "database", "database-read", "admin", "console", "gateway");
 
         private Node forClients() {
             Map<String, String> open = new TreeMap<>(endpoints);

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.WorkflowPorts;
 import io.lazuli.kernel.config.ConfigFile;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  * @param ports by name: blob, queue, table, admin, gateway, cluster, raft, chunk
  * @param workflowPort its own, which is in no plan because it may be taken
  * @param sharedWorkflowPort that the nodes of this machine have together; 0 if they have none
+ * @param databasePort that clients are told
  * @param sharedGatewayPort that the nodes of this machine have together; 0 if this node has none
  * @param adminToken what requests to the management API must carry
  * @param moved the entries of {@code lazuli.cloud.moved}
@@ -42,7 +44,7 @@ import java.util.stream.Stream;
 public record NodeConf(
         String id, String dataDirectory, String host, List<String> roles, List<String> join, Map<String, Integer> ports,
         int sharedGatewayPort, Optional<String> adminToken, List<String> moved, boolean development, Tls tls,
-        int workflowPort, int sharedWorkflowPort) {
+        int workflowPort, int sharedWorkflowPort, int databasePort) {
 
     /** Beside the files of a recovered cloud's nodes, which include it: the cloud's name, accounts and settings. */
     public static final String CLOUD_FILE = "cloud.conf";
@@ -139,7 +141,8 @@ public record NodeConf(
                     config.getStringList("lazuli.node.roles"), config.getStringList("lazuli.join"), ports, shared,
                     Optional.of(config.getString("lazuli.admin.token")).filter(token -> !token.isBlank()),
                     config.getStringList(MovedAddresses.KEY), config.getString("lazuli.mode").equals("development"),
-                    Tls.of(config), WorkflowPorts.own(config), WorkflowPorts.shared(config));
+                    Tls.of(config), WorkflowPorts.own(config), WorkflowPorts.shared(config),
+                    DatabasePorts.WRITE.advertised(config));
         } catch (ConfigException | SettingsException e) {
             throw new CliException("cannot use " + file + ": " + e.getMessage());
         }

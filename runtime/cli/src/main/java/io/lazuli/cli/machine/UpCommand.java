@@ -102,6 +102,8 @@ public final class UpCommand extends CloudCommand {
             console().print("Web roles: " + result.nodes().getFirst().conf().scheme("gateway") + "://NAME.localhost:" + gatewayPort + "/");
         }
         console().print("Workflows: " + result.nodes().getFirst().conf().workflowUrl() + " (gRPC)");
+        console().print("SQL databases: port " + result.nodes().getFirst().conf().databasePort()
+                + "; 'lazuli database create NAME' makes one");
         NodeConf.Tls secured = result.nodes().getFirst().conf().tls();
         if (cloud.certificates().exists() && secured.modes().values().stream().anyMatch(mode -> mode != TlsMode.OFF)) {
             console().print("HTTPS: on the same ports; 'lazuli certs trust' tells how to trust the cloud's CA.");
