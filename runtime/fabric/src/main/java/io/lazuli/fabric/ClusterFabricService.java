@@ -73,6 +73,7 @@ final class ClusterFabricService implements FabricService {
     private final FabricActors actors;
     private final ClusterUpdateService updates;
     private final JobService jobs;
+    private final DatabaseBinder databases;
     private final PackageSource packages;
     private final StoredState storedState;
     private final ProjectBook projects;
@@ -88,7 +89,8 @@ final class ClusterFabricService implements FabricService {
         this.actors = actors;
         this.jobs = new ClusterJobService(asking, settings.askTimeout(), FormatLevels.of(system)::current, actors::askJobs);
         this.packages = needs.packages();
-        this.updates = new ClusterUpdateService(actors, settings, packages, needs.secrets());
+        this.databases = new DatabaseBinder(actors, needs.databases());
+        this.updates = new ClusterUpdateService(actors, settings, packages, needs.secrets(), databases, jobs);
         this.projects = needs.projects();
         this.blocking = needs.blocking();
     }
@@ -168,6 +170,8 @@ final class ClusterFabricService implements FabricService {
             Map<String, List<Route>> routes) {
         return answering(name, () -> CompletableFuture
                 .supplyAsync(() -> DeployablePackage.read(name, jar, Overrides.of(counts, overrides, routes, Map.of()), settings), blocking)
+                .thenCompose(checked -> databases.bind(DeploymentState.absent(name), HistoryEntry.Cause.DEPLOY, checked, false))
+                .thenApply(DatabaseBinder.Bound::pinned)
                 .thenCompose(checked -> actors.create(name, checked, UUID.randomUUID().toString(), () -> store(name, checked, jar)))
                 .thenApply(DeploymentInfos::withNothingReady));
     }
@@ -232,7 +236,7 @@ final class ClusterFabricService implements FabricService {
 
     @Override
     public RestoreService restores() {
-        return new ClusterRestoreService(actors, settings, packages);
+        return new ClusterRestoreService(actors, settings, packages, databases);
     }
 
     @Override
@@ -271,7 +275,7 @@ final class ClusterFabricService implements FabricService {
     @Override
     public CompletionStage<Void> setStopped(String name, boolean stopped) {
         return actors.reached(FormatLevel.BACKUPS, "stopped deployments")
-                .thenCompose(level -> stopped ? CompletableFuture.completedStage(null) : updates.requireSecrets(name))
+                .thenCompose(level -> stopped ? CompletableFuture.completedStage(null) : updates.requireSupplies(name))
                 .thenCompose(possible -> change(name, new DeploymentRequest.SetStopped(stopped)));
     }
 
@@ -284,7 +288,10 @@ final class ClusterFabricService implements FabricService {
     public CompletionStage<Integer> restartRoles(String name, String role, String requestId, UpdatePolicy policy) {
         String marked = HistoryEntry.FOR_RESTART + requestId;
         return answering(name, () -> actors.reached(FormatLevel.APPLICATIONS, "rolling restarts")
-                .thenCompose(level -> actors.change(name, new DeploymentRequest.StartRestart(marked, role, policy)))
+                .thenCompose(level -> role.isEmpty() ? updates.restartIfBehind(name, marked, policy)
+                        : CompletableFuture.completedStage(null))
+                // The entity ignores a request id that it knows.
+                .thenCompose(checked -> actors.change(name, new DeploymentRequest.StartRestart(marked, role, policy)))
                 .thenApply(state -> state.versions().entryOf(marked).orElseThrow().version()));
     }
 

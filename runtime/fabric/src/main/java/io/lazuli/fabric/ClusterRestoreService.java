@@ -18,7 +18,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /** Makes a deployment from a {@link SavedDeployment} by the steps of a deploy. Keeps no state. */
-record ClusterRestoreService(FabricActors actors, FabricSettings settings, PackageSource packages) implements RestoreService {
+record ClusterRestoreService(FabricActors actors, FabricSettings settings, PackageSource packages, DatabaseBinder databases)
+        implements RestoreService {
 
     @Override
     public CompletionStage<Status> status(String name) {
@@ -40,7 +41,7 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
     @Override
     public CompletionStage<Void> restore(String name, String requestId, SavedDeployment saved) {
         return answering(name, () -> actors.reached(FormatLevel.BACKUPS, "restores")
-                .thenCompose(level -> prepare(name, saved))
+                .thenCompose(level -> prepare(name, saved)).thenCompose(databases::pinExisting)
                 .thenCompose(checked -> register(name, checked).thenCompose(registered -> history(saved, checked))
                         .thenCompose(history -> actors.change(name, new DeploymentRequest.Restore(
                                 requestId, checked.roles(), saved.createdAtMillis(), history, saved.missingSettings()))))

@@ -10,6 +10,7 @@ import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
@@ -64,8 +65,13 @@ final class ClusterUpdateService implements UpdateService {
     private final FabricSettings settings;
     private final PackageSource packages;
     private final SecretValues secrets;
+    private final DatabaseBinder databases;
+    private final JobService jobs;
 
-    ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages, SecretValues secrets) {
+    ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages, SecretValues secrets,
+            DatabaseBinder databases, JobService jobs) {
+        this.databases = databases;
+        this.jobs = jobs;
         this.secrets = secrets;
         this.actors = actors;
         this.settings = settings;
@@ -96,8 +102,9 @@ final class ClusterUpdateService implements UpdateService {
         DeploymentState absent = DeploymentState.absent(name);
         return prepare(absent, Cause.DEPLOY, digest, Overrides.NONE, change)
                 .thenCompose(checked -> preflight(absent, Cause.DEPLOY, checked, change)
-                        .thenCompose(warnings -> actors.create(name, checked, change.requestId(), () -> keep(digest))
-                                .thenApply(state -> new Accepted(Effect.CREATED, 1, warnings))));
+                        .thenCompose(warnings -> databases.bind(absent, Cause.DEPLOY, checked, change.createDatabases())
+                                .thenCompose(bound -> actors.create(name, bound.pinned(), change.requestId(), () -> keep(digest))
+                                        .thenApply(state -> new Accepted(Effect.CREATED, 1, warnings).warning(bound.warnings())))));
     }
 
     @Override
@@ -257,14 +264,37 @@ final class ClusterUpdateService implements UpdateService {
                         .map(CompletableFuture::completedStage).orElseGet(() -> roll(state))));
     }
 
+    @Override
+    public CompletionStage<DatabaseUse> databaseUse(String name) {
+        return anyState(name).thenCompose(state -> DatabaseBinder.use(state, jobs));
+    }
+
+    @Override
+    public CompletionStage<Roll> followPasswords(String name) {
+        return anyState(name).thenCompose(state -> databases.of(state).thenCompose(own -> DatabasePins.standing(state, own)
+                .map(CompletableFuture::completedStage).orElseGet(() -> roll(state,
+                        new Change(DatabasePins.requestId(state, own), Overrides.NONE, Set.of(), false, UpdatePolicy.DEFAULT)))));
+    }
+
+    /** Begins a restart of all roles as an update to new passwords, if they lack some. Otherwise it does nothing. */
+    CompletionStage<Void> restartIfBehind(String name, String requestId, UpdatePolicy policy) {
+        return anyState(name).thenCompose(state -> databases.of(state).thenCompose(
+                own -> state.stopped() || state.update().isPresent() || !DatabasePins.isBehind(state.current(), own)
+                        ? CompletableFuture.completedStage(null)
+                        : set(name, new Change(requestId, Overrides.NONE, Set.of(), false, policy)).thenApply(begun -> null)));
+    }
+
     private CompletionStage<DeploymentState> anyState(String name) {
         return answering(name, () -> actors.askDeployment(actors.deadlineNanos(), name, new DeploymentRequest.Get()));
     }
 
     /** It names all secrets anew. Two nodes that see the same state send the same request. */
     private CompletionStage<Roll> roll(DeploymentState state) {
-        Change change = new Change(HistoryEntry.FOR_SECRETS + state.revision(),
-                Overrides.ofSecrets(state.current().overrides().secrets()), Set.of(), false, UpdatePolicy.DEFAULT);
+        return roll(state, new Change(HistoryEntry.FOR_SECRETS + state.revision(),
+                Overrides.ofSecrets(state.current().overrides().secrets()), Set.of(), false, UpdatePolicy.DEFAULT));
+    }
+
+    private CompletionStage<Roll> roll(DeploymentState state, Change change) {
         return FabricAsking.answering(() -> start(state, Cause.SET, state.packageDigest(), current -> current, change))
                 .handle((accepted, failure) -> failure == null ? new Roll(Roll.State.UPDATING, accepted.version(), "")
                         : new Roll(Roll.State.WAITING, 0, FabricAsking.rootMessage(failure)));
@@ -287,8 +317,9 @@ final class ClusterUpdateService implements UpdateService {
         return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> preflight(state, cause, checked, change))
-                        .thenCompose(warnings -> despiteNote(state, known -> begin(known, cause, checked, current, change))
-                                .thenApply(accepted -> new Accepted(accepted.effect(), accepted.version(), warnings)))));
+                        .thenCompose(warnings -> databases.bind(state, cause, checked, change.createDatabases()).thenCompose(
+                                bound -> despiteNote(state, known -> begin(known, cause, bound.pinned(), current, change))
+                                        .thenApply(accepted -> accepted.warning(warnings).warning(bound.warnings()))))));
     }
 
     /** The controller may note how a first version has started while the next is checked. That is no reason to refuse it. */
@@ -380,13 +411,14 @@ final class ClusterUpdateService implements UpdateService {
                 newest(project, next.secretRefs()), (stored, newest) -> SecretPins.pinned(next, stored, newest, project));
     }
 
-    /** Fails if the instances of a stopped deployment could not start, as after a restore without secrets. */
-    CompletionStage<Void> requireSecrets(String name) {
+    /** Fails if the instances of a stopped deployment could not start, as after a restore without secrets or databases. */
+    CompletionStage<Void> requireSupplies(String name) {
         return anyState(name).thenCompose(state -> {
             Set<SecretRef> used = state.stopped() ? state.current().overrides().secretRefs() : Set.of();
             String project = actors.projectOf(state);
             return stored(project, List.copyOf(used)).thenAcceptBoth(
-                    newest(project, used), (stored, newest) -> SecretPins.requireValues(name, used, stored, newest));
+                    newest(project, used), (stored, newest) -> SecretPins.requireValues(name, used, stored, newest))
+                    .thenCompose(checked -> databases.requireAll(state));
         });
     }
 

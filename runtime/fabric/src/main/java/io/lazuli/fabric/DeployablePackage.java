@@ -10,6 +10,8 @@ import io.lazuli.fabric.deployment.DeploymentReply.Refused;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Scaling;
 import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.DatabaseRef;
+import io.lazuli.host.DatabaseVariables;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
@@ -29,6 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,6 +96,14 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         return new VersionSpec(digest, roles, overrides);
     }
 
+    List<DatabaseRef> databases() {
+        return RoleSpec.databasesOf(roles);
+    }
+
+    DeployablePackage withDatabases(List<DatabaseRef> pinned) {
+        return new DeployablePackage(digest, roles.stream().map(role -> role.withDatabases(pinned)).toList(), overrides);
+    }
+
     List<WebRoleInfo> webRoles(String deployment) {
         return roles.stream().filter(role -> role.options().servesHttp(role.kind()))
                 .map(role -> new WebRoleInfo(deployment, role.name(), role.options().routes(), "", false, List.of(),
@@ -101,6 +112,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (!databases().isEmpty() || overrides.keys().containsKey(Overrides.ALL_ROLES)) {
+            return FormatLevel.DATABASES;
+        }
         if (roles.stream().anyMatch(role -> !role.options().sizing().equals(Sizing.NONE))
                 || overrides.keys().values().stream().anyMatch(keys -> keys.containsKey("rebalance"))) {
             return FormatLevel.SCALING;
@@ -128,6 +142,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.DATABASES) {
+            return "the key databases, which needs format level " + FormatLevel.DATABASES;
+        }
         if (formatLevel() == FormatLevel.SCALING) {
             return "the keys scale, resources and rebalance, which need format level " + FormatLevel.SCALING;
         }
@@ -167,7 +184,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
                 throw new FabricException(FabricErrorCode.INVALID_COUNT, "role '" + role.name() + "' can have 0 to "
                         + settings.maxInstancesPerRole() + " instances, so scale.max cannot be " + role.scaleRule().max());
             }
-            ProgramCommand.referenceTo(role.options().command(), role.secrets().keySet()).ifPresent(key -> {
+            Set<String> secret = new HashSet<>(role.secrets().keySet());
+            secret.addAll(DatabaseVariables.secretNames(role.options().databases(), role.settingNames()));
+            ProgramCommand.referenceTo(role.options().command(), secret).ifPresent(key -> {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the command of role '" + role.name() + "' has $(" + key
                         + "), so all users of the machine could read that secret; let the program read its environment instead");
             });

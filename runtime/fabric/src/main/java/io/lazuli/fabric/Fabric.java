@@ -15,8 +15,10 @@ import io.lazuli.fabric.scaler.Scaler;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevels;
+import io.lazuli.service.databases.DatabaseBindings;
 import io.lazuli.service.keys.SecretValues;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -39,13 +41,14 @@ public final class Fabric {
 
     /** @param blocking runs the checks of packages, one each, and may block */
     public record Needs(FabricSettings settings, PackageSource packages, StoredState storedState, ProjectBook projects,
-            SecretValues secrets, Clock clock, Executor blocking, Backlogs backlogs) {}
+            SecretValues secrets, Clock clock, Executor blocking, Backlogs backlogs, Optional<DatabaseBindings> databases) {}
 
     /** Starts a fabric that has only the default project, and no secrets. */
     public static FabricService start(
             ActorSystem<?> system, FabricSettings settings, PackageSource packages, StoredState storedState, Clock clock, Executor blocking) {
         return start(system, new Needs(
-                settings, packages, storedState, ProjectBook.NONE, SecretValues.NONE, clock, blocking, Backlogs.NONE));
+                settings, packages, storedState, ProjectBook.NONE, SecretValues.NONE, clock, blocking, Backlogs.NONE,
+                Optional.empty()));
     }
 
     /** Starts this node's share of the deployments' entities and of the controller, which both live as long as the system. */

@@ -158,6 +158,8 @@ final class RoleValues {
         Map<String, String> values = new HashMap<>(settable(version.roles()).values());
         values.putAll(Overrides.ofSecrets(byRole(version.roles(), RoleSpec::secrets)).values());
         values.put("package", version.packageDigest());
+        RoleSpec.databasesOf(version.roles()).forEach(database -> values.merge(
+                Overrides.key(Overrides.ALL_ROLES, Overrides.DATABASES), database.name(), (some, next) -> some + ", " + next));
         for (RoleSpec role : version.roles()) {
             values.remove(Overrides.key(role.name(), Overrides.ROUTES), "");
             if (role.scaleRule().isSet() && !version.overrides().counts().containsKey(role.name())) {

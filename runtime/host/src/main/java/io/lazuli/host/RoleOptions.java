@@ -15,11 +15,12 @@ import java.util.List;
  * @param maxUnavailable how many instances an update stops at once; 0 if the package does not say
  * @param beforeUpdate the job's position in {@code before-update}, from 1; 0 if it is not listed there
  * @param maxSteps how many steps one instance of a workflow role runs at once; 0 for other kinds
+ * @param databases the same for all roles of a version
  */
 public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
         boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue, EntityOptions entity,
-        int maxSteps, WebOptions web, Sizing sizing) {
+        int maxSteps, WebOptions web, Sizing sizing, List<DatabaseRef> databases) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -33,13 +34,14 @@ public record RoleOptions(
         entity = entity == null ? EntityOptions.DEFAULT : entity;
         web = web == null ? WebOptions.NONE : web;
         sizing = sizing == null ? Sizing.NONE : sizing;
+        databases = databases == null ? List.of() : List.copyOf(databases);
     }
 
     public RoleOptions(
             List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
             boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
         this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate, job,
-                QueueOptions.NONE, EntityOptions.DEFAULT, 0, WebOptions.NONE, Sizing.NONE);
+                QueueOptions.NONE, EntityOptions.DEFAULT, 0, WebOptions.NONE, Sizing.NONE, List.of());
     }
 
     public RoleOptions(
@@ -56,49 +58,55 @@ public record RoleOptions(
     public RoleOptions withRoutes(List<Route> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing);
+                job, queue, entity, maxSteps, web, sizing, databases);
     }
 
     public RoleOptions withOwnHeap() {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job,
-                queue, entity, maxSteps, web, sizing);
+                queue, entity, maxSteps, web, sizing, databases);
     }
 
     public RoleOptions withBeforeUpdate(int position) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job,
-                queue, entity, maxSteps, web, sizing);
+                queue, entity, maxSteps, web, sizing, databases);
     }
 
     public RoleOptions withQueue(QueueOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, other, entity, maxSteps, web, sizing);
+                job, other, entity, maxSteps, web, sizing, databases);
     }
 
     public RoleOptions withEntity(EntityOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, other, maxSteps, web, sizing);
+                job, queue, other, maxSteps, web, sizing, databases);
     }
 
     public RoleOptions withMaxSteps(int steps) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, steps, web, sizing);
+                job, queue, entity, steps, web, sizing, databases);
     }
 
     public RoleOptions withWeb(WebOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, other, sizing);
+                job, queue, entity, maxSteps, other, sizing, databases);
     }
 
     public RoleOptions withSizing(Sizing other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, other);
+                job, queue, entity, maxSteps, web, other, databases);
+    }
+
+    public RoleOptions withDatabases(List<DatabaseRef> others) {
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
+                job, queue, entity, maxSteps, web, sizing, others);
     }
 
     /** Whether the instances of a role of this kind listen behind the gateway. */

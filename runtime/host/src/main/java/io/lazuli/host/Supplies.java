@@ -25,4 +25,9 @@ public interface Supplies {
 
     /** It is empty if there is no such secret or version. */
     CompletionStage<Optional<String>> secret(String project, SecretRef secret);
+
+    /** With the current login. It is empty if the project has no such database. */
+    default CompletionStage<Optional<DatabaseAccess>> database(String project, String name) {
+        return CompletableFuture.completedStage(Optional.empty());
+    }
 }

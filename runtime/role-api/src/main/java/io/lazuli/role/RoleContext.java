@@ -56,6 +56,22 @@ public interface RoleContext {
     /** A queue of the deployment's storage account; nothing is created or checked by this call. */
     RoleQueue queue(String name);
 
+    /** The SQL databases that the deployment names in {@code databases}, in that order. This call connects to none. */
+    default List<RoleDatabase> databases() {
+        return List.of();
+    }
+
+    /**
+     * One of {@link #databases()}.
+     *
+     * @throws IllegalArgumentException if the deployment does not name it
+     */
+    default RoleDatabase database(String name) {
+        return databases().stream().filter(database -> database.name().equals(name)).findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("role " + role() + " has no database '" + name
+                        + "'; name it in 'databases' of service.conf, or in a test by TestRole.database"));
+    }
+
     /**
      * Tells the cloud that this instance makes progress. If the role has {@code heartbeat} in {@code service.conf}, an
      * instance that is Ready and does not call this for so long is recycled. Without that key the call has no effect.

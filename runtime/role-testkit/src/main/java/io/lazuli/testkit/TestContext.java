@@ -3,6 +3,7 @@ package io.lazuli.testkit;
 import io.lazuli.role.EntityRef;
 import io.lazuli.role.EntityRole;
 import io.lazuli.role.RoleContext;
+import io.lazuli.role.RoleDatabase;
 import io.lazuli.role.RoleQueue;
 import io.lazuli.role.WorkflowRef;
 import io.lazuli.role.WorkflowRole;
@@ -40,6 +41,7 @@ final class TestContext implements RoleContext {
     private final Map<String, String> settings;
     private final Optional<String> connectionString;
     private final Optional<List<String>> jobArguments;
+    private final List<RoleDatabase> databases;
     private final TestLog log;
     private TestNode node;
     private final CompletableFuture<Void> stopped = new Stopped();
@@ -53,13 +55,14 @@ final class TestContext implements RoleContext {
 
     TestContext(
             TestCloud cloud, String role, int number, Map<String, String> settings, Optional<String> connectionString,
-            Optional<List<String>> jobArguments) {
+            Optional<List<String>> jobArguments, List<RoleDatabase> databases) {
         this.cloud = cloud;
         this.role = role;
         this.number = number;
         this.settings = settings;
         this.connectionString = connectionString;
         this.jobArguments = jobArguments;
+        this.databases = databases;
         this.log = new TestLog(instanceId());
     }
 
@@ -126,6 +129,11 @@ final class TestContext implements RoleContext {
     public String storageConnectionString() {
         return connectionString.orElseThrow(() -> new UnsupportedOperationException(
                 "the testkit has no storage endpoint; name one with TestRole.storageConnectionString"));
+    }
+
+    @Override
+    public List<RoleDatabase> databases() {
+        return databases;
     }
 
     @Override

@@ -4,12 +4,15 @@ import com.sun.net.httpserver.HttpHandler;
 import io.lazuli.role.ActorRole;
 import io.lazuli.role.EntityRole;
 import io.lazuli.role.QueueRole;
+import io.lazuli.role.RoleDatabase;
 import io.lazuli.role.WorkerRole;
 import io.lazuli.role.WorkflowRole;
 import io.lazuli.role.delivery.QueueOptions;
+import io.lazuli.support.database.JdbcDatabase;
 import io.lazuli.support.entity.QueueFeed;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +29,7 @@ public final class TestRole {
     private final TestCloud cloud;
     private final String name;
     private final Map<String, String> settings = new HashMap<>();
+    private final Map<String, RoleDatabase> databases = new LinkedHashMap<>();
     private Optional<String> connectionString = Optional.empty();
     private String queue;
     private boolean queueNamed;
@@ -49,6 +53,13 @@ public final class TestRole {
     /** For a role that uses an Azure SDK. The testkit has no storage endpoint of its own. */
     public TestRole storageConnectionString(String value) {
         connectionString = Optional.of(value);
+        return this;
+    }
+
+    /** Adds one of the role's {@code databases}. The testkit runs no server, and makes no settings of these values. */
+    public TestRole database(String databaseName, String jdbcUrl, String user, String password) {
+        databases.put(databaseName,
+                new JdbcDatabase(databaseName, jdbcUrl, user, password, Thread.currentThread().getContextClassLoader()));
         return this;
     }
 
@@ -161,7 +172,8 @@ public final class TestRole {
         while (taken.contains(number)) {
             number++;
         }
-        return new TestContext(cloud, name, number, Map.copyOf(settings), connectionString, jobArguments);
+        return new TestContext(
+                cloud, name, number, Map.copyOf(settings), connectionString, jobArguments, List.copyOf(databases.values()));
     }
 
     private <T extends TestInstance> T started(T instance, WorkerRole code) {

@@ -141,6 +141,6 @@ public final class TestWorkflows<I, O> extends TestInstance {
     /** Their lines stay out of {@link #logs}. */
     private Replays replays() {
         return new Replays(new TestContext(context.cloud, context.role(), context.number, context.settings(), Optional.empty(),
-                Optional.empty()).codeOf(role));
+                Optional.empty(), context.databases()).codeOf(role));
     }
 }

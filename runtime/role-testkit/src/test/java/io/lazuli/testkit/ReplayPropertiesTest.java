@@ -109,7 +109,8 @@ class ReplayPropertiesTest {
         }
     }
 
-    private final TestContext context = new TestContext(new TestCloud(), "flow", 0, Map.of(), Optional.empty(), Optional.empty());
+    private final TestContext context =
+            new TestContext(new TestCloud(), "flow", 0, Map.of(), Optional.empty(), Optional.empty(), List.of());
     private final WorkflowCode plain = codeOf(new Program("work", false));
     private final WorkflowCode meddling = codeOf(new Program("work", true));
     private final WorkflowCode renamed = codeOf(new Program("other", false));

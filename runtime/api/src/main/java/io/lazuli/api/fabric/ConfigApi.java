@@ -58,7 +58,8 @@ public final class ConfigApi {
      *
      * @param settings each {@code role.key=value}
      * @param secrets each {@code role.key=name of a secret}
-     * @param keys each {@code role.key=value}, with one of {@link #KEYS}; {@code unset=role.keys.key} takes one back
+     * @param keys each {@code role.key=value}, with one of {@link #KEYS}; {@code unset=role.keys.key} takes one back.
+     *     The key of all roles is {@code *.databases}
      */
     public record Settings(
             List<String> settings, List<String> secrets, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keys) {
@@ -80,6 +81,7 @@ public final class ConfigApi {
             @InQuery("Whether the new version is staged, if the deployment exists") Boolean staged,
             @InQuery("Whether the deployment is updated, if it exists") Boolean update,
             @InQuery(value = "The SHA-256 of a stored package", name = "package", fallback = "") String digest,
+            @InQuery("Whether the databases are created that it names and its project lacks") Boolean createDatabases,
             @InBody(optional = true) Settings body) {}
 
     public record Compare(

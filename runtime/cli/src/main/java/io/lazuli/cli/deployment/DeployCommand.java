@@ -39,6 +39,9 @@ public final class DeployCommand extends UpdateCommand {
     @Option(names = "--staged", description = "Start the web roles beside those that run, at staging-NAME, until 'lazuli swap'.")
     private boolean staged;
 
+    @Option(names = "--create-databases", description = "Create the databases that it names and its project lacks.")
+    private boolean createDatabases;
+
     @Mixin
     private OverrideOptions overrides;
 
@@ -68,9 +71,9 @@ public final class DeployCommand extends UpdateCommand {
         if (guessed) {
             refuseToReplace(admin, deployment, local);
         }
-        Deployed deployed = given.send(console(),
-                (change, body) -> send(admin, ConfigApi.DEPLOY,
-                        new ConfigApi.DeployStored(deployment, policy.addTo(change), staged, !guessed, digest.get(), body)),
+        Deployed deployed = given.send(console(), createDatabases,
+                (change, body) -> send(admin, ConfigApi.DEPLOY, new ConfigApi.DeployStored(
+                        deployment, policy.addTo(change), staged, !guessed, digest.get(), createDatabases ? true : null, body)),
                 change -> send(admin, UpdateApi.DEPLOY,
                         new UpdateApi.Deploy(deployment, policy.addTo(change), staged, !guessed, digest.get())));
         SettingWarnings.print(console(), deployed);

@@ -35,7 +35,8 @@ public final class KeyOptions {
     private List<String> fallback = List.of();
 
     @Option(names = "--key", paramLabel = "[ROLE.]KEY=VALUE",
-            description = "Any other key of service.conf, such as start-timeout=10m (default role: web); may be repeated.")
+            description = "Any other key of service.conf, such as start-timeout=10m (default role: web) or databases=shop; "
+                    + "may be repeated.")
     private List<String> keys = List.of();
 
     @Option(names = "--unset-key", paramLabel = "[ROLE.]KEY", description = "Return to the package's key; may be repeated.")
@@ -92,6 +93,9 @@ public final class KeyOptions {
 
     private static String withRole(String text) {
         String key = text.split("=", 2)[0].strip();
+        if (key.equals("databases")) {
+            return Overrides.ALL_ROLES + "." + text;
+        }
         return key.contains(".") && !OF_BLOCK.matcher(key).matches() ? text : DEFAULT_ROLE + "." + text;
     }
 }

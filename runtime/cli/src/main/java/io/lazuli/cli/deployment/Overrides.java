@@ -32,7 +32,13 @@ record Overrides(List<String> counts, List<String> settings, List<String> secret
      * @param inBody gets a change without settings
      */
     <R> R send(Console console, BiFunction<Change, ConfigApi.Settings, R> inBody, Function<Change, R> inQuery) {
-        if (!settings.isEmpty() || !secrets.isEmpty() || !keys.isEmpty()) {
+        return send(console, false, inBody, inQuery);
+    }
+
+    /** @param preferBody whether that form is tried also without settings */
+    <R> R send(
+            Console console, boolean preferBody, BiFunction<Change, ConfigApi.Settings, R> inBody, Function<Change, R> inQuery) {
+        if (preferBody || !settings.isEmpty() || !secrets.isEmpty() || !keys.isEmpty()) {
             try {
                 return inBody.apply(changeWith(List.of()), body());
             } catch (AdminException e) {

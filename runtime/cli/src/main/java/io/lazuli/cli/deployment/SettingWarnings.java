@@ -61,6 +61,9 @@ final class SettingWarnings {
 
     /** For a setting that is named like a key of {@code service.conf}. */
     private static String hint(AdminClient admin, Key key) {
+        if (key.name().equals("databases")) {
+            return "; to give the roles a database, use '--key databases=NAME'";
+        }
         try {
             if (!LIKE_A_ROLE_KEY.matcher(key.name()).matches() || PROPERTIES.containsKey(key.name())) {
                 return "";

@@ -121,7 +121,7 @@ public final class UpdateWatch {
                 tell(switch (cause) {
                     case "swap" -> "the web roles now serve";
                     case "stage" -> "staging";
-                    case "restart" -> "restarting as";
+                    case "restart", "password" -> "restarting as";
                     default -> "updating to";
                 } + " version " + version + " (package " + shortDigest(entry.packageDigest()) + ")");
                 for (nextStep = nextStep < 0 ? step : nextStep; nextStep <= step && nextStep < steps.size(); nextStep++) {

@@ -50,6 +50,9 @@ public final class DevCommand extends CloudCommand {
     @Option(names = "--env-file", paramLabel = "[ROLE=]FILE", description = "Settings from a .env file; may be repeated.")
     private List<String> envFiles = List.of();
 
+    @Option(names = "--create-databases", description = "Create the databases that it names and its project lacks.")
+    private boolean createDatabases;
+
     @Mixin
     private KeyOptions keys;
 
@@ -138,6 +141,9 @@ public final class DevCommand extends CloudCommand {
         settings.forEach(setting -> line.add("--set=" + setting));
         envFiles.forEach(file -> line.add("--env-file=" + file));
         line.addAll(keys.arguments());
+        if (createDatabases) {
+            line.add("--create-databases");
+        }
         options().execute(line.toArray(String[]::new));
     }
 }

@@ -44,5 +44,7 @@ public enum FabricErrorCode {
     /** The caller lacks a grant that the router could not know to be needed. */
     FORBIDDEN,
     MOVE_REFUSED,
-    SECRET_NOT_FOUND
+    SECRET_NOT_FOUND,
+    DATABASE_NOT_FOUND,
+    DATABASE_NOT_CREATED
 }

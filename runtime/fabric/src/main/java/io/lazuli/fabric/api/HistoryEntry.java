@@ -17,6 +17,8 @@ public record HistoryEntry(
     public static final String FOR_SECRETS = "secrets:";
     /** Begins the request id of a rolling restart. No client can send such an id either. */
     public static final String FOR_RESTART = "restart:";
+    /** Begins the request id of a restart that a new password of a database has caused. */
+    public static final String FOR_PASSWORDS = FOR_RESTART + "passwords:";
 
     /** The command that made a version. */
     public enum Cause { DEPLOY, SET, ROLLBACK, STAGE, SWAP }
@@ -36,6 +38,11 @@ public record HistoryEntry(
     /** Whether the cloud has made it, for new versions of secrets. Its cause is {@link Cause#SET}. */
     public boolean followsSecrets() {
         return requestIds.stream().anyMatch(id -> id.startsWith(FOR_SECRETS));
+    }
+
+    /** Whether the cloud has made it, for new passwords of databases. It is a restart too. */
+    public boolean followsPasswords() {
+        return requestIds.stream().anyMatch(id -> id.startsWith(FOR_PASSWORDS));
     }
 
     /** Whether it differs from the version before it only by new instances. Its cause is {@link Cause#SET}. */

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.api;
 
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.RunResult;
 import io.lazuli.host.SecretRef;
@@ -59,8 +60,22 @@ public interface JobService {
      */
     record JobInfo(String role, JobOptions options, boolean beforeUpdate, long nextMillis, boolean overdue) {}
 
-    /** See {@link #list}. */
-    record JobList(List<JobInfo> jobs, List<RunInfo> runs) {}
+    /**
+     * See {@link #list}.
+     *
+     * @param databases of the runs that have not ended
+     */
+    record JobList(List<JobInfo> jobs, List<RunInfo> runs, List<DatabaseRef> databases) {
+
+        public JobList {
+            // A node of an earlier version sends none.
+            databases = databases == null ? List.of() : List.copyOf(databases);
+        }
+
+        public JobList(List<JobInfo> jobs, List<RunInfo> runs) {
+            this(jobs, runs, List.of());
+        }
+    }
 
     /**
      * See {@link #read}.

@@ -30,6 +30,8 @@ public record Overrides(Map<String, String> values, boolean complete) {
     public static final String SETTINGS = "settings.";
     public static final String SECRETS = "secrets.";
     public static final String KEYS = "keys.";
+    /** The one key that is set for all roles. */
+    public static final String DATABASES = "databases";
     public static final String ALL_ROLES = "*";
     /** In a {@link SecretRef} of a change. No stored version has it. */
     public static final int UNPINNED = 0;

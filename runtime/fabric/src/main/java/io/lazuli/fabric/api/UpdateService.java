@@ -1,6 +1,7 @@
 package io.lazuli.fabric.api;
 
 import io.lazuli.host.CallableRole;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.WebRoleInfo;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
  * Changes the versions of deployments. A change is durable when its stage completes, and then goes on by itself;
@@ -80,6 +82,12 @@ public interface UpdateService {
     /** Begins the update to the newest versions of its secrets, if one is due and can begin. */
     CompletionStage<Roll> followSecrets(String name);
 
+    /** Which databases it needs. There are none if the name has no deployment, or one that is being removed. */
+    CompletionStage<DatabaseUse> databaseUse(String name);
+
+    /** As {@link #followSecrets}, for the passwords of its databases. Every other update takes the newest ones too. */
+    CompletionStage<Roll> followPasswords(String name);
+
     /**
      * Checks further secrets for one run of a role, and pins their newest versions.
      *
@@ -103,7 +111,13 @@ public interface UpdateService {
     record SecretUse(String deployment, Set<SecretRef> running, Set<SecretRef> kept) {}
 
     /**
-     * How a deployment stands to the newest versions of its secrets.
+     * @param named by the current version, by the update under way, and by the staged version
+     * @param running those, unless it is stopped, and those of the runs that have not ended
+     */
+    record DatabaseUse(List<DatabaseRef> named, List<DatabaseRef> running) {}
+
+    /**
+     * How a deployment stands to the newest versions of its secrets, or of its passwords.
      *
      * @param version of the update, while it is updating; else 0
      * @param reason why it waits or is held
@@ -121,8 +135,20 @@ public interface UpdateService {
      * @param requestId a request with an id that the history knows changes nothing again
      * @param unset keys of overrides that are dropped
      * @param reset whether all earlier overrides are dropped
+     * @param createDatabases whether the databases are created that the new version names and its project lacks
      */
-    record Change(String requestId, Overrides overrides, Set<String> unset, boolean reset, UpdatePolicy policy) {}
+    record Change(
+            String requestId, Overrides overrides, Set<String> unset, boolean reset, UpdatePolicy policy,
+            boolean createDatabases) {
+
+        public Change(String requestId, Overrides overrides, Set<String> unset, boolean reset, UpdatePolicy policy) {
+            this(requestId, overrides, unset, reset, policy, false);
+        }
+
+        public Change creatingDatabases(boolean wanted) {
+            return new Change(requestId, overrides, unset, reset, policy, wanted);
+        }
+    }
 
     /**
      * @param version the one that the request has made, continued or cancelled
@@ -132,6 +158,10 @@ public interface UpdateService {
 
         public Accepted(Effect effect, int version) {
             this(effect, version, List.of());
+        }
+
+        public Accepted warning(List<String> more) {
+            return new Accepted(effect, version, Stream.concat(warnings.stream(), more.stream()).toList());
         }
     }
 

@@ -6,6 +6,7 @@ import io.lazuli.fabric.deployment.DeploymentEvent.TenancyChanged;
 import io.lazuli.fabric.deployment.DeploymentReply.Refused;
 import io.lazuli.fabric.deployment.DeploymentState.Decision;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.RoleKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,6 +112,11 @@ public final class Owning {
                 || AutoCounts.following(state).stream().anyMatch(role -> role.kind() == RoleKind.WORKFLOW)) {
             return Optional.of("'" + name + "' runs workflows, whose hub cannot move with it; purge them, and run 'lazuli stop "
                     + name + "' first");
+        }
+        Optional<DatabaseRef> database = state.allVersions().flatMap(version -> version.databases().stream()).findFirst();
+        if (database.isPresent()) {
+            return Optional.of("'" + name + "' names the database '" + database.get().name() + "', which stays in its project; "
+                    + "take that back with 'lazuli set " + name + " --key databases=' first");
         }
         return state.allVersions().anyMatch(version -> !version.overrides().secretRefs().isEmpty())
                 ? Optional.of("'" + name + "' uses secrets of its project; take those settings back with 'lazuli set " + name

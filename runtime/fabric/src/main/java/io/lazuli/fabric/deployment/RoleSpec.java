@@ -1,5 +1,6 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -8,6 +9,9 @@ import io.lazuli.host.SecretRef;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One role of a deployment as it shall be.
@@ -53,6 +57,21 @@ public record RoleSpec(
 
     public ScaleRule scaleRule() {
         return options.sizing().scale();
+    }
+
+    /** The databases of a version, which all of its roles share. */
+    public static List<DatabaseRef> databasesOf(List<RoleSpec> roles) {
+        return roles.isEmpty() ? List.of() : roles.getFirst().options().databases();
+    }
+
+    /** Of its plain settings and of its secrets. */
+    public Set<String> settingNames() {
+        return Stream.concat(settings.keySet().stream(), secrets.keySet().stream()).collect(Collectors.toSet());
+    }
+
+    public RoleSpec withDatabases(List<DatabaseRef> databases) {
+        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, instances,
+                options.withDatabases(databases), secrets);
     }
 
     public RoleSpec withInstances(int count) {

@@ -1,6 +1,7 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.Overrides;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleKind;
@@ -35,6 +36,10 @@ public record Version(
 
     public Optional<RoleSpec> role(String name) {
         return roles.stream().filter(role -> role.name().equals(name)).findFirst();
+    }
+
+    public List<DatabaseRef> databases() {
+        return RoleSpec.databasesOf(roles);
     }
 
     /** The jobs that must succeed, in this order, before an instance of this version starts. */

@@ -23,6 +23,7 @@ import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.Versions;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.SecretRef;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,6 +112,19 @@ final class UpdateFormat {
         role.path("secrets").properties().forEach(secret -> secrets.put(
                 secret.getKey(), new SecretRef(text(secret.getValue(), "name"), (int) number(secret.getValue(), "version"))));
         return secrets;
+    }
+
+    /** Nothing for a role without databases. */
+    static void writeDatabases(ObjectNode options, List<DatabaseRef> databases) {
+        databases.forEach(database -> options.withArrayProperty("databases").addObject()
+                .put("name", database.name()).put("id", database.id()).put("passwordVersion", database.passwordVersion()));
+    }
+
+    static List<DatabaseRef> databases(JsonNode options) {
+        List<DatabaseRef> databases = new ArrayList<>();
+        options.path("databases").forEach(json ->
+                databases.add(new DatabaseRef(text(json, "name"), text(json, "id"), (int) number(json, "passwordVersion"))));
+        return databases;
     }
 
     /** Nothing for a deployment that is as an earlier release left it. */

@@ -28,7 +28,8 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
             case JobRequest.FindRun find -> find(find.role(), find.number(), run -> run);
             case JobRequest.ListJobs list -> new JobReply.Listed(new JobList(
                     view.jobs().stream().map(this::jobInfo).toList(),
-                    planner.state().runs().stream().map(this::runInfo).toList()));
+                    planner.state().runs().stream().map(this::runInfo).toList(),
+                    planner.state().active().flatMap(run -> run.role().options().databases().stream()).distinct().toList()));
         };
     }
 

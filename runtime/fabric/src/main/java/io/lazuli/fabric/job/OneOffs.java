@@ -42,7 +42,8 @@ final class OneOffs {
 
     static RoleSpec running(RoleSpec role, String program) {
         RoleOptions options = new RoleOptions(
-                List.of(program), "", role.options().startTimeoutMillis(), 0, List.of(), false, 0, 0, SIDE_BY_SIDE);
+                List.of(program), "", role.options().startTimeoutMillis(), 0, List.of(), false, 0, 0, SIDE_BY_SIDE)
+                .withDatabases(role.options().databases());
         return new RoleSpec(role.name(), role.kind(), "", Isolation.PROCESS, role.memoryMib(), role.stopTimeoutMillis(),
                 role.settings(), 0, options, role.secrets());
     }

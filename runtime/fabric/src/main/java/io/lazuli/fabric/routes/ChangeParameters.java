@@ -106,7 +106,9 @@ final class ChangeParameters {
             RoleQuantities.doubt(name, value).ifPresent(doubt -> {
                 throw ApiException.invalid(name + ": " + doubt);
             });
-            keys.computeIfAbsent(Name.ROLE.checked(key.group(1).strip()), any -> new HashMap<>()).put(name, value);
+            String role = key.group(1).strip();
+            boolean ofAll = role.equals(Overrides.ALL_ROLES) && name.equals(Overrides.DATABASES);
+            keys.computeIfAbsent(ofAll ? role : Name.ROLE.checked(role), any -> new HashMap<>()).put(name, value);
         }
         return keys;
     }

@@ -88,7 +88,8 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
     }
 
     private CompletionStage<Answer<Accepted>> deployStored(ConfigApi.DeployStored request, Call call) {
-        UpdateService.Change change = read(request.change(), request.body(), call);
+        UpdateService.Change change = read(request.change(), request.body(), call)
+                .creatingDatabases(Boolean.TRUE.equals(request.createDatabases()));
         IfExists ifExists = ifExists(request.staged(), request.update());
         return usable(request.digest(), call)
                 .thenCompose(digest -> updates(call).deploy(request.name(), digest, ifExists, change))
@@ -137,7 +138,8 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
     }
 
     private static UpdateApi.Version version(HistoryEntry entry) {
-        String cause = entry.followsSecrets() ? "secret" : entry.isRestart() ? "restart" : ApiJson.word(entry.cause());
+        String cause = entry.followsSecrets() ? "secret" : entry.followsPasswords() ? "password"
+                : entry.isRestart() ? "restart" : ApiJson.word(entry.cause());
         HistoryEntry.Outcome outcome =
                 entry.wasLive() && !entry.error().isEmpty() ? HistoryEntry.Outcome.FAILED : entry.outcome();
         return new UpdateApi.Version(

@@ -2,15 +2,19 @@ package io.lazuli.fabric.service;
 
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountService;
+import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
+import io.lazuli.host.DatabaseAccess;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.Supplies;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.ServiceRefusal;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.databases.DatabaseBindings;
 import io.lazuli.service.keys.SecretValues;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
-/** Reads the keys of projects' accounts, and their secrets, for the roles of this node. */
+/** Reads the keys of projects' accounts, their secrets and the logins of their databases, for the roles of this node. */
 final class CloudSupplies implements Supplies {
 
     /** All instances of a project ask for its key again and again. They share an answer for so long. */
@@ -48,6 +52,19 @@ final class CloudSupplies implements Supplies {
     @Override
     public CompletionStage<Optional<String>> secret(String project, SecretRef secret) {
         return node.require(SecretValues.class).value(project, secret.name(), secret.version());
+    }
+
+    @Override
+    public CompletionStage<Optional<DatabaseAccess>> database(String project, String name) {
+        return node.require(DatabaseBindings.class).login(project, name).handle((found, failure) -> {
+            if (failure != null) {
+                throw Failures.cause(failure) instanceof ServiceRefusal refusal && !refusal.isTemporary()
+                        ? new StartFailure(StartFailure.Kind.LASTING, FabricAsking.rootMessage(failure))
+                        : new CompletionException(Failures.cause(failure));
+            }
+            return found.map(login ->
+                    new DatabaseAccess(name, login.host(), login.port(), login.user(), login.password(), login.parameters()));
+        });
     }
 
     private CompletionStage<StorageAccess> read(Tenancy tenancy) {

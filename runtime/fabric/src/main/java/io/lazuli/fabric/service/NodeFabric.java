@@ -37,7 +37,10 @@ import io.lazuli.service.Salvage;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.UploadDirectory;
+import io.lazuli.service.databases.DatabaseBindings;
+import io.lazuli.service.databases.DatabaseUsers;
 import io.lazuli.service.keys.SecretValues;
+import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.ProjectData;
 import io.lazuli.storage.journal.LostJournals;
 import io.lazuli.storage.model.PartitionKind;
@@ -45,6 +48,7 @@ import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.store.LeaderBoard;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -81,10 +85,12 @@ public final class NodeFabric implements Service {
         Backlogs backlogs = new StoredBacklogs(node.rows(), node.require(ConfiguredAccounts.class).home().account(),
                 (account, deployment, role) -> node.require(Hooks.OpenWork.class).of(account, deployment, role), node.clock());
         node.provide(Backlogs.class, backlogs);
+        Optional<DatabaseBindings> databases = node.all(DatabaseBindings.class).stream().findAny();
         FabricService fabric = Fabric.start(node.system(), new Fabric.Needs(
                 settings, packages, new PurgingState(state, projects, new ComputeNodes(node.system())), projects,
                 node.all(SecretValues.class).stream().findAny().orElse(SecretValues.NONE), node.clock(), node.blocking(),
-                backlogs));
+                backlogs, databases));
+        databases.ifPresent(bindings -> followDatabases(node, new DatabaseDeployments(fabric, bindings)));
         node.provide(StoredProjects.class, projects);
         node.provide(ComputeNodes.Tenures.class, name -> fabric.tenure(name).thenApply(Tenure::number));
         node.provide(PackageSource.class, packages);
@@ -123,6 +129,14 @@ public final class NodeFabric implements Service {
                 .item("deployment " + deployment + ": journals and shards that are lost and will begin empty: " + count));
         LostJournals.hit(salvage.store(),
                 name -> salvage.findings().item("journal " + name + ": damaged; events or snapshots may be missing"));
+    }
+
+    private static void followDatabases(ServiceContext node, DatabaseDeployments deployments) {
+        node.provide(DatabaseUsers.class, deployments);
+        PasswordUpkeep upkeep = new PasswordUpkeep(deployments);
+        node.repeat(new Periodic.OnLeader(
+                "follow-passwords", PasswordUpkeep.INTERVAL, FormatLevel.DATABASES, upkeep, upkeep::resign));
+        node.metrics("passwords", upkeep::sample);
     }
 
     private static CompletionStage<List<String>> workflowRoles(FabricService fabric, String deployment) {

@@ -1,6 +1,7 @@
 package io.lazuli.host.agent;
 
 import io.lazuli.host.CallableRole;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.EntityOptions;
 import io.lazuli.host.GatewayDemand;
 import io.lazuli.host.InstanceKey;
@@ -69,6 +70,7 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1335, NodeAgentProtocol.TrySandbox.class)
                 .message(1336, NodeAgentProtocol.Purge.class)
                 .message(1337, WebOptions.class)
+                .message(1338, DatabaseRef.class)
                 .message(2180, Sizing.class)
                 .message(2181, ScaleRule.class)
                 .message(2182, Resources.class)

@@ -1,5 +1,6 @@
 package io.lazuli.host.code;
 
+import io.lazuli.host.DatabaseVariables;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What one run of an instance needs to know.
@@ -19,7 +21,7 @@ import java.util.Map;
  * @param interruptAfterMillis from being asked to stop to being interrupted
  * @param memoryMib the role's {@code memory}
  * @param arguments of a job
- * @param grant its secrets are added to the settings
+ * @param grant its secrets and the variables of its databases are added to the settings
  */
 public record CodeSpec(
         InstanceKey key, long generation, long run, RoleKind kind, String roleClass, Map<String, String> settings,
@@ -32,6 +34,7 @@ public record CodeSpec(
     public CodeSpec {
         Map<String, String> all = new HashMap<>(settings);
         all.putAll(grant.secrets());
+        all.putAll(DatabaseVariables.of(grant.databases(), all.keySet()));
         settings = Map.copyOf(all);
         arguments = List.copyOf(arguments);
     }
@@ -46,9 +49,9 @@ public record CodeSpec(
 
     /** Errors are stored and shown to readers. So this also hides the plain settings that look like secrets. */
     public Mask errorMask() {
-        return Mask.of(settings.entrySet().stream().filter(setting -> grant.secrets().containsKey(setting.getKey())
-                || (setting.getValue().length() >= MIN_PASSWORD_CHARS && Secrets.isSecret(setting.getKey(), setting.getValue())))
-                .map(Map.Entry::getValue).toList());
+        return Mask.of(Stream.concat(grant.secretValues().stream(), settings.entrySet().stream()
+                .filter(setting -> setting.getValue().length() >= MIN_PASSWORD_CHARS)
+                .filter(setting -> Secrets.isSecret(setting.getKey(), setting.getValue())).map(Map.Entry::getValue)).toList());
     }
 
     /** Null for code that needs none. Blocks. */

@@ -1,10 +1,13 @@
 package io.lazuli.host.code;
 
+import io.lazuli.host.DatabaseAccess;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.log.Mask;
 import io.lazuli.host.sandbox.Sandboxes;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a node has fetched and checked for one run.
@@ -13,17 +16,29 @@ import java.util.Optional;
  * @param secrets the values of settings by their keys
  * @param sandboxes present if the code may run only in a sandbox
  */
-public record Grant(Optional<StorageAccess> storage, Map<String, String> secrets, Optional<Sandboxes> sandboxes) {
+public record Grant(
+        Optional<StorageAccess> storage, Map<String, String> secrets, Optional<Sandboxes> sandboxes,
+        List<DatabaseAccess> databases) {
 
-    public static final Grant NONE = new Grant(Optional.empty(), Map.of(), Optional.empty());
+    public static final Grant NONE = new Grant(Optional.empty(), Map.of(), Optional.empty(), List.of());
 
     public Grant {
         secrets = Map.copyOf(secrets);
+        databases = List.copyOf(databases);
+    }
+
+    public Grant with(List<DatabaseAccess> others) {
+        return new Grant(storage, secrets, sandboxes, others);
+    }
+
+    /** The secrets, and the passwords of the databases. */
+    public List<String> secretValues() {
+        return Stream.concat(secrets.values().stream(), databases.stream().flatMap(one -> one.passwordForms().stream())).toList();
     }
 
     /** Hides the secrets. */
     public Mask mask() {
-        return Mask.of(secrets.values());
+        return Mask.of(secretValues());
     }
 
     /** Without the secrets. */

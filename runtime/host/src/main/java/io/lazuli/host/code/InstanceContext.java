@@ -9,9 +9,11 @@ import io.lazuli.host.queue.QueueClient;
 import io.lazuli.role.EntityRef;
 import io.lazuli.role.EntityRole;
 import io.lazuli.role.RoleContext;
+import io.lazuli.role.RoleDatabase;
 import io.lazuli.role.RoleQueue;
 import io.lazuli.role.WorkflowRef;
 import io.lazuli.role.WorkflowRole;
+import io.lazuli.support.database.JdbcDatabase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -42,6 +44,7 @@ final class InstanceContext implements RoleContext {
     private volatile boolean hung;
     /** Set before the role gets this context. */
     private volatile NodeAccess node;
+    private volatile List<RoleDatabase> databases = List.of();
     private volatile int exitCode;
     private volatile boolean stopping;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -141,6 +144,11 @@ final class InstanceContext implements RoleContext {
     }
 
     @Override
+    public List<RoleDatabase> databases() {
+        return databases;
+    }
+
+    @Override
     public RoleQueue queue(String name) {
         return queues.queue(name, stopped);
     }
@@ -213,6 +221,8 @@ final class InstanceContext implements RoleContext {
 
     void loaded(RoleClassLoader loader, InstanceLog log) {
         node = new NodeAccess(spec, loader, log);
+        databases = spec.grant().databases().stream().<RoleDatabase>map(
+                access -> new JdbcDatabase(access.name(), access.jdbcUrl(), access.user(), access.password(), loader)).toList();
     }
 
     NodeAccess node() {

@@ -1,5 +1,7 @@
 package io.lazuli.host.instance;
 
+import io.lazuli.host.DatabaseAccess;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.StartFailure;
@@ -31,7 +33,8 @@ public record Grants(Supplies supplies, Sandboxes sandboxes, NameFiles files, Ex
         return CompletableFuture.runAsync(() -> claim(spec), blocking).thenCompose(claimed -> sandboxesOf(spec)).thenCompose(
                 confined -> storageOf(spec, earlier.flatMap(Grant::storage)).thenCombine(
                         earlier.isPresent() ? CompletableFuture.completedStage(earlier.get().secrets()) : secretsOf(spec),
-                        (storage, secrets) -> new Grant(storage, secrets, confined)));
+                        (storage, secrets) -> new Grant(storage, secrets, confined, List.of()))
+                        .thenCombine(databasesOf(spec, earlier.map(Grant::databases)), Grant::with));
     }
 
     /** Empty for the node's own account. Only the default project gets that. */
@@ -82,6 +85,22 @@ public record Grants(Supplies supplies, Sandboxes sandboxes, NameFiles files, Ex
             return null;
         })));
         return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new)).thenApply(all -> values);
+    }
+
+    /** They are read for each run, because a password may have been rolled. */
+    private CompletionStage<List<DatabaseAccess>> databasesOf(InstanceSpec spec, Optional<List<DatabaseAccess>> earlier) {
+        String project = spec.tenancy().project();
+        List<CompletableFuture<DatabaseAccess>> reads = spec.options().databases().stream().map(DatabaseRef::name)
+                .map(name -> inTime(supplies.database(project, name)).thenApply(found -> found.orElseThrow(
+                        () -> new StartFailure(StartFailure.Kind.LASTING, "project '" + project + "' has no database '" + name
+                                + "'; restore it, or make it with 'lazuli database create'")))).toList();
+        return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new)).handle((all, failure) -> {
+            if (failure == null) {
+                return reads.stream().map(CompletableFuture::join).toList();
+            }
+            StartFailure why = StartFailure.of("the node cannot get the login of a database", failure);
+            return earlier.filter(known -> why.kind() == StartFailure.Kind.TEMPORARY).orElseThrow(() -> why);
+        });
     }
 
     private static <T> CompletableFuture<T> inTime(CompletionStage<T> stage) {

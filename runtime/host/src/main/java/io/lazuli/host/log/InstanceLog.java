@@ -39,7 +39,7 @@ public final class InstanceLog implements AutoCloseable {
 
     private final Path file;
     private final long maxBytes;
-    private final Mask mask;
+    private volatile Mask mask;
     /** Takes the level and the text of each record in place of the file. Null if there is a file. */
     private final BiConsumer<String, String> relay;
     private final ReentrantLock lock = new ReentrantLock();
@@ -68,6 +68,10 @@ public final class InstanceLog implements AutoCloseable {
     /** Another writer of the same log. */
     public InstanceLog masking(Mask other) {
         return new InstanceLog(file, maxBytes, other, relay);
+    }
+
+    public synchronized void hideToo(Mask other) {
+        mask = mask.and(other);
     }
 
     /** Appends a record; its further lines are kept as they are. */

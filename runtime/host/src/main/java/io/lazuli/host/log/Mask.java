@@ -32,6 +32,10 @@ public final class Mask {
                 .distinct().toList());
     }
 
+    Mask and(Mask other) {
+        return new Mask(Stream.concat(parts.stream(), other.parts.stream()).distinct().toList());
+    }
+
     public String apply(String text) {
         BitSet hidden = new BitSet(0);
         for (String part : parts) {

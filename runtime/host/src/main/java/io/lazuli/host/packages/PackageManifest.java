@@ -1,5 +1,6 @@
 package io.lazuli.host.packages;
 
+import io.lazuli.host.DatabaseVariables;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.wire.WireMessage;
@@ -65,6 +66,7 @@ public record PackageManifest(List<RoleManifest> roles, String name) implements 
         }
         TreeSet<String> missing = new TreeSet<>(role.requiredSettings());
         missing.removeAll(settings.keySet());
+        missing.removeAll(DatabaseVariables.names(role.options().databases(), settings.keySet()));
         if (!missing.isEmpty()) {
             throw new InvalidPackageException(Code.MISSING_SETTING, "role '" + role.name() + "' requires the setting '" + missing.first()
                     + "', which has no value; give it with --set " + role.name() + "." + missing.first() + "=VALUE");

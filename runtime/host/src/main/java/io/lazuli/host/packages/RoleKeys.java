@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /** The keys of a role in {@code service.conf} that can be set by hand, in the place of the package's values. Pure. */
 public final class RoleKeys {
 
+    /** In the place of a role, for a key at the top. */
+    static final String ALL_ROLES = "*";
+
     /** They were checked against the package's files when it was stored. */
     private static final Set<String> OF_CODE = Set.of(
             "kind", "class", "command", WebConf.WAR, WebConf.SITE, "isolation", "http", "state", "heartbeat",
@@ -36,6 +39,11 @@ public final class RoleKeys {
         ConfigObject result = root;
         for (Map.Entry<String, Map<String, String>> role : new TreeMap<>(keys).entrySet()) {
             for (Map.Entry<String, String> key : new TreeMap<>(role.getValue()).entrySet()) {
+                if (role.getKey().equals(ALL_ROLES) && key.getKey().equals(DatabaseConf.KEY)) {
+                    result = result.withValue(
+                            DatabaseConf.KEY, ConfigValueFactory.fromIterable(DatabaseConf.names(key.getValue()), "--key"));
+                    continue;
+                }
                 checkName(key.getKey());
                 result = result.toConfig().withValue(ConfigUtil.joinPath("roles", role.getKey()) + "." + key.getKey(),
                         ConfigValueFactory.fromAnyRef(key.getValue(), "--key")).root();
@@ -49,7 +57,9 @@ public final class RoleKeys {
             return;
         }
         String problem;
-        if (OF_CODE.contains(key)) {
+        if (key.equals(DatabaseConf.KEY) || key.equals("database")) {
+            problem = "is no key of one role; write --key databases=NAME, which applies to all roles";
+        } else if (OF_CODE.contains(key)) {
             problem = "belongs to the code of a role, so only its service.conf can set it";
         } else if (WITH_OWN_FLAG.containsKey(key)) {
             problem = "has an option of its own: " + WITH_OWN_FLAG.get(key);

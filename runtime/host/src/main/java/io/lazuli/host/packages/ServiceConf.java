@@ -98,7 +98,8 @@ final class ServiceConf {
                     .resolve(ConfigResolveOptions.noSystem()).root();
             refuseClashes(text);
             PackageManifest packaged = manifest(root, defaultCode);
-            packaged.checkRoles(keys.keySet());
+            packaged.checkRoles(
+                    keys.keySet().stream().filter(role -> !role.equals(RoleKeys.ALL_ROLES)).collect(Collectors.toSet()));
             PackageManifest manifest = keys.isEmpty() ? packaged : withKeys(root, defaultCode, keys);
             // A key that is set by hand does not change the heap of any role.
             return sharesHeap(packaged) ? manifest
@@ -133,13 +134,14 @@ final class ServiceConf {
     }
 
     private static PackageManifest manifest(ConfigObject root, DefaultCode defaultCode) throws InvalidPackageException {
-        refuseUnknownKeys(root, Set.of("name", "roles", JobConf.BEFORE_UPDATE), "at its top");
+        refuseUnknownKeys(root, Set.of("name", "roles", JobConf.BEFORE_UPDATE, DatabaseConf.KEY), "at its top");
         ConfigValue roles = root.get("roles");
         if (roles != null && roles.valueType() != ConfigValueType.OBJECT) {
             throw invalid("'roles' must be an object with one object per role");
         }
         if (roles == null || ((ConfigObject) roles).isEmpty()) {
-            throw new InvalidPackageException(Code.NO_ROLES, PATH + " defines no roles; add one under 'roles'");
+            throw new InvalidPackageException(Code.NO_ROLES, PATH + " defines no roles; add one under 'roles'"
+                    + (root.containsKey(DatabaseConf.KEY) ? ", or deploy without this file and with --key databases=NAME" : ""));
         }
         ConfigObject byName = (ConfigObject) roles;
         if (byName.size() > PackageLimits.MAX_ROLES) {
@@ -150,7 +152,8 @@ final class ServiceConf {
         for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(byName).entrySet()) {
             manifests.add(role(entry.getKey(), defaultCode.appliedTo(entry.getValue()), defaultCode));
         }
-        return new PackageManifest(JobConf.withMigrations(new SettingsReader(root.toConfig()), manifests), name(root));
+        SettingsReader top = new SettingsReader(root.toConfig());
+        return new PackageManifest(DatabaseConf.added(top, JobConf.withMigrations(top, manifests)), name(root));
     }
 
     private static boolean sharesHeap(PackageManifest manifest) {
@@ -179,6 +182,9 @@ final class ServiceConf {
         }
         if (object.containsKey(JobConf.BEFORE_UPDATE)) {
             throw invalid("'before-update' belongs at the top, beside 'roles', and lists the names of jobs");
+        }
+        if (object.containsKey(DatabaseConf.KEY)) {
+            throw invalid("'databases' belongs at the top, beside 'roles', and applies to all roles");
         }
         refuseUnknownKeys(object, ROLE_KEYS, "in role '" + name + "'");
         for (String block : new TreeSet<>(SizingConf.BLOCKS.keySet())) {

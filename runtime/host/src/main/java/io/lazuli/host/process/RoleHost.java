@@ -189,6 +189,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
             start.replyTo().tell(new CodeEvent.HostSilent(start.code().run(), true));
         }
         if (relaysLogs(start.code())) {
+            process.hide(start.code().grant().mask());
             process.relay(start.code().key(), surroundings.logs().of(start.code().key()).masking(start.code().grant().mask()));
         }
         process.allow(limits(start.code(), hosted.size()));
@@ -203,7 +204,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
 
     /** Code in a sandbox must not write a file that the node reads. Secrets are hidden on the way. */
     private static boolean relaysLogs(CodeSpec code) {
-        return code.grant().sandboxes().isPresent() || !code.grant().secrets().isEmpty();
+        return code.grant().sandboxes().isPresent() || !code.grant().secretValues().isEmpty();
     }
 
     private void stopWaiting(InstanceKey key) {

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValueFactory;
+import io.lazuli.host.DatabaseAccess;
 import io.lazuli.host.EntityOptions;
 import io.lazuli.host.HostSettings.QueueSettings;
 import io.lazuli.host.InstanceKey;
@@ -183,6 +184,9 @@ final class RoleHostLine {
                 "base64", queue.base64(), "retryDelayMillis", queue.retryDelayMillis(),
                 "visibilityTimeoutMillis", queue.visibilityTimeoutMillis()));
         code.grant().storage().ifPresent(access -> storage(json, access));
+        json.put("databases", code.grant().databases().stream().map(database -> Map.of(
+                "name", database.name(), "host", database.host(), "port", database.port(), "user", database.user(),
+                "password", database.password(), "parameters", database.parameters())).toList());
         json.put("arguments", code.arguments());
         json.put("memoryMib", code.memoryMib());
         json.put("host", code.place().host());
@@ -197,8 +201,7 @@ final class RoleHostLine {
     }
 
     private static CodeSpec code(Config json) {
-        Map<String, String> settings = new HashMap<>();
-        json.getObject("settings").forEach((name, value) -> settings.put(name, (String) value.unwrapped()));
+        Map<String, String> settings = texts(json, "settings");
         List<Path> libraries = json.getStringList("libraries").stream().map(Path::of).toList();
         return new CodeSpec(
                 key(json), json.getLong("generation"), json.getLong("run"), RoleKind.valueOf(json.getString("kind")),
@@ -217,7 +220,20 @@ final class RoleHostLine {
                         new LinkAddress(json.getInt("linkPort"), json.getString("linkToken"), json.getInt("maxFrameBytes")),
                         new WorkflowAccess(json.getString("workflowConnectionString"), json.getString("workflowToken"))),
                 json.getStringList("arguments"),
-                new Grant(json.hasPath("account") ? Optional.of(storage(json)) : Optional.empty(), Map.of(), Optional.empty()));
+                new Grant(json.hasPath("account") ? Optional.of(storage(json)) : Optional.empty(), Map.of(), Optional.empty(),
+                        json.hasPath("databases") ? json.getConfigList("databases").stream().map(RoleHostLine::database).toList()
+                                : List.of()));
+    }
+
+    private static DatabaseAccess database(Config json) {
+        return new DatabaseAccess(json.getString("name"), json.getString("host"), json.getInt("port"), json.getString("user"),
+                json.getString("password"), texts(json, "parameters"));
+    }
+
+    private static Map<String, String> texts(Config json, String path) {
+        Map<String, String> texts = new HashMap<>();
+        json.getObject(path).forEach((name, value) -> texts.put(name, (String) value.unwrapped()));
+        return texts;
     }
 
     private static QueueOptions queue(Config json) {

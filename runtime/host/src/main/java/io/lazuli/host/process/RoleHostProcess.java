@@ -6,6 +6,7 @@ import io.lazuli.host.OomScore;
 import io.lazuli.host.Resources;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.log.InstanceLog;
+import io.lazuli.host.log.Mask;
 import io.lazuli.host.room.Occupant;
 import io.lazuli.host.sandbox.Sandbox;
 import java.io.IOException;
@@ -76,6 +77,11 @@ final class RoleHostProcess {
         RoleHostProcess host = new RoleHostProcess(launch, occupant, log, output, exit, listener);
         thread("role-host", host::live);
         return host;
+    }
+
+    /** An instance that starts later may bring a newer password of a database. */
+    void hide(Mask mask) {
+        output.hideToo(mask);
     }
 
     /** Takes the records of this instance from now on. The log is closed when the process has ended. */

@@ -152,7 +152,7 @@ public final class ProgramRun {
                 .forEach(warning -> log.write("WARNING", warning));
         String executable = Executables.locate(launch.program(), files, launch.environment().get("PATH"),
                 file -> sandbox.isEmpty() || files.has(file) || sandbox.get().shows(file));
-        return launch.script(executable, !code.grant().secrets().isEmpty());
+        return launch.script(executable, !code.grant().secretValues().isEmpty());
     }
 
     /** @return why it has ended, unless it was asked to */

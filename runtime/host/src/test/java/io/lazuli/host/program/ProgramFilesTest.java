@@ -127,7 +127,8 @@ class ProgramFilesTest {
                                 + ProcessHandle.current().info().commandLine().orElseThrow().contains("-Dx"));
                     }
                 }""").write(directory.resolve("show.jar"));
-        Grant secret = new Grant(Optional.empty(), Map.of("JAVA_OPTS", "-Xmx1g -Dx='a \"b\"\nEND\n#\\'"), Optional.empty());
+        Grant secret = new Grant(Optional.empty(), Map.of("JAVA_OPTS", "-Xmx1g -Dx='a \"b\"\nEND\n#\\'"), Optional.empty(),
+                List.of());
         assertEquals(List.of("true false"), run(new ProgramFiles(new PackageTrees(), true), jar, secret, "java", "Show"));
         assertTrue(log().contains("-Xmx1g in JAVA_OPTS of role 'r' does not apply"), log());
     }

@@ -12,7 +12,7 @@ public interface DatabaseUsers {
     /** @param oldestPasswordVersion with which an instance or a job of it may still run, or {@link #NO_PASSWORD} */
     record User(String deployment, int oldestPasswordVersion) {}
 
-    /** Those whose live or staged version, or whose update, names the database, sorted by name. */
+    /** Those that name it in their live or staged version, in an update or in a run that goes on, sorted by name. */
     CompletionStage<List<User>> of(String project, String database);
 
     /**
