@@ -34,12 +34,14 @@
     <lazuli.war-libraries>${project.build.directory}/war-libraries</lazuli.war-libraries>
     <spring-javax.version>5.3.39</spring-javax.version>
     <spring-jakarta.version>6.2.11</spring-jakarta.version>
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <flyway.version>11.7.2</flyway.version>
     <jersey.version>3.1.11</jersey.version>
   </properties>
 
   <build>
     <plugins>
-      <!-- What the WARs of the tests bring. These are no dependencies, because they are two versions of the same libraries. -->
+      <!-- What the WARs and programs of the tests bring. These are no dependencies, because they are two versions of the same libraries. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions><execution>
@@ -83,6 +85,21 @@
               <artifactItem><groupId>jakarta.inject</groupId><artifactId>jakarta.inject-api</artifactId><version>2.0.1</version><outputDirectory>${lazuli.war-libraries}/jakarta</outputDirectory></artifactItem>
               <artifactItem><groupId>com.sun.xml.ws</groupId><artifactId>jaxws-tools</artifactId><version>${metro.version}</version><outputDirectory>${lazuli.war-libraries}/wsimport</outputDirectory></artifactItem>
               <artifactItem><groupId>com.sun.xml.bind</groupId><artifactId>jaxb-xjc</artifactId><version>4.0.5</version><outputDirectory>${lazuli.war-libraries}/wsimport</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${spring-boot.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${spring-boot.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework.boot</groupId><artifactId>spring-boot-loader</artifactId><version>${spring-boot.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-jdbc</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.springframework</groupId><artifactId>spring-tx</artifactId><version>${spring-jakarta.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.apache.tomcat.embed</groupId><artifactId>tomcat-embed-core</artifactId><version>10.1.55</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>jakarta.annotation</groupId><artifactId>jakarta.annotation-api</artifactId><version>2.1.1</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>6.3.3</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.flywaydb</groupId><artifactId>flyway-core</artifactId><version>${flyway.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.flywaydb</groupId><artifactId>flyway-database-postgresql</artifactId><version>${flyway.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
+              <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><outputDirectory>${lazuli.war-libraries}/boot</outputDirectory></artifactItem>
             </artifactItems>
           </configuration>
         </execution></executions>

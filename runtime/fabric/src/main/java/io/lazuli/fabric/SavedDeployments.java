@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.SavedDeployment;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.packages.PackageManifest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +40,8 @@ public final class SavedDeployments {
                 history.stream().filter(entry -> entry.wasLive() && entry.version() < current.number()).toList());
         versions.add(history.stream().filter(entry -> entry.version() == current.number()).findFirst().orElseThrow()
                 .withOverrides(overridesOf(current)).ended(HistoryEntry.Outcome.SUCCEEDED, ""));
-        return Optional.of(new SavedDeployment(state.createdAtMillis(), withoutRestarted(versions), state.missingSettings()));
+        return Optional.of(new SavedDeployment(state.createdAtMillis(), withoutRestarted(versions), state.missingSettings(),
+                current.databases().stream().map(DatabaseRef::name).toList()));
     }
 
     /** A backup does not mark restarts. So each takes the place of the version before it, or a rollback would change nothing. */

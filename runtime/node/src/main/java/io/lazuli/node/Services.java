@@ -9,8 +9,9 @@ import io.lazuli.certs.acme.NodeAcme;
 import io.lazuli.cluster.NodeCluster;
 import io.lazuli.cluster.NodeMembership;
 import io.lazuli.cluster.voters.NodeReplicas;
-import io.lazuli.database.proxy.NodeDatabasePorts;
+import io.lazuli.database.binding.NodeDatabaseBindings;
 import io.lazuli.database.catalog.NodeDatabases;
+import io.lazuli.database.proxy.NodeDatabasePorts;
 import io.lazuli.database.tunnel.NodeDatabaseTunnel;
 import io.lazuli.entity.NodeEntities;
 import io.lazuli.fabric.service.NodeFabric;
@@ -55,6 +56,7 @@ public final class Services {
                 new NodeSecrets(),
                 new NodeDatabaseTunnel(),
                 new NodeDatabases(),
+                new NodeDatabaseBindings(),
                 new NodeFabric(),
                 new NodeEntities(),
                 new NodeUsage(),

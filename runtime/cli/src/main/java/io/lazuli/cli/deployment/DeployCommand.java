@@ -15,6 +15,7 @@ import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
+import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Parameters;
 public final class DeployCommand extends UpdateCommand {
 
     private static final int NOT_FOUND = 404;
+    private static final Duration CREATION_TIMEOUT = Duration.ofMinutes(1);
 
     @Parameters(paramLabel = "FOLDER|FILE|SAMPLE", description = "The application, or the name of a sample that comes with "
             + "Lazuli: cart, guestbook, order, soap, word-count.")
@@ -71,8 +73,9 @@ public final class DeployCommand extends UpdateCommand {
         if (guessed) {
             refuseToReplace(admin, deployment, local);
         }
+        AdminClient patient = createDatabases ? admin.impatient(CREATION_TIMEOUT) : admin;
         Deployed deployed = given.send(console(), createDatabases,
-                (change, body) -> send(admin, ConfigApi.DEPLOY, new ConfigApi.DeployStored(
+                (change, body) -> send(patient, ConfigApi.DEPLOY, new ConfigApi.DeployStored(
                         deployment, policy.addTo(change), staged, !guessed, digest.get(), createDatabases ? true : null, body)),
                 change -> send(admin, UpdateApi.DEPLOY,
                         new UpdateApi.Deploy(deployment, policy.addTo(change), staged, !guessed, digest.get())));

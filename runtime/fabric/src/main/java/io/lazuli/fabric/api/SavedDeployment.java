@@ -7,8 +7,10 @@ import java.util.List;
  *
  * @param versions those that were live, oldest first; the last one is the current one
  * @param missingSettings keys of {@link Overrides} that the current version has lost, because secrets were left out
+ * @param databases that the current version names. Only a backup needs them; a restore reads them from the package
  */
-public record SavedDeployment(long createdAtMillis, List<HistoryEntry> versions, List<String> missingSettings) {
+public record SavedDeployment(
+        long createdAtMillis, List<HistoryEntry> versions, List<String> missingSettings, List<String> databases) {
 
     public SavedDeployment {
         versions = List.copyOf(versions);

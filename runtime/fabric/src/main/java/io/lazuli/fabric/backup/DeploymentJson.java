@@ -40,6 +40,7 @@ public final class DeploymentJson {
             deployment.versions().forEach(version -> write(versions.addObject(), secrets, version));
             deployment.versions().stream().flatMap(version -> version.overrides().secretRefs().stream()).map(SecretRef::name)
                     .distinct().sorted().forEach(secret -> properties.withArrayProperty(Item.SECRETS).add(secret));
+            deployment.databases().forEach(database -> properties.withArrayProperty(Item.DATABASES).add(database));
             deployment.missingSettings().forEach(versions.get(versions.size() - 1).<ArrayNode>withArray("secretSettings")::add);
         });
         return new Item(ItemKind.DEPLOYMENT, "", name, properties, secrets, "");
@@ -83,7 +84,7 @@ public final class DeploymentJson {
                     List.of(requestId), millis(json.required("at")), HistoryEntry.Outcome.SUCCEEDED, ""));
         }
         return versions.isEmpty() ? Optional.empty()
-                : Optional.of(new SavedDeployment(millis(item.properties().required("createdAt")), versions, missing));
+                : Optional.of(new SavedDeployment(millis(item.properties().required("createdAt")), versions, missing, List.of()));
     }
 
     private static long millis(JsonNode time) {

@@ -2,7 +2,6 @@ package io.lazuli.fabric.service;
 
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountService;
-import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.host.DatabaseAccess;
@@ -12,7 +11,6 @@ import io.lazuli.host.StorageAccess;
 import io.lazuli.host.Supplies;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Failures;
-import io.lazuli.kernel.ServiceRefusal;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.databases.DatabaseBindings;
 import io.lazuli.service.keys.SecretValues;
@@ -56,15 +54,8 @@ final class CloudSupplies implements Supplies {
 
     @Override
     public CompletionStage<Optional<DatabaseAccess>> database(String project, String name) {
-        return node.require(DatabaseBindings.class).login(project, name).handle((found, failure) -> {
-            if (failure != null) {
-                throw Failures.cause(failure) instanceof ServiceRefusal refusal && !refusal.isTemporary()
-                        ? new StartFailure(StartFailure.Kind.LASTING, FabricAsking.rootMessage(failure))
-                        : new CompletionException(Failures.cause(failure));
-            }
-            return found.map(login ->
-                    new DatabaseAccess(name, login.host(), login.port(), login.user(), login.password(), login.parameters()));
-        });
+        return node.require(DatabaseBindings.class).login(project, name).thenApply(found -> found.map(login ->
+                new DatabaseAccess(name, login.host(), login.port(), login.user(), login.password(), login.parameters())));
     }
 
     private CompletionStage<StorageAccess> read(Tenancy tenancy) {

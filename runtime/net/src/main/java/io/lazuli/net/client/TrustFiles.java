@@ -99,7 +99,8 @@ public record TrustFiles(Path directory) {
         return directory.resolve("ca.pem");
     }
 
-    private Path bundle() {
+    /** All roots, as PEM. */
+    public Path bundle() {
         return directory.resolve("bundle.pem");
     }
 

@@ -1,0 +1,72 @@
+package io.lazuli.database.binding;
+
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.Databases;
+import io.lazuli.database.model.Definition;
+import io.lazuli.database.proxy.DatabaseEndpoint;
+import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.net.client.TrustFiles;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.databases.DatabaseBindings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/** Asks the catalog, which blocks. Requests and starts of instances are limited, and so are these threads. */
+record CatalogBindings(ServiceContext node) implements DatabaseBindings {
+
+    private static final Executor WAITING = Thread::startVirtualThread;
+
+    @Override
+    public CompletionStage<List<Database>> list() {
+        return CompletableFuture.supplyAsync(() -> catalog().list().stream().map(entry -> new Database(entry.definition().name(),
+                entry.definition().project(), entry.definition().id(), entry.passwordVersion())).toList(), WAITING);
+    }
+
+    @Override
+    public CompletionStage<Void> create(String project, String name) {
+        return CompletableFuture.runAsync(() -> {
+            try {
+                catalog().create(name, project);
+            } catch (DatabaseException refused) {
+                // Two deploys may ask for the same database at once.
+                if (refused.reason() != DatabaseException.Reason.EXISTS || find(project, name).isEmpty()) {
+                    throw refused;
+                }
+            }
+        }, WAITING);
+    }
+
+    @Override
+    public CompletionStage<Optional<Login>> login(String project, String name) {
+        return CompletableFuture.supplyAsync(() -> find(project, name).map(database -> {
+            Databases.Logins logins = catalog().logins(database.id());
+            DatabaseEndpoint endpoint = DatabaseEndpoint.forRoles(node, DatabasePorts.WRITE);
+            return new Login(endpoint.host(), endpoint.port(), Definition.login(name, logins.activeIndex()),
+                    logins.passwords().get(logins.activeIndex()), endpoint.requiresTls() ? tlsParameters() : Map.of());
+        }), WAITING);
+    }
+
+    /** Drivers check a certificate only against a file of roots. A node has one if it knows the cloud's CA. */
+    private Map<String, String> tlsParameters() {
+        return node.all(TrustFiles.class).stream().findAny()
+                .map(trust -> Map.of("sslmode", "verify-full", "sslrootcert", trust.bundle().toAbsolutePath().toString()))
+                .orElse(Map.of("sslmode", "require"));
+    }
+
+    private Optional<Definition> find(String project, String name) {
+        // A node that has just started may not know the level yet. The catalog would then seem empty.
+        if (!node.formatLevel().hasReached(FormatLevel.DATABASES)) {
+            throw new DatabaseException(DatabaseException.Reason.BUSY, "this node does not know the cloud's databases yet");
+        }
+        return catalog().find(name).map(Databases.Entry::definition).filter(found -> found.project().equals(project));
+    }
+
+    private Databases catalog() {
+        return node.require(Databases.class);
+    }
+}

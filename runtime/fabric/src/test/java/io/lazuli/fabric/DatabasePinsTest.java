@@ -1,0 +1,125 @@
+package io.lazuli.fabric;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdatePolicy;
+import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.DeploymentSnapshot;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.durable.FabricDurableSerializer;
+import io.lazuli.host.DatabaseRef;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.host.packages.RoleManifest;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.databases.DatabaseBindings.Database;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Which databases a deployment gets, and when it takes their new passwords. */
+class DatabasePinsTest {
+
+    private static final FabricSettings LIMITS = FabricSettings.of(ConfigFactory.load());
+    private static final List<DatabaseRef> NAMED = List.of(DatabaseRef.unpinned("shop"));
+
+    private final FabricDurableSerializer serializer = new FabricDurableSerializer();
+    private DeploymentState state = DeploymentState.absent("app");
+
+    DatabasePinsTest() {
+        ask(new DeploymentRequest.Deploy("first", "ab", pinned(1).roles(), Overrides.NONE));
+    }
+
+    private static List<Database> shop(int passwordVersion) {
+        return List.of(new Database("shop", "default", "id", passwordVersion));
+    }
+
+    private static DeployablePackage running(String argument, Map<String, String> settings) {
+        RoleOptions options = new RoleOptions(List.of("serve", argument), "", 0, 0, List.of(), true).withDatabases(NAMED);
+        return DeployablePackage.of("app", "ab", new PackageManifest(List.of(new RoleManifest("main", RoleKind.WORKER, "", 1,
+                Isolation.PROCESS, 128, 0, settings, Set.of("DATABASE_URL"), options)), ""), Overrides.NONE, LIMITS);
+    }
+
+    private static DeployablePackage pinned(int passwordVersion) {
+        return running("$(PGHOST)", Map.of()).withDatabases(DatabasePins.newest(NAMED, shop(passwordVersion)));
+    }
+
+    /** The state goes through its stored form, as after a crash. */
+    private void ask(DeploymentRequest request) {
+        DeploymentSnapshot next = new DeploymentSnapshot(state.apply(state.decide(request, 10, 0).event().orElseThrow()));
+        state = ((DeploymentSnapshot) serializer.fromBinary(serializer.toBinary(next), serializer.manifest(next))).state();
+    }
+
+    private void follow(int passwordVersion) {
+        ask(new DeploymentRequest.StartUpdate(DatabasePins.requestId(state, shop(passwordVersion)), state.revision(),
+                HistoryEntry.Cause.SET, pinned(passwordVersion).spec(), Overrides.NONE, UpdatePolicy.DEFAULT));
+    }
+
+    private void finish() {
+        while (state.update().isPresent()) {
+            ask(new DeploymentRequest.AdvanceUpdate(state.revision()));
+        }
+    }
+
+    private String standing(List<Database> own) {
+        return DatabasePins.standing(state, own).map(roll -> roll.state().name()).orElse("due");
+    }
+
+    @Test
+    void aNewPasswordReplacesTheInstancesAndIsNoVersionToRollBack() {
+        long generation = state.desiredInstances().getFirst().generation();
+        assertEquals("CURRENT", standing(shop(1)));
+        assertEquals("due", standing(shop(2)));
+        follow(2);
+        assertEquals("UPDATING", standing(shop(2)));
+        assertEquals("WAITING", standing(shop(3)));
+        assertEquals(List.of(1, 2), DatabasePins.named(state).stream().map(DatabaseRef::passwordVersion).toList());
+        finish();
+        assertEquals("CURRENT", standing(shop(2)));
+        assertNotEquals(generation, state.desiredInstances().getFirst().generation());
+        assertEquals(0, state.versions().previous());
+    }
+
+    @Test
+    void anUpdateThatHasFailedIsNotTriedAgain() {
+        follow(2);
+        ask(new DeploymentRequest.AbortUpdate(2, "bad"));
+        finish();
+        assertEquals("HELD", standing(shop(2)));
+        assertEquals("due", standing(shop(3)));
+    }
+
+    @Test
+    void aRestoredDatabaseMakesAnUpdateDueAndAMissingOneDoesNot() {
+        assertEquals("due", standing(List.of(new Database("shop", "default", "other", 1))));
+        assertEquals("CURRENT", standing(List.of()));
+    }
+
+    @Test
+    void databasesWaitForTheirFormatLevel() {
+        assertEquals(FormatLevel.DATABASES, pinned(1).formatLevel());
+    }
+
+    @Test
+    void noPasswordGoesOnACommandLine() {
+        for (String variable : List.of("DATABASE_URL", "PGPASSWORD", "SPRING_DATASOURCE_PASSWORD", "SHOP_JDBC_URL")) {
+            assertThrows(FabricException.class, () -> running("$(" + variable + ")", Map.of()));
+        }
+    }
+
+    @Test
+    void aSettingThatLeadsElsewhereIsWarnedOf() {
+        assertEquals(List.of("the setting DATABASE_URL takes the place of the one that leads to the database 'shop'"),
+                DatabasePins.hiddenAddresses(running("$(DATABASE_URL)", Map.of("DATABASE_URL", "own")).roles()));
+    }
+}
