@@ -16,6 +16,7 @@ import io.lazuli.role.WorkerRole;
 import io.lazuli.testkit.TestQueue.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,6 +35,14 @@ class TestCloudTest {
     private final TestCloud cloud = new TestCloud(Instant.EPOCH);
     private final TestQueue mail = cloud.queue("mail");
     private final List<String> seen = new CopyOnWriteArrayList<>();
+
+    @Test
+    void aRoleHasOnlyTheDatabasesThatItsTestNames() {
+        RoleContext context = cloud.role("report").database("shop", "jdbc:none:shop", "me", "word").startJob(job -> { }).context();
+        assertEquals("word", context.database("shop").password());
+        assertTrue(assertThrows(SQLException.class, context.database("shop")::connect).getMessage().contains("no JDBC driver"));
+        assertThrows(IllegalArgumentException.class, () -> context.database("other"));
+    }
 
     @Test
     void aFailingMessageIsRetriedWithGrowingDelaysAndThenPoisoned() {

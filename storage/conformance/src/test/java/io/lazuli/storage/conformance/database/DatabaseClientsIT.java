@@ -1,0 +1,185 @@
+package io.lazuli.storage.conformance.database;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.role.RoleContext;
+import io.lazuli.role.RoleDatabase;
+import io.lazuli.role.WorkerRole;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Output;
+import io.lazuli.testing.TestCloud;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Frameworks, drivers and tools use a database with nothing but what their deployment gives them. */
+@NeedsPostgres
+class DatabaseClientsIT {
+
+    /** The job {@code shell} runs its argument. */
+    private static final String TOOLS = """
+            databases = [shop]
+            before-update = [migrate]
+            roles.migrate { kind = job, class = "%1$s" }
+            roles.inside { kind = job, class = "%1$s", isolation = node }
+            roles.shell { kind = job, command = [sh, -ec], overlap = true, settings.PATH = "%2$s:/usr/bin:/bin" }
+            """;
+    private static final String LEGACY = """
+            create role alice; create role bob;
+            create extension citext;
+            create schema legacy authorization alice;
+            create table legacy.people (id int generated always as identity primary key, mail citext unique);
+            alter table legacy.people owner to alice;
+            grant select on legacy.people to bob;
+            create view known as select * from legacy.people;
+            alter view known owner to bob;
+            insert into legacy.people (mail) select 'Person' || n from generate_series(1, 1000) n;
+            """;
+
+    @TempDir
+    static Path files;
+    private static TestCloud cloud;
+    private static String tools;
+
+    /** Leaves a row, and fails to keep its password to itself. */
+    public static final class Visit implements WorkerRole {
+        @Override
+        public void run(RoleContext context) throws SQLException {
+            RoleDatabase shop = context.database("shop");
+            try (Connection connection = shop.connect(); Statement statement = connection.createStatement()) {
+                statement.execute("create table if not exists visits (role text)");
+                statement.execute("insert into visits values ('" + context.role() + "')");
+            }
+            context.logger().log(System.Logger.Level.INFO, "uses " + shop.password() + " in " + context.setting("DATABASE_URL"));
+        }
+    }
+
+    @BeforeAll
+    static void deploy() throws IOException {
+        cloud = TestCloud.start(1, "lazuli.store.max-groups = 1", "lazuli.fabric.accounts.report-interval = 100 ms");
+        String orders = ClientPackages.springBoot(files).toString();
+        assertRefused("or add --create-databases", "deploy", orders, "--key=databases=shop");
+        cloud.command("deploy", orders, "--key=databases=shop", "--create-databases", "--set=JAVA_OPTS=-XX:TieredStopAtLevel=1",
+                "--set=SPRING_DATASOURCE_HIKARI_MINIMUMIDLE=0");
+        tools = ClientPackages.ofRole(files.resolve("tools.jar"), Visit.class,
+                TOOLS.formatted(Visit.class.getName(), Path.of(ClientPrograms.ofPostgres("psql")).getParent())).toString();
+        cloud.command("deploy", tools, "--min-ready=0");
+    }
+
+    @AfterAll
+    static void stop() {
+        cloud.close();
+    }
+
+    private static void assertRefused(String cause, String... arguments) {
+        Output output = cloud.run(arguments);
+        assertTrue(output.status() != 0 && output.error().contains(cause), output.text() + output.error());
+    }
+
+    /** Returns the standard output of a script that runs as a job. */
+    private static String shell(String script) throws IOException {
+        Output output = cloud.run("run", "tools/shell", "--", "cd '" + files + "'; exec >printed; " + script);
+        assertEquals(0, output.status(), output.text() + output.error());
+        return Files.readString(files.resolve("printed")).strip();
+    }
+
+    /** Returns the login that has stored it. */
+    private static String order(HttpClient http) {
+        URI url = URI.create(cloud.gatewayEndpoint("node-1") + "/.lazuli/roles/orders/web/orders");
+        HttpResponse<String> answer = http.sendAsync(HttpRequest.newBuilder(url).timeout(Await.PATIENCE)
+                .POST(HttpRequest.BodyPublishers.noBody()).build(), HttpResponse.BodyHandlers.ofString()).join();
+        assertEquals(200, answer.statusCode(), answer.body());
+        return answer.body();
+    }
+
+    @Test
+    void springBootFailsNoRequestWhileItsPasswordIsRolled() throws IOException {
+        List<String> logins = new ArrayList<>();
+        try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            logins.add(order(http));
+            cloud.command("database", "password", "shop", "--roll");
+            assertRefused("orders", "database", "password", "shop", "--roll");
+            Await.until("the new login stores the orders", () -> {
+                logins.add(order(http));
+                return logins.getLast().equals("shop_b");
+            });
+        }
+        assertEquals("shop_a", logins.getFirst());
+        assertEquals("password", cloud.command("history", "orders", "--json").json().at("/versions/1/cause").asText());
+        assertEquals(logins.size() + "|shop_b\n1", shell("psql -XAt -c 'select count(*), session_user from orders'"
+                + " -c 'select version from flyway_schema_history where success'"));
+    }
+
+    @Test
+    void javaRolesAndMigrationsConnectAndTheirLogsHideThePassword() throws IOException {
+        for (String role : List.of("inside", "migrate")) {
+            String log = cloud.command("run", "tools/" + role).text();
+            assertTrue(log.contains("uses [hidden] in postgresql://shop_") && log.contains(":[hidden]@"), log);
+        }
+        assertEquals("inside\nmigrate\nmigrate", shell("psql -XAt -c 'select role from visits order by 1'"));
+        assertTrue(cloud.command("run", "tools/shell", "--", "echo $SHOP_JDBC_URL").text().contains("password=[hidden]&"));
+    }
+
+    @Test
+    void nodePostgresWorksAndItsRowsOutliveItsDeployment() throws IOException, InterruptedException {
+        Path folder = Path.of("js/database").toAbsolutePath();
+        if (!Files.isDirectory(folder.resolve("node_modules/pg"))) {
+            new ClientPrograms(files).run("npm", "install", "--prefix=" + folder, "--no-audit", "--no-fund", "--no-package-lock");
+        }
+        cloud.command("deploy", folder.toString(), "--name=notes");
+        Output output = cloud.run("run", "notes/check");
+        assertTrue(output.text().contains("all checks have passed"), output.text() + output.error());
+        assertRefused("notes", "database", "delete", "shop", "--yes");
+        cloud.command("rm", "notes", "--purge");
+        assertEquals("1", shell("psql -XAt -c 'select count(*) from notes'"));
+    }
+
+    @Test
+    void psqlCopiesRowsInAndOut() throws IOException {
+        Path in = Files.write(files.resolve("in.csv"),
+                IntStream.range(0, 50_000).mapToObj(number -> number + ",\"Grüße, \"\"" + number + "\"\"\"").toList());
+        shell("psql -X -v ON_ERROR_STOP=1 -c 'create table copied (id int, name text)' -c '\\copy copied from in.csv csv'"
+                + " -c '\\copy (select * from copied order by id) to out.csv csv'");
+        assertEquals(-1, Files.mismatch(in, files.resolve("out.csv")));
+    }
+
+    @Test
+    void aDumpWithOtherOwnersAndAnExtensionIsRestored() throws IOException, InterruptedException {
+        Path dump = new ClientPrograms(files).dumpOfPlainServer(LEGACY);
+        assertEquals("7\n1001\nshop_owner", shell("pg_restore --no-owner --no-acl --exit-on-error -j 2 -d $PGDATABASE '" + dump
+                + "'; psql -XAtq -c \"select id from known where mail = 'PERSON7'\""
+                + " -c 'insert into legacy.people default values returning id'"
+                + " -c \"select tableowner from pg_tables where tablename = 'people'\""));
+    }
+
+    @Test
+    void aDeploymentGetsOnlyWhatItsProjectHasAndItsOperatorMayName() {
+        cloud.command("project", "create", "other", "--no-sandbox");
+        assertRefused("project 'other' has no database 'shop'", "deploy", tools, "--name=theirs", "--project=other");
+        assertRefused("cannot create the database", "deploy", tools, "--name=theirs", "--project=other", "--create-databases");
+        cloud.command("deploy", "word-count", "--name=idle", "--key=databases=shop", "--count=counter=0");
+        assertRefused("names the database 'shop'", "project", "move", "deployment/idle", "other");
+        assertRefused("has no database 'shpo'", "set", "idle", "--key=databases=shpo");
+        String token = cloud.command("token", "create", "ci", "--role=operator", "--scope=deployment/idle").text().strip();
+        cloud.command("set", "idle", "--unset-key=databases", "--min-ready=0", "--token", token);
+        assertRefused("operator on project/default", "rollback", "idle", "--token", token);
+        cloud.command("project", "move", "deployment/idle", "other");
+        assertRefused("project 'other' has no database 'shop'", "rollback", "idle");
+    }
+}
