@@ -104,7 +104,8 @@ final class ClusterUpdateService implements UpdateService {
                 .thenCompose(checked -> preflight(absent, Cause.DEPLOY, checked, change)
                         .thenCompose(warnings -> databases.bind(absent, Cause.DEPLOY, checked, change.createDatabases())
                                 .thenCompose(bound -> actors.create(name, bound.pinned(), change.requestId(), () -> keep(digest))
-                                        .thenApply(state -> new Accepted(Effect.CREATED, 1, warnings).warning(bound.warnings())))));
+                                        .thenApply(state -> new Accepted(Effect.CREATED, 1, warnings)
+                                                .warning(bound.warnings())))));
     }
 
     @Override
