@@ -29,16 +29,7 @@ record CatalogBindings(ServiceContext node) implements DatabaseBindings {
 
     @Override
     public CompletionStage<Void> create(String project, String name) {
-        return CompletableFuture.runAsync(() -> {
-            try {
-                catalog().create(name, project);
-            } catch (DatabaseException refused) {
-                // Two deploys may ask for the same database at once.
-                if (refused.reason() != DatabaseException.Reason.EXISTS || find(project, name).isEmpty()) {
-                    throw refused;
-                }
-            }
-        }, WAITING);
+        return CompletableFuture.runAsync(() -> catalog().create(name, project), WAITING);
     }
 
     @Override
