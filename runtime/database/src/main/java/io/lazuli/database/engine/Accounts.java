@@ -1,0 +1,82 @@
+package io.lazuli.database.engine;
+
+import io.lazuli.database.model.Definition;
+import java.io.IOException;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The user's database, its owner and its two logins. It writes only what differs, so a failover pays for no commit. */
+final class Accounts {
+
+    /**
+     * For {@code template1}, which the user's database copies. A cancel makes a waiting commit report success. The row of
+     * {@code pg_init_privs} keeps the revocation out of dumps, where it would fail a restore by the owner.
+     */
+    static final String TEMPLATE = """
+            revoke execute on function pg_cancel_backend from public
+            insert into pg_init_privs select oid, tableoid, 0, 'i', proacl from pg_proc where proname = 'pg_cancel_backend'
+            revoke all on database postgres, template1 from public
+            """;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
+    private static final String LOCK_NOT_AVAILABLE = "55P03";
+    private static final Pattern VERIFIER = Pattern.compile("SCRAM-SHA-256\\$[A-Za-z0-9+/=:$]+");
+
+    private Accounts() {}
+
+    static void apply(AdminSession session, Definition definition) throws IOException, InterruptedException {
+        try {
+            write(session, definition);
+        } catch (IOException e) {
+            if (!LOCK_NOT_AVAILABLE.equals(AdminSession.state(e))) {
+                throw e;
+            }
+            // A user can alter its own role or database, and leave the transaction open.
+            int ended = session.endUserSessions("backend_xid is not null and xact_start < now() - ? * interval '1 ms'",
+                    AdminSession.LOCK_TIMEOUT.toMillis());
+            LOG.warn("a transaction blocks a change of the logins of {}, so {} sessions are ended", definition.name(), ended);
+            write(session, definition);
+        }
+    }
+
+    private static void write(AdminSession session, Definition definition) throws IOException, InterruptedException {
+        String name = definition.name();
+        String database = AdminSession.identifier(name);
+        String owner = AdminSession.identifier(Definition.owner(name));
+        if (!hasRole(session, Definition.owner(name))) {
+            // Sessions belong to the logins. Without these two roles the owner could neither see nor end its own.
+            session.execute("create role " + owner + " in role pg_read_all_stats, pg_signal_backend");
+        }
+        if (!session.exists("select from pg_database where datname = ?", name)) {
+            session.execute("create database " + database + " owner " + owner);
+        }
+        if (session.exists("select from pg_database where datname = ?"
+                + " and (datconnlimit = 0 or not has_database_privilege(datdba, oid, 'connect'))", name)) {
+            session.execute("alter database " + database + " connection limit -1; grant connect on database " + database
+                    + " to " + owner);
+        }
+        for (int index = 0; index < definition.verifiers().size(); index++) {
+            writeLogin(session, Definition.login(name, index), Definition.owner(name), definition.verifiers().get(index));
+        }
+    }
+
+    private static void writeLogin(AdminSession session, String name, String ownerName, String verifier)
+            throws IOException, InterruptedException {
+        if (!VERIFIER.matcher(verifier).matches()) {
+            throw new IOException("the password of " + name + " is not given as a SCRAM verifier");
+        }
+        if (session.exists("select from pg_shadow where usename = ? and passwd = ? and ? = any (useconfig)",
+                name, verifier, "role=" + ownerName)) {
+            return;
+        }
+        String login = AdminSession.identifier(name);
+        String owner = AdminSession.identifier(ownerName);
+        session.execute((hasRole(session, name) ? "" : "create role " + login + " in role " + owner + "; ")
+                + "alter role " + login + " login password '" + verifier + "'; alter role " + login + " set role = " + owner);
+    }
+
+    private static boolean hasRole(AdminSession session, String name) throws IOException, InterruptedException {
+        return session.exists("select from pg_roles where rolname = ?", name);
+    }
+}

@@ -1,0 +1,158 @@
+package io.lazuli.database.engine;
+
+import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.Server.DamagedException;
+import io.lazuli.kernel.files.DurableFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The engine's files in a copy's directory. */
+final class CopyFiles {
+
+    /** Finding the user starts processes, so it waits until a server is needed. */
+    interface UserSource {
+        ServerUser get() throws IOException, InterruptedException;
+    }
+
+    private static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> PRIVATE_DIRECTORY = PosixFilePermissions.fromString("rwx------");
+
+    final Path directory;
+    final Path data;
+    final Path wal;
+    final Path config;
+    final Path hba;
+    final Path ident;
+    final Path passwordFile;
+    /** The password in libpq's form. */
+    final Path passfile;
+    final Path log;
+    private final Path unfinished;
+    private final UserSource user;
+
+    CopyFiles(Path directory, UserSource user) {
+        this.directory = directory;
+        this.user = user;
+        data = directory.resolve("data");
+        wal = data.resolve("pg_wal");
+        config = directory.resolve("server.conf");
+        hba = directory.resolve("hba.conf");
+        ident = directory.resolve("ident.conf");
+        passwordFile = directory.resolve("password");
+        passfile = directory.resolve("pgpass");
+        log = directory.resolve("server.log");
+        unfinished = directory.resolve("unfinished");
+    }
+
+    ServerUser user() throws IOException, InterruptedException {
+        return user.get();
+    }
+
+    /** Data that cannot be read count as present, so that nobody replaces them for that reason. */
+    boolean hasData() {
+        return !Files.exists(unfinished) && !(Files.notExists(data.resolve("PG_VERSION")) && Files.notExists(data.resolve("base")));
+    }
+
+    void markUnfinished() throws IOException {
+        DurableFiles.createPrivateDirectory(directory);
+        DurableFiles.replace(unfinished, "");
+    }
+
+    void markFinished() throws IOException {
+        DurableFiles.sync(directory);
+        Files.delete(unfinished);
+        DurableFiles.sync(directory);
+    }
+
+    /** Leaves an empty data directory that is marked as unfinished. */
+    void reset(String password) throws IOException, InterruptedException {
+        markUnfinished();
+        DurableFiles.deleteTree(data);
+        Files.createDirectory(data);
+        writeDurably(passwordFile, password + "\n");
+        prepare();
+    }
+
+    String password() throws IOException {
+        try {
+            return Files.readString(passwordFile, StandardCharsets.ISO_8859_1).strip();
+        } catch (NoSuchFileException e) {
+            throw new DamagedException(passwordFile + " is missing");
+        }
+    }
+
+    /** Repairs owners and modes, and removes what an earlier or another server has left. No process may use the directory. */
+    void prepare() throws IOException, InterruptedException {
+        ServerUser owner = user();
+        if (owner.differsFromNode()) {
+            allowEntering(directory.getParent());
+            allowEntering(directory);
+        } else {
+            owner.take(directory.getParent());
+            owner.take(directory);
+        }
+        if (owner.mustTake(data)) {
+            try (Stream<Path> tree = Files.walk(data)) {
+                // The directory itself comes last, so that an interrupted change is repeated.
+                for (Path file : tree.toList().reversed()) {
+                    owner.take(file);
+                }
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+        }
+        Files.setPosixFilePermissions(data, PRIVATE_DIRECTORY);
+        write(passfile, "*:*:*:" + Definition.ADMIN + ":" + password() + "\n");
+        Files.setPosixFilePermissions(passwordFile, PRIVATE_FILE);
+        write(ident, "");
+        for (String name : List.of("postmaster.pid", "postgresql.auto.conf", "promote", "recovery.signal")) {
+            Files.deleteIfExists(data.resolve(name));
+        }
+        if (Files.isDirectory(data.resolve("pg_replslot"), LinkOption.NOFOLLOW_LINKS)) {
+            for (Path slot : DurableFiles.list(data.resolve("pg_replslot"))) {
+                DurableFiles.deleteTree(slot);
+            }
+        }
+    }
+
+    /** Replaces a file that only the server's user can read. It is atomic, but not synced. */
+    void write(Path file, String content) throws IOException, InterruptedException {
+        Files.move(draft(content), file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    void writeDurably(Path file, String content) throws IOException, InterruptedException {
+        DurableFiles.moveInto(draft(content), file);
+    }
+
+    private Path draft(String content) throws IOException, InterruptedException {
+        Path draft = directory.resolve("draft");
+        Files.deleteIfExists(draft);
+        createPrivateFile(draft);
+        Files.writeString(draft, content);
+        user().take(draft);
+        return draft;
+    }
+
+    static void createPrivateFile(Path file) throws IOException {
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PRIVATE_FILE));
+    }
+
+    private static void allowEntering(Path folder) throws IOException {
+        Set<PosixFilePermission> mode = new HashSet<>(Files.getPosixFilePermissions(folder));
+        if (mode.addAll(Set.of(PosixFilePermission.GROUP_EXECUTE, PosixFilePermission.OTHERS_EXECUTE))) {
+            Files.setPosixFilePermissions(folder, mode);
+        }
+    }
+}

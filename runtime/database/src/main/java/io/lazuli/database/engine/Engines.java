@@ -1,0 +1,81 @@
+package io.lazuli.database.engine;
+
+import com.typesafe.config.Config;
+import io.lazuli.database.model.EngineOffer;
+import io.lazuli.database.model.Server;
+import io.lazuli.database.model.ServerLinks;
+import io.lazuli.service.NodePlace;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The PostgreSQL of one storage node. It starts no process before it is asked for an offer or a server's work. Any thread. */
+public final class Engines {
+
+    private static final Duration OBSTACLE_LIFETIME = Duration.ofSeconds(5);
+
+    private record Obstacle(String sentence, Deadline expiry) {}
+
+    private final EngineSettings settings;
+    private final Installations installations;
+    private final NodePlace place;
+    private final ServerLinks links;
+    private volatile ServerUser user;
+    private volatile Obstacle obstacle;
+
+    public Engines(Config config, NodePlace place, ServerLinks links) {
+        this.settings = EngineSettings.read(config);
+        this.installations = new Installations(config);
+        this.place = place;
+        this.links = links;
+    }
+
+    /** It blocks. */
+    public EngineOffer offer() {
+        String node = place.id().value();
+        List<Integer> majorVersions = installations.majorVersions();
+        if (majorVersions.isEmpty()) {
+            return new EngineOffer(node, List.of(), installations.missing(0));
+        }
+        try {
+            user();
+            return new EngineOffer(node, majorVersions, "");
+        } catch (IOException e) {
+            return new EngineOffer(node, List.of(), e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new EngineOffer(node, List.of(), "the node is stopping");
+        }
+    }
+
+    /** @param onExit runs on another thread when the postmaster ends, unless a call of the server has ended it */
+    public Server server(Path copyDirectory, String databaseName, int majorVersion, Runnable onExit) {
+        CopyFiles files = new CopyFiles(copyDirectory.toAbsolutePath().normalize(), this::user);
+        Programs programs = new Programs(installations, majorVersion, files, new CopyProcesses(place.id(), files));
+        return new PostgresServer(databaseName, files, programs, links,
+                new Postmaster(new ServerConfig(settings, databaseName), files, programs, links, onExit));
+    }
+
+    /** It blocks. */
+    public Optional<Path> program(int majorVersion, String name) {
+        return installations.program(majorVersion, name);
+    }
+
+    private ServerUser user() throws IOException, InterruptedException {
+        if (user == null) {
+            Obstacle known = obstacle;
+            if (known != null && !known.expiry().hasPassed()) {
+                throw new IOException(known.sentence());
+            }
+            try {
+                user = ServerUser.choose(settings.user(), place.directory().toAbsolutePath(), place.development());
+            } catch (IOException e) {
+                obstacle = new Obstacle(e.getMessage(), new Deadline(OBSTACLE_LIFETIME));
+                throw e;
+            }
+        }
+        return user;
+    }
+}

@@ -1,0 +1,112 @@
+package io.lazuli.database.engine;
+
+import io.lazuli.database.model.Server.DamagedException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Runs PostgreSQL's programs of one major version in a copy's directory. */
+final class Programs {
+
+    /** They report progress, except during a checkpoint, a crash recovery and their last sync. */
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(15);
+    private static final int QUOTED_LINES = 4;
+
+    private final Installations installations;
+    private final int majorVersion;
+    private final CopyFiles files;
+    private final CopyProcesses processes;
+    private final ServerLog log;
+
+    Programs(Installations installations, int majorVersion, CopyFiles files, CopyProcesses processes) {
+        this.installations = installations;
+        this.majorVersion = majorVersion;
+        this.files = files;
+        this.processes = processes;
+        log = new ServerLog(files.log);
+    }
+
+    CopyProcesses processes() {
+        return processes;
+    }
+
+    /** Fails if this node cannot run the server. It comes before each change of the data. */
+    void requireEngine() throws IOException, InterruptedException {
+        find("postgres");
+        files.user();
+    }
+
+    void requireVersionOfData() throws IOException {
+        Path file = files.data.resolve("PG_VERSION");
+        String version = Files.notExists(file) ? "" : Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+        if (!version.matches("\\d+")) {
+            throw new DamagedException(file + " is missing or damaged");
+        }
+        if (!version.equals(Integer.toString(majorVersion))) {
+            throw new IOException(files.data + " is of PostgreSQL " + version + ", not " + majorVersion);
+        }
+    }
+
+    Child startPostmaster(Consumer<String> lines, Runnable onExit) throws IOException, InterruptedException {
+        return Child.start(builder("postgres", serverArguments(), "QUIT"), lines.andThen(log::append), onExit);
+    }
+
+    /** Recovers the data without a listener, runs one statement per line in {@code template1}, and ends with a checkpoint. */
+    void runSingleUser(String statements) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of("--single"));
+        arguments.addAll(serverArguments());
+        arguments.addAll(List.of("--exit_on_error=on", "--synchronous_commit=local",
+                "--wal_keep_size=" + EngineSettings.MAX_BYTES + "B", "template1"));
+        run("postgres", arguments, statements, log::append);
+    }
+
+    void run(String name, String... arguments) throws IOException, InterruptedException {
+        run(name, List.of(arguments), "", log::append);
+    }
+
+    ControlData controlData() throws IOException, InterruptedException {
+        Path file = files.data.resolve("global/pg_control");
+        if (Files.notExists(file) || Files.size(file) < ControlData.FILE_BYTES) {
+            throw new DamagedException(file + " is missing or too short");
+        }
+        return ControlData.parse(run("pg_controldata", List.of("-D", files.data.toString()), "", line -> {}));
+    }
+
+    private List<String> run(String name, List<String> arguments, String input, Consumer<String> lines)
+            throws IOException, InterruptedException {
+        Child child = Child.start(builder(name, arguments, "KILL"), lines, () -> {});
+        child.finish(name, input, MAX_SILENCE);
+        List<String> output = child.tail();
+        if (child.exitCode() != 0) {
+            throw new IOException(name + " has ended with status " + child.exitCode() + ": " + quote(output));
+        }
+        return output;
+    }
+
+    static String quote(List<String> output) {
+        return String.join("; ", output.subList(Math.max(0, output.size() - QUOTED_LINES), output.size()));
+    }
+
+    private List<String> serverArguments() {
+        return List.of("-D", files.data.toString(), "--cluster_name=" + processes.tag(), "--config_file=" + files.config,
+                "--hba_file=" + files.hba, "--ident_file=" + files.ident);
+    }
+
+    private ProcessBuilder builder(String name, List<String> arguments, String deathSignal)
+            throws IOException, InterruptedException {
+        List<String> command = Stream.concat(Stream.of(find(name).toString()), arguments.stream()).toList();
+        ProcessBuilder builder = Child.builder(files.user().wrap(command, deathSignal), files.directory);
+        builder.environment().put("PGPASSFILE", files.passfile.toString());
+        return builder;
+    }
+
+    private Path find(String name) throws IOException {
+        return installations.program(majorVersion, name).orElseThrow(() -> new IOException(installations.missing(majorVersion)));
+    }
+}

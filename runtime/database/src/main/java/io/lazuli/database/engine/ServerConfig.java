@@ -1,0 +1,126 @@
+package io.lazuli.database.engine;
+
+import io.lazuli.database.model.Definition;
+import io.lazuli.kernel.HostPort;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** What a server's configuration is now, and the text of its files. */
+final class ServerConfig {
+
+    /** For the agent, other copies and backups. */
+    static final int ADMIN_CONNECTIONS = 12;
+    static final long SCARCE_TEMP_BYTES = 16L << 20;
+
+    private static final long SCARCE_WAL_BYTES = 128L << 20;
+    /** A standby has this name in force, so that commits wait from the first moment of its promotion. */
+    private static final List<String> NOBODY = List.of("no standby");
+    /** A standby pauses once for each timeline that it passes. A reload or a promotion ends a pause. */
+    private static final int EAGER_RETRY_MILLIS = 50;
+    private static final int FOLLOWING_RETRY_MILLIS = 1000;
+    private static final int FENCED_RETRY_MILLIS = 30_000;
+    private static final String FIXED = """
+            # Lazuli writes this file at each start and change. Edits are lost.
+            unix_socket_directories = ''
+            password_encryption = 'scram-sha-256'
+            restart_after_crash = off
+            wal_level = replica
+            hot_standby = on
+            max_wal_senders = 16
+            max_replication_slots = 16
+            min_wal_size = 32MB
+            wal_sender_timeout = 10s
+            wal_receiver_timeout = 10s
+            wal_receiver_status_interval = 1s
+            tcp_keepalives_idle = 30
+            tcp_keepalives_interval = 10
+            tcp_keepalives_count = 3
+            timezone = 'UTC'
+            log_timezone = 'UTC'
+            lc_messages = 'C'
+            default_text_search_config = 'pg_catalog.english'
+            """;
+
+    /** Where a standby gets its WAL. */
+    record Feed(String conninfo, String slot) {
+        static final Feed NONE = new Feed("", "");
+    }
+
+    final EngineSettings settings;
+    private final String database;
+
+    String listenHost = "";
+    int port;
+    int maxConnections;
+    Feed feed;
+    boolean retriesEagerly;
+    List<String> synchronous;
+    boolean diskIsScarce;
+    boolean admitsUsers;
+
+    ServerConfig(EngineSettings settings, String database) {
+        this.settings = settings;
+        this.database = database;
+        reset(Feed.NONE, 0);
+    }
+
+    /** As a standby starts. Connections beyond this node's setting are reserved, so users get no more than that. */
+    void reset(Feed newFeed, int primaryMaxConnections) {
+        maxConnections = Math.max(settings.maxConnections() + ADMIN_CONNECTIONS, primaryMaxConnections);
+        feed = newFeed;
+        retriesEagerly = true;
+        synchronous = NOBODY;
+        diskIsScarce = false;
+        admitsUsers = true;
+    }
+
+    boolean follows() {
+        return !feed.equals(Feed.NONE);
+    }
+
+    /** @param generation tells a session which text it has read */
+    String text(long generation) {
+        int followingRetryMillis = retriesEagerly ? EAGER_RETRY_MILLIS : FOLLOWING_RETRY_MILLIS;
+        return FIXED + line("lazuli.generation", generation)
+                + line("listen_addresses", listenHost)
+                + line("port", port == 0 ? settings.firstPort() : port)
+                + line("max_connections", maxConnections)
+                // The agent's own connection counts against the unreserved ones.
+                + line("superuser_reserved_connections", maxConnections - settings.maxConnections() - 1)
+                + line("shared_buffers", settings.sharedBuffersBytes() + "B")
+                + line("max_wal_size", Math.min(settings.maxWalBytes(), diskIsScarce ? SCARCE_WAL_BYTES : Long.MAX_VALUE) + "B")
+                + line("max_slot_wal_keep_size", settings.maxSlotWalBytes() + "B")
+                + line("wal_keep_size", settings.minKeptWalBytes() + "B")
+                + line("primary_conninfo", feed.conninfo())
+                + line("primary_slot_name", feed.slot())
+                + line("wal_retrieve_retry_interval", follows() ? followingRetryMillis : FENCED_RETRY_MILLIS)
+                + line("synchronous_standby_names", synchronous.isEmpty() ? ""
+                        : synchronous.stream().map(AdminSession::identifier).collect(Collectors.joining(", ", "ANY 1 (", ")")))
+                + line("default_transaction_read_only", diskIsScarce)
+                + line("temp_file_limit", diskIsScarce ? SCARCE_TEMP_BYTES + "B" : "-1");
+    }
+
+    String hbaText() {
+        return """
+                host all,replication %s all scram-sha-256
+                host "%s" "%s","%s" all %s
+                """.formatted(Definition.ADMIN, database, Definition.login(database, 0), Definition.login(database, 1),
+                admitsUsers ? "scram-sha-256" : "reject");
+    }
+
+    /** It has no password, because the server logs it. libpq reads that from a file. */
+    static String conninfo(HostPort server, String applicationName) {
+        return "host=" + quoted(server.host().replaceAll("[\\[\\]]", "")) + " port=" + server.port() + " user=" + Definition.ADMIN
+                + " dbname=postgres application_name=" + quoted(applicationName) + " sslmode=disable gssencmode=disable"
+                + " connect_timeout=10 keepalives_idle=10 keepalives_interval=5 keepalives_count=3";
+    }
+
+    private static String line(String name, Object value) {
+        return name + " = " + quoted(value.toString()) + "\n";
+    }
+
+    /** Configuration files and libpq have the same escapes. */
+    private static String quoted(String text) {
+        return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
+    }
+}

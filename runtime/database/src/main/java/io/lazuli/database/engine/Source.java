@@ -1,0 +1,54 @@
+package io.lazuli.database.engine;
+
+import io.lazuli.database.model.Server.Kinship;
+import io.lazuli.database.model.ServerLinks;
+import io.lazuli.database.model.Upstream;
+import io.lazuli.kernel.HostPort;
+import java.io.IOException;
+
+/** A connection to another copy's primary. While it lasts, that address leads to the same server on the same timeline. */
+record Source(Upstream upstream, HostPort address, AdminSession session) implements AutoCloseable {
+
+    static Source open(Upstream upstream, ServerLinks links) throws IOException, InterruptedException {
+        HostPort address = links.dial(upstream.address());
+        Source source = new Source(upstream, address, AdminSession.open(address, upstream.password()));
+        try {
+            source.requirePrimary();
+            return source;
+        } catch (IOException e) {
+            source.close();
+            throw e;
+        }
+    }
+
+    void requirePrimary() throws IOException, InterruptedException {
+        int timeline = session.one("select case when not pg_is_in_recovery() then " + Primary.TIMELINE + " end", row -> row.getInt(1));
+        if (timeline != upstream.timeline()) {
+            throw new IOException(
+                    "the server on " + upstream.address().node() + " is not the primary of timeline " + upstream.timeline());
+        }
+    }
+
+    Kinship kinship(long systemId, History history, long endLsn) throws IOException, InterruptedException {
+        if (!session.exists("select from pg_control_system() where system_identifier = ?", systemId)) {
+            return Kinship.STRANGE;
+        }
+        if (history.timeline() > upstream.timeline()) {
+            throw new IOException("the primary " + upstream + " is older than this copy, which is on " + history.timeline());
+        }
+        long flushedLsn = session.one("select pg_current_wal_flush_lsn() - '0/0'", row -> row.getLong(1));
+        History primary = session.one("select pg_read_file(?)", row -> History.parse(upstream.timeline(), row.getString(1)),
+                "pg_wal/" + History.fileName(upstream.timeline()));
+        long commonLsn = history.commonLsn(endLsn, primary, flushedLsn);
+        if (commonLsn != flushedLsn
+                && !session.exists("select from pg_ls_waldir() where substr(name, 9) = ?", WalReader.segmentName(commonLsn))) {
+            return Kinship.STRANGE;
+        }
+        return commonLsn == endLsn ? Kinship.BEHIND : Kinship.DIVERGED;
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+}

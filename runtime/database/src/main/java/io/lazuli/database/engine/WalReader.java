@@ -1,0 +1,159 @@
+package io.lazuli.database.engine;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.zip.CRC32C;
+
+/**
+ * Finds whole records in the WAL files of one timeline. It knows only the frames of pages and records, as PostgreSQL's
+ * {@code xlog_internal.h} and {@code xlogrecord.h} define them.
+ */
+final class WalReader implements AutoCloseable {
+
+    static final int SEGMENT_BYTES = 16 << 20;
+    static final int PAGE_BYTES = 8192;
+
+    private static final int PAGE_HEADER_BYTES = 24;
+    private static final int FIRST_PAGE_HEADER_BYTES = 40;
+    private static final int PAGE_ADDRESS_OFFSET = 8;
+    private static final int PAGE_REMAINDER_OFFSET = 16;
+    private static final int RECORD_HEADER_BYTES = 24;
+    private static final int PREVIOUS_OFFSET = 8;
+    private static final int INFO_OFFSET = 16;
+    private static final int MANAGER_OFFSET = 17;
+    private static final int CRC_OFFSET = 20;
+    private static final int ALIGNMENT_BYTES = 8;
+    private static final int KIND_MASK = 0xF0;
+    private static final int SEGMENT_SWITCH = 0x40;
+    private static final int END_OF_RECOVERY = 0x90;
+
+    private record Frame(long previousLsn, long endLsn, boolean beginsTimeline) {}
+
+    private final Path directory;
+    private final int timeline;
+    private final ByteBuffer page = ByteBuffer.allocate(PAGE_BYTES).order(ByteOrder.nativeOrder());
+    private long pageLsn = -1;
+    private boolean pageIsValid;
+    private FileChannel segment;
+
+    WalReader(Path directory, int timeline) {
+        this.directory = directory;
+        this.timeline = timeline;
+    }
+
+    /** The name of a segment's file, without the timeline before it. */
+    static String segmentName(long lsn) {
+        return "%08X%08X".formatted(lsn >>> Integer.SIZE, Integer.toUnsignedLong((int) lsn) / SEGMENT_BYTES);
+    }
+
+    Path file(long lsn) {
+        return directory.resolve("%08X".formatted(timeline) + segmentName(lsn));
+    }
+
+    /** The end of the record that follows the end of another one; empty if no whole record follows. */
+    OptionalLong next(long lsn) throws IOException {
+        long start = skipPageHeader(lsn);
+        Optional<Frame> frame = read(start);
+        return frame.isPresent() && belongsAt(frame.get(), start) ? OptionalLong.of(frame.get().endLsn()) : OptionalLong.empty();
+    }
+
+    /** The end of the last whole record from here on. */
+    long end(long fromLsn) throws IOException {
+        long end = fromLsn;
+        for (OptionalLong next = next(end); next.isPresent(); next = next(end)) {
+            end = next.getAsLong();
+        }
+        return end;
+    }
+
+    /** Whether a partial record follows the end, whose missing part lies in a later segment. */
+    boolean isTornAcrossSegments(long endLsn) throws IOException {
+        return read(skipPageHeader(endLsn)).isEmpty() && pageLsn / SEGMENT_BYTES > endLsn / SEGMENT_BYTES;
+    }
+
+    /** Clears the length of the partial record that follows the end. */
+    void eraseTornRecord(long endLsn) throws IOException {
+        try (FileChannel file = FileChannel.open(file(endLsn), StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            file.write(ByteBuffer.allocate(Integer.BYTES), skipPageHeader(endLsn) % SEGMENT_BYTES);
+            file.force(false);
+        }
+    }
+
+    /** A recycled file has old records with valid checksums. They point back by more than a segment. */
+    private boolean belongsAt(Frame frame, long start) throws IOException {
+        return start - frame.previousLsn() <= SEGMENT_BYTES || frame.beginsTimeline()
+                || read(frame.previousLsn()).filter(previous -> skipPageHeader(previous.endLsn()) == start).isPresent();
+    }
+
+    private Optional<Frame> read(long start) throws IOException {
+        int remaining = load(start) ? page.getInt((int) (start % PAGE_BYTES)) : 0;
+        if (remaining < RECORD_HEADER_BYTES) {
+            return Optional.empty();
+        }
+        ByteBuffer header = ByteBuffer.allocate(RECORD_HEADER_BYTES).order(ByteOrder.nativeOrder());
+        CRC32C crc = new CRC32C();
+        long lsn = start;
+        while (remaining > 0) {
+            if (lsn % PAGE_BYTES == 0 && (!load(lsn) || page.getInt(PAGE_REMAINDER_OFFSET) != remaining)) {
+                return Optional.empty();
+            }
+            lsn = skipPageHeader(lsn);
+            int offset = (int) (lsn % PAGE_BYTES);
+            int bytes = Math.min(remaining, PAGE_BYTES - offset);
+            int headerBytes = Math.min(bytes, header.remaining());
+            header.put(page.slice(offset, headerBytes));
+            crc.update(page.slice(offset + headerBytes, bytes - headerBytes));
+            lsn += bytes;
+            remaining -= bytes;
+        }
+        crc.update(header.slice(0, CRC_OFFSET));
+        if ((int) crc.getValue() != header.getInt(CRC_OFFSET)) {
+            return Optional.empty();
+        }
+        int kind = header.get(MANAGER_OFFSET) == 0 ? header.get(INFO_OFFSET) & KIND_MASK : -1;
+        long unit = kind == SEGMENT_SWITCH ? SEGMENT_BYTES : ALIGNMENT_BYTES;
+        return Optional.of(new Frame(header.getLong(PREVIOUS_OFFSET), Math.ceilDiv(lsn, unit) * unit, kind == END_OF_RECOVERY));
+    }
+
+    private static long skipPageHeader(long lsn) {
+        if (lsn % PAGE_BYTES != 0) {
+            return lsn;
+        }
+        return lsn + (lsn % SEGMENT_BYTES == 0 ? FIRST_PAGE_HEADER_BYTES : PAGE_HEADER_BYTES);
+    }
+
+    /** False if the page of this LSN was never written. */
+    private boolean load(long lsn) throws IOException {
+        long wanted = lsn - lsn % PAGE_BYTES;
+        if (wanted != pageLsn) {
+            if (wanted / SEGMENT_BYTES != pageLsn / SEGMENT_BYTES) {
+                close();
+            }
+            pageLsn = wanted;
+            try {
+                segment = segment == null ? FileChannel.open(file(lsn)) : segment;
+                pageIsValid = segment.read(page.clear(), wanted % SEGMENT_BYTES) == PAGE_BYTES
+                        && page.getLong(PAGE_ADDRESS_OFFSET) == wanted;
+            } catch (NoSuchFileException beyondTheEnd) {
+                pageIsValid = false;
+            }
+        }
+        return pageIsValid;
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (segment != null) {
+            segment.close();
+            segment = null;
+        }
+    }
+}
