@@ -26,6 +26,8 @@ final class CopyFiles {
         ServerUser get() throws IOException, InterruptedException;
     }
 
+    private static final String DATA = "data";
+    private static final String UNFINISHED = "unfinished";
     private static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> PRIVATE_DIRECTORY = PosixFilePermissions.fromString("rwx------");
 
@@ -45,7 +47,7 @@ final class CopyFiles {
     CopyFiles(Path directory, UserSource user) {
         this.directory = directory;
         this.user = user;
-        data = directory.resolve("data");
+        data = directory.resolve(DATA);
         wal = data.resolve("pg_wal");
         config = directory.resolve("server.conf");
         hba = directory.resolve("hba.conf");
@@ -53,7 +55,7 @@ final class CopyFiles {
         passwordFile = directory.resolve("password");
         passfile = directory.resolve("pgpass");
         log = directory.resolve("server.log");
-        unfinished = directory.resolve("unfinished");
+        unfinished = directory.resolve(UNFINISHED);
     }
 
     ServerUser user() throws IOException, InterruptedException {
@@ -61,8 +63,10 @@ final class CopyFiles {
     }
 
     /** Data that cannot be read count as present, so that nobody replaces them for that reason. */
-    boolean hasData() {
-        return !Files.exists(unfinished) && !(Files.notExists(data.resolve("PG_VERSION")) && Files.notExists(data.resolve("base")));
+    static boolean hasData(Path directory) {
+        Path data = directory.resolve(DATA);
+        return !Files.exists(directory.resolve(UNFINISHED))
+                && !(Files.notExists(data.resolve("PG_VERSION")) && Files.notExists(data.resolve("base")));
     }
 
     void markUnfinished() throws IOException {

@@ -58,6 +58,11 @@ public final class Engines {
                 new Postmaster(new ServerConfig(settings, databaseName), files, programs, links, onExit));
     }
 
+    /** As {@link Server#hasData}. It needs no engine, and changes nothing. */
+    public static boolean hasData(Path copyDirectory) {
+        return CopyFiles.hasData(copyDirectory);
+    }
+
     /** It blocks. */
     public Optional<Path> program(int majorVersion, String name) {
         return installations.program(majorVersion, name);

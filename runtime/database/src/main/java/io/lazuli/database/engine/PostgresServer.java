@@ -35,7 +35,7 @@ final class PostgresServer implements Server {
 
     @Override
     public boolean hasData() {
-        return files.hasData();
+        return CopyFiles.hasData(files.directory);
     }
 
     @Override

@@ -103,9 +103,8 @@ final class ServerConfig {
     String hbaText() {
         return """
                 host all,replication %s all scram-sha-256
-                host "%s" "%s","%s" all %s
-                """.formatted(Definition.ADMIN, database, Definition.login(database, 0), Definition.login(database, 1),
-                admitsUsers ? "scram-sha-256" : "reject");
+                host "%s" all all %s
+                """.formatted(Definition.ADMIN, database, admitsUsers ? "scram-sha-256" : "reject");
     }
 
     /** It has no password, because the server logs it. libpq reads that from a file. */

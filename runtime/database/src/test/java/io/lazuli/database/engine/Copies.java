@@ -184,13 +184,9 @@ final class Copies {
     }
 
     static Definition definition(String password) {
-        try {
-            String verifier = PasswordUtil.encodeScramSha256(password.toCharArray());
-            return new Definition("0", 1, DATABASE, "default", 0, Definition.Life.LIVE, List.of(verifier, verifier), "",
-                    Definition.NodeOrders.NONE);
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
-        }
+        String verifier = PasswordUtil.encodeScramSha256(password.toCharArray());
+        return new Definition("0", 1, DATABASE, "default", 0, Definition.Life.LIVE, List.of(verifier, verifier), "",
+                Definition.NodeOrders.NONE);
     }
 
     /** The first value of the first statement, or an empty text. */
