@@ -1,0 +1,369 @@
+package io.lazuli.database.copy;
+
+import io.lazuli.database.model.DatabaseStatus.Role;
+import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.Room;
+import io.lazuli.database.model.Server;
+import io.lazuli.database.model.Server.Observation;
+import io.lazuli.database.model.Upstream;
+import io.lazuli.database.model.WalPosition;
+import io.lazuli.database.plan.DatabaseState;
+import io.lazuli.database.plan.Member;
+import io.lazuli.database.plan.Order;
+import io.lazuli.database.plan.Report;
+import io.lazuli.database.plan.Term;
+import io.lazuli.database.plan.Term.Phase;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/**
+ * Brings one server to what its newest order says, step by step. It reaches the world only by its server and its site, so the
+ * simulation runs it as it is. One thread calls it, and a step blocks.
+ */
+public final class CopyKeeper {
+
+    /** A server that has failed to answer twice, and for so long, counts as failed. */
+    private static final long FAILED_AFTER_MILLIS = 3_000;
+    private static final long KILL_AFTER_MILLIS = 60_000;
+    /** A standby that receives nothing for so long compares its log again. The WAL that it needs may be gone. */
+    private static final long STALLED_AFTER_MILLIS = 10_000;
+    private static final long FLOOR_INTERVAL_MILLIS = 5_000;
+    /** After so many starts or rewinds in a row that fail, the data are copied afresh. */
+    private static final int MAX_REPAIRS = 3;
+
+    private interface ServerCall<T> {
+        T call() throws IOException, InterruptedException;
+    }
+
+    private final Server server;
+    private final CopySite site;
+    private final Promises promises;
+    private Role role = Role.STARTING;
+    private Optional<WalPosition> fencedAt = Optional.empty();
+    private Optional<Leadership> leadership = Optional.empty();
+    private boolean following;
+    private boolean cold = true;
+    private boolean corrupt;
+    private Observation seen = Observation.NONE;
+    private boolean seenInStep;
+    private String problem = "";
+    private int failedRepairs;
+    private int unansweredCalls;
+    private long unansweredSinceMillis;
+    private long streamedAtMillis;
+    private long floorAtMillis;
+
+    private CopyKeeper(Server server, CopySite site, Promises promises) {
+        this.server = server;
+        this.site = site;
+        this.promises = promises;
+    }
+
+    /** It is empty for a copy without a sound record, until there is an order. It ends what an earlier life has left running. */
+    public static Optional<CopyKeeper> open(CopySite site, Optional<Order> order, Function<Definition, Server> servers)
+            throws IOException, InterruptedException {
+        Optional<Promises> promises = Promises.open(site, order);
+        if (promises.isEmpty()) {
+            return Optional.empty();
+        }
+        Server server = servers.apply(promises.get().record().definition());
+        server.kill();
+        return Optional.of(new CopyKeeper(server, site, promises.get()));
+    }
+
+    /** Whether the order is to erase this copy. */
+    public boolean isDismissedBy(Order order) {
+        DatabaseState state = order.state();
+        return !state.exists() || (!promises.isOutdated(state) && !state.wantsCopyOn(site.host().node()));
+    }
+
+    /** Does what is next, and publishes a report. Returns false after a failure, which the report names. */
+    public boolean step(Optional<Order> newest) throws InterruptedException {
+        seenInStep = false;
+        try {
+            if (server.pid() == 0) {
+                if (leadership.isPresent() || following) {
+                    site.note("has lost its server");
+                }
+                standDown();
+            }
+            if (newest.isPresent() && !promises.isOutdated(newest.get().state())) {
+                obey(newest.get());
+            }
+            problem = "";
+        } catch (IOException | RuntimeException e) {
+            String text = e instanceof IOException && e.getMessage() != null ? e.getMessage() : e.toString();
+            if (!text.equals(problem)) {
+                site.note("has a problem: " + text);
+            }
+            problem = text;
+        }
+        publish();
+        return problem.isEmpty();
+    }
+
+    /** False while the next step is worth taking soon. */
+    public boolean isSettled() {
+        return leadership.map(Leadership::isSettled).orElse(role == Role.STANDBY);
+    }
+
+    public boolean leads(long epoch) {
+        return leadership.isPresent() && promises.record().epoch() == epoch;
+    }
+
+    /** The end of a primary's flushed WAL, if the last step has read it. */
+    public OptionalLong flushedLsn() {
+        return seenInStep ? OptionalLong.of(seen.position().lsn()) : OptionalLong.empty();
+    }
+
+    public boolean hasReplicated(long lsn) {
+        return leadership.filter(lead -> lead.hasReplicated(lsn)).isPresent();
+    }
+
+    /** Withdraws the copy from the edges, and ends its server. */
+    public void close(boolean cleanly) throws IOException, InterruptedException {
+        standDown();
+        publish();
+        if (cleanly) {
+            server.stop();
+        } else {
+            server.kill();
+        }
+    }
+
+    private void obey(Order order) throws IOException, InterruptedException {
+        DatabaseState state = order.state();
+        Term term = state.term();
+        boolean newEpoch = term.epoch() > promises.record().epoch();
+        if (newEpoch) {
+            standDown();
+        }
+        Optional<Member> self = promises.obey(state);
+        if (newEpoch) {
+            publish();
+        }
+        if (self.isEmpty() || term.phase() == Phase.FENCING) {
+            if (term.timeline() == 0 && self.filter(Member::votes).isPresent() && !server.hasData()) {
+                found(state.definition());
+            }
+            fence();
+        } else if (self.get().token().equals(term.primary())) {
+            lead(order);
+        } else {
+            follow(order, self.get());
+        }
+    }
+
+    private void found(Definition definition) throws IOException, InterruptedException {
+        if (!definition.seedNode().isEmpty()) {
+            throw new IOException("the recovered data are missing");
+        }
+        server.initialize();
+    }
+
+    /** Returns whether the server receives nothing, and its log is as long as this member has promised. */
+    private boolean fence() throws IOException, InterruptedException {
+        if (fencedAt.isPresent()) {
+            observe();
+            return true;
+        }
+        standDown();
+        Optional<WalPosition> end = server.hasData() ? ask(server::fence) : Optional.empty();
+        if (end.isEmpty()) {
+            return false;
+        } else if (end.get().compareTo(promises.record().floor()) < 0) {
+            promises.renew("its WAL ends at " + end.get() + ", but had reached " + promises.record().floor());
+            return false;
+        }
+        promises.setFloor(end.get());
+        fencedAt = end;
+        return true;
+    }
+
+    private void lead(Order order) throws IOException, InterruptedException {
+        DatabaseState state = order.state();
+        if (hasResigned()) {
+            // A promotion that has failed may have left a primary.
+            publish();
+            server.kill();
+            unansweredCalls = 0;
+            return;
+        } else if (leadership.isEmpty()) {
+            if (!fence()) {
+                return;
+            }
+            promises.lead();
+            fencedAt = Optional.empty();
+            server.promote(state.term().timeline(), Leadership.standbys(state));
+            leadership = Optional.of(new Leadership(new Upstream(server.address(), state.term().timeline(), server.password())));
+            takeRole(Role.PRIMARY);
+        }
+        Leadership lead = leadership.orElseThrow();
+        lead.see(observe());
+        if (state.term().phase() == Phase.HANDING_OVER) {
+            handOver(lead);
+            return;
+        }
+        if (!lead.hasApplied(state)) {
+            server.configure(state.definition(), Leadership.standbys(state));
+            lead.apply(state, observe());
+        }
+        // Its own disk counts also while no supervisor runs.
+        server.limitWrites(Collections.max(List.of(order.room(), site.host().room())));
+    }
+
+    private void handOver(Leadership lead) throws IOException, InterruptedException {
+        if (!lead.drains()) {
+            try {
+                server.checkpoint();
+            } finally {
+                lead.beginDrain(site.nowMillis());
+            }
+        } else if (lead.isDrained(seen.transactions(), site.nowMillis())) {
+            server.stop();
+            standDown();
+        }
+    }
+
+    private void follow(Order order, Member self) throws IOException, InterruptedException {
+        if (site.host().room() == Room.FULL && order.room() != Room.FULL) {
+            fence();
+            throw new IOException("its disk is full, so it receives no WAL");
+        }
+        if (following && keepsFollowing(order.upstream().isPresent())) {
+            return;
+        } else if (order.upstream().isEmpty()) {
+            fence();
+            return;
+        }
+        Upstream upstream = order.upstream().get();
+        if (!server.hasData() || corrupt || failedRepairs >= MAX_REPAIRS) {
+            copy(order, self);
+        } else if (fence()) {
+            switch (server.compare(upstream)) {
+                case BEHIND -> {
+                    fencedAt = Optional.empty();
+                    server.follow(upstream, self.slot(), self.applicationName(order.state().term().epoch()));
+                    following = true;
+                    streamedAtMillis = site.nowMillis();
+                }
+                case DIVERGED -> {
+                    beginRepair(Role.REWINDING, "is rewound to " + upstream);
+                    failedRepairs++;
+                    server.rewind(upstream, self.slot());
+                }
+                case STRANGE -> copy(order, self);
+            }
+        }
+    }
+
+    /** Without word of the primary a standby goes on as it is, because the supervisor may be what is missing. */
+    private boolean keepsFollowing(boolean knowsPrimary) throws IOException, InterruptedException {
+        observe();
+        long nowMillis = site.nowMillis();
+        if (seen.streaming()) {
+            streamedAtMillis = nowMillis;
+            takeRole(Role.STANDBY);
+        } else {
+            role = Role.STARTING;
+        }
+        if (nowMillis - floorAtMillis >= FLOOR_INTERVAL_MILLIS && seen.position().compareTo(promises.record().floor()) > 0) {
+            promises.setFloor(seen.position());
+            floorAtMillis = nowMillis;
+        }
+        return !knowsPrimary || (!corrupt && nowMillis - streamedAtMillis < STALLED_AFTER_MILLIS);
+    }
+
+    private void copy(Order order, Member self) throws IOException, InterruptedException {
+        if (!site.hasRoomFor(order.sizeBytes())) {
+            throw new IOException("its disk has no room for a new copy");
+        }
+        Upstream upstream = order.upstream().orElseThrow();
+        beginRepair(Role.COPYING, "is copied from " + upstream);
+        server.copyFrom(upstream, self.slot());
+        corrupt = false;
+        failedRepairs = 0;
+    }
+
+    private void beginRepair(Role repair, String words) throws IOException {
+        standDown();
+        promises.setFloor(WalPosition.NONE);
+        role = repair;
+        unansweredCalls = 0;
+        if (problem.isEmpty()) {
+            site.note(words);
+        }
+        publish();
+    }
+
+    private Observation observe() throws IOException, InterruptedException {
+        seen = ask(server::observe);
+        seenInStep = true;
+        corrupt |= seen.corrupt();
+        return seen;
+    }
+
+    /** Makes a call that needs no other node, so its failure is that of this server. */
+    private <T> T ask(ServerCall<T> call) throws IOException, InterruptedException {
+        if (unansweredCalls == 0) {
+            unansweredSinceMillis = site.nowMillis();
+        }
+        try {
+            T answer = call.call();
+            unansweredCalls = 0;
+            return answer;
+        } catch (IOException e) {
+            unansweredCalls++;
+            if (e instanceof Server.DamagedException) {
+                failedRepairs++;
+            } else if (server.pid() != 0 && isSilentFor(KILL_AFTER_MILLIS)) {
+                site.note("ends its server, which does not answer");
+                unansweredCalls = 0;
+                server.kill();
+            }
+            throw e;
+        }
+    }
+
+    private boolean isSilentFor(long millis) {
+        return unansweredCalls > 1 && site.nowMillis() - unansweredSinceMillis >= millis;
+    }
+
+    private boolean hasResigned() {
+        return leadership.isEmpty() && promises.record().ledEpoch() == promises.record().epoch();
+    }
+
+    private void takeRole(Role next) {
+        if (role != next) {
+            site.note("is " + (next == Role.PRIMARY ? "the primary" : "a standby") + " in epoch " + promises.record().epoch());
+        }
+        role = next;
+        cold = false;
+        failedRepairs = 0;
+    }
+
+    /** Forgets what the server does. It is fenced before it does anything else. */
+    private void standDown() {
+        role = Role.STARTING;
+        fencedAt = Optional.empty();
+        leadership = Optional.empty();
+        following = false;
+    }
+
+    private void publish() {
+        CopyRecord record = promises.record();
+        long pid = server.pid();
+        boolean failed = isSilentFor(FAILED_AFTER_MILLIS);
+        // A repair whose source has ended before it could begin leaves the data whole.
+        boolean repairing = (role == Role.COPYING || role == Role.REWINDING) && problem.isEmpty();
+        Report.Figures figures = new Report.Figures(seen.position().lsn(), seen.sizeBytes(), pid == 0 ? 0 : seen.connections(),
+                pid, pid == 0 ? Optional.empty() : Optional.of(server.address()));
+        site.publish(record.definition(), new Report(site.host(), record.token(), record.marks(), record.revision(),
+                record.epoch(), failed ? Role.FAILED : role, !failed && !repairing && server.hasData(), cold, corrupt,
+                fencedAt.filter(end -> !failed), hasResigned(), leadership.map(Leadership::report), figures, problem));
+    }
+}

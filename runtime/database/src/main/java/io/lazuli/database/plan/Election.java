@@ -1,0 +1,71 @@
+package io.lazuli.database.plan;
+
+import io.lazuli.database.model.WalPosition;
+import io.lazuli.database.plan.Member.Standing;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Chooses the primary of an epoch among the copies that are fenced in it. */
+final class Election {
+
+    /** The nodes of a cloud do not start at the same moment. The last one may be the former primary. */
+    private static final long COLD_START_GRACE_MILLIS = 15_000;
+    private static final long SUCCESSOR_GRACE_MILLIS = 3_000;
+
+    private final Situation now;
+    private final Term term;
+    private final List<Member> electorate;
+    private final List<Member> fenced;
+
+    Election(Situation now) {
+        this.now = now;
+        this.term = now.state().term();
+        this.electorate =
+                term.acceptsLoss() ? now.state().members().stream().filter(now::canAnswer).toList() : now.state().voters();
+        this.fenced = electorate.stream().filter(member -> end(member).isPresent()).toList();
+    }
+
+    boolean hasQuorum() {
+        return fenced.size() >= (term.acceptsLoss() ? Math.max(1, electorate.size()) : now.state().quorum());
+    }
+
+    /** How long a quorum waits for the rest. Safety does not need that. */
+    long graceMillis() {
+        if (fenced.size() == electorate.size()) {
+            return 0;
+        } else if (fenced.stream().allMatch(member -> now.reportOf(member).orElseThrow().cold())) {
+            return COLD_START_GRACE_MILLIS;
+        }
+        return now.state().member(term.successor()).filter(member -> !fenced.contains(member)).isPresent()
+                ? SUCCESSOR_GRACE_MILLIS : 0;
+    }
+
+    /** The longest log wins. All else only breaks ties. */
+    List<Event> decide() {
+        Member winner = Collections.max(fenced, Comparator.comparing((Member member) -> end(member).orElseThrow())
+                .thenComparing(member -> member.token().equals(term.successor()))
+                .thenComparing(now::burden, Comparator.reverseOrder())
+                .thenComparing(member -> member.token().equals(term.primary()) == now.reportOf(member).orElseThrow().cold()));
+        // With a quorum after all, nothing is lost and the voters stay.
+        boolean alone = term.acceptsLoss()
+                && (!winner.votes() || fenced.stream().filter(Member::votes).count() < Math.max(2, now.state().quorum()));
+        List<Event> events = new ArrayList<>();
+        for (Member member : now.state().members()) {
+            Standing next = member.equals(winner) ? Standing.VOTER
+                    : alone || !member.votes() ? Standing.LEARNER : member.standing();
+            if (next != member.standing()) {
+                events.add(new Event.MemberSet(member.as(next)));
+            }
+        }
+        WalPosition end = end(winner).orElseThrow();
+        events.add(new Event.Elected(winner.token(), end, Math.max(term.timeline(), end.timeline()) + 1));
+        return events;
+    }
+
+    private Optional<WalPosition> end(Member member) {
+        return now.reportInEpoch(member).flatMap(Report::fencedAt);
+    }
+}

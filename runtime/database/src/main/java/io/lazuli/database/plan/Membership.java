@@ -1,0 +1,76 @@
+package io.lazuli.database.plan;
+
+import io.lazuli.database.model.DatabaseStatus;
+import io.lazuli.database.plan.Member.Standing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Decides who acknowledges commits, and who votes. */
+final class Membership {
+
+    /** A learner that is nearer than this delays a commit only for a moment. */
+    private static final long CAUGHT_UP_BYTES = 16L << 20;
+
+    private Membership() {}
+
+    /** Notes new copies and new starts. That changes no vote, so it is right in every phase. */
+    static List<Event> register(Situation now) {
+        DatabaseState state = now.state();
+        List<Event> events = new ArrayList<>();
+        state.places().stream().flatMap(node -> now.reportFrom(node).stream()).forEach(report -> {
+            Optional<Member> known = state.member(report.token());
+            String mark = report.marks().getLast();
+            if (known.isEmpty() || (report.isOf(known.get()) && !known.get().mark().equals(mark))) {
+                boolean founds = state.voters().isEmpty() && report.host().node().equals(state.places().getFirst());
+                Standing standing = known.map(Member::standing).orElse(founds ? Standing.VOTER : Standing.LEARNER);
+                events.add(new Event.MemberSet(new Member(report.token(), report.host().node(), mark, standing)));
+            }
+        });
+        state.members().stream().filter(member -> !member.votes() && now.isReplaced(member))
+                .forEach(member -> events.add(new Event.MemberDropped(member.token())));
+        return events;
+    }
+
+    /** The next change of standings, while a primary leads. */
+    static List<Event> change(Situation now) {
+        DatabaseState state = now.state();
+        List<String> staying = now.staying();
+        if (state.wantedCopies() == 1 && staying.contains(now.primaryNode())) {
+            // The votes go before the primary commits alone.
+            return set(now, member -> member.standing() != Standing.LEARNER, Standing.LEARNER);
+        }
+        List<Event> events = new ArrayList<>();
+        if (now.isConfirmed()) {
+            events.addAll(set(now, member -> member.standing() == Standing.JOINING, Standing.VOTER));
+            events.addAll(set(now, member -> member.standing() == Standing.LEAVING, Standing.LEARNER));
+        } else {
+            events.addAll(set(now, member -> member.standing() == Standing.JOINING && !now.follows(member), Standing.LEARNER));
+        }
+        if (!events.isEmpty()) {
+            return events;
+        }
+        Predicate<Member> goes = member -> now.isReplaced(member) || Placement.mayVacate(now, member.node())
+                || now.reportInEpoch(member).filter(report -> report.role() == DatabaseStatus.Role.COPYING).isPresent();
+        if (now.followingVoters().stream().anyMatch(goes.negate())) {
+            events.addAll(set(now, member -> member.standing() == Standing.VOTER && goes.test(member), Standing.LEAVING));
+        }
+        Predicate<Member> caughtUp = member -> now.follows(member) && now.flushLagBytes(member) <= CAUGHT_UP_BYTES;
+        events.addAll(set(now, caughtUp.and(member -> !member.acknowledges() && staying.contains(member.node())),
+                state.voters().size() == 1 ? Standing.JOINING : Standing.VOTER));
+        return events;
+    }
+
+    /** A new database that is to have standbys admits no client before one of them votes. */
+    static List<Event> open(Situation now) {
+        DatabaseState state = now.state();
+        boolean safe = state.wantedCopies() == 1 || state.voters().size() > 1 || !state.definition().seedNode().isEmpty();
+        return !state.open() && safe ? List.of(new Event.Opened()) : List.of();
+    }
+
+    private static List<Event> set(Situation now, Predicate<Member> which, Standing standing) {
+        return now.state().standbys().stream().filter(which).<Event>map(member -> new Event.MemberSet(member.as(standing)))
+                .toList();
+    }
+}

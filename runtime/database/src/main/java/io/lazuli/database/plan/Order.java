@@ -1,0 +1,18 @@
+package io.lazuli.database.plan;
+
+import io.lazuli.database.model.Room;
+import io.lazuli.database.model.Upstream;
+import java.util.Optional;
+
+/**
+ * What a supervisor tells a copy. The copy finds its part in the state by its token. Only stored states are sent, so a
+ * supervisor that has been replaced sends nothing worse than an old order.
+ *
+ * @param upstream the primary of the state's epoch, once it has applied the state
+ * @param room by which the primary limits writes
+ * @param sizeBytes of the database on the primary
+ * @param lagBytes of this copy; -1 if that is unknown
+ * @param mayLeave the copy's node has said that it leaves, and no switchover is under way
+ */
+public record Order(
+        DatabaseState state, Optional<Upstream> upstream, Room room, long sizeBytes, long lagBytes, boolean mayLeave) {}

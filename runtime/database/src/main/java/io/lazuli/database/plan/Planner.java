@@ -1,0 +1,222 @@
+package io.lazuli.database.plan;
+
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseStatus;
+import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.Upstream;
+import io.lazuli.database.plan.Situation.Burden;
+import io.lazuli.database.plan.Term.Phase;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides for one database. It remembers only what it has heard and since when something is so, and a new one may take over at any
+ * moment. Times come from a monotonic clock, and decide only when something is tried.
+ */
+public final class Planner {
+
+    /** Agents repeat their reports so often. */
+    public static final long REPORT_INTERVAL_MILLIS = 500;
+    private static final long REPORT_LIFE_MILLIS = 5_000;
+    /** Of a node that the cluster misses too. */
+    private static final long UNREACHABLE_REPORT_LIFE_MILLIS = 2 * REPORT_INTERVAL_MILLIS;
+    /** For a primary without a recent report whose node is reachable, counted while its standbys are heard. */
+    private static final long SILENT_PRIMARY_MILLIS = 5_000;
+    /** Nodes that share a disk notice its state at different moments. It also spaces switchovers that miss their aim. */
+    private static final long BURDEN_MILLIS = 2_000;
+
+    private record Heard(Report report, long atMillis) {}
+
+    private final long rebuildAfterMillis;
+    private final Map<String, Heard> heard = new TreeMap<>();
+    private Map<String, Long> sinceMillis = new HashMap<>();
+    private Map<String, Long> formerSinceMillis = Map.of();
+    private StorageNodes nodes = new StorageNodes(Set.of(), Set.of(), List.of());
+    private long nowMillis;
+
+    public Planner(long rebuildAfterMillis) {
+        this.rebuildAfterMillis = rebuildAfterMillis;
+    }
+
+    /** Begins a turn. The calls that follow are of this moment. */
+    public void advance(long millis, StorageNodes present) {
+        nowMillis = millis;
+        nodes = present;
+        heard.entrySet().removeIf(entry -> millis - entry.getValue().atMillis()
+                > (present.reachable().contains(entry.getKey()) ? REPORT_LIFE_MILLIS : UNREACHABLE_REPORT_LIFE_MILLIS));
+    }
+
+    public void hear(Report report) {
+        heard.put(report.host().node(), new Heard(report, nowMillis));
+    }
+
+    /** The next events, which are stored together. Call it again after them. */
+    public List<Event> plan(DatabaseState state) {
+        if (!state.exists()) {
+            return List.of();
+        }
+        formerSinceMillis = sinceMillis;
+        sinceMillis = new HashMap<>();
+        Situation now = situation(state);
+        List<Function<Situation, List<Event>>> rules = new ArrayList<>(List.of(Membership::register));
+        rules.add(state.term().phase() == Phase.FENCING ? this::elect : this::failOver);
+        if (state.term().phase() == Phase.LEADING && now.lead().isPresent()) {
+            rules.addAll(List.of(this::relieve, Placement::change, Membership::change, Membership::open));
+        } else if (state.term().timeline() == 0) {
+            rules.add(Placement::change);
+        }
+        return rules.stream().map(rule -> rule.apply(now)).filter(events -> !events.isEmpty()).findFirst().orElse(List.of());
+    }
+
+    /** A deleted database stays deleted. */
+    public static List<Event> define(DatabaseState state, Definition next) {
+        boolean newer = state.definition() == null || (state.exists() && next.serial() > state.definition().serial());
+        return newer ? List.of(new Event.Defined(next)) : List.of();
+    }
+
+    /**
+     * @param node empty for the best standby
+     * @throws DatabaseException if no such standby can take over now
+     */
+    public List<Event> switchOver(DatabaseState state, String node) {
+        Situation now = situation(state);
+        if (!now.serves() || !now.canElect()) {
+            throw conflict(state, "cannot switch over while it has no serving primary, or too few of its copies answer");
+        } else if (node.equals(now.primaryNode())) {
+            throw conflict(state, "has its primary on " + node + " already");
+        }
+        Member next = successors(now).filter(member -> node.isEmpty() || member.node().equals(node)).findFirst().orElseThrow(
+                () -> conflict(state, "has no standby" + (node.isEmpty() ? "" : " on " + node) + " that follows and votes"));
+        if (now.burden(next).compareTo(now.burden(state.primary().orElseThrow())) > 0) {
+            throw conflict(state, "cannot switch over to " + next.node() + ", which " + now.burden(next).words);
+        }
+        return List.of(new Event.HandOverBegun(next.token(), "it was asked for"));
+    }
+
+    /** @throws DatabaseException unless the database waits and a copy with data answers */
+    public List<Event> acceptLoss(DatabaseState state) {
+        Situation now = situation(state);
+        if (Statuses.health(now) != DatabaseStatus.Health.WAITING) {
+            throw conflict(state, "does not wait for a lost copy, so no loss has to be accepted");
+        }
+        List<Report> reports = state.places().stream().flatMap(node -> now.reportFrom(node).stream()).toList();
+        if (reports.stream().noneMatch(Report::intact)) {
+            throw conflict(state, "has no copy with data that answers. Start a node that has one, or restore a backup");
+        } else if (state.places().stream().anyMatch(node -> isAboutToReport(now, node))) {
+            throw new DatabaseException(DatabaseException.Reason.BUSY, "a node that is up has not told of its copy; try again");
+        }
+        return List.of(new Event.LossAccepted(1 + reports.stream().map(Report::epoch).reduce(state.term().epoch(), Math::max),
+                1 + reports.stream().map(Report::revision).reduce(state.revision(), Math::max)));
+    }
+
+    /** By node: for each place, and for each other node that still has a copy. There are none before the definition. */
+    public Map<String, Order> orders(DatabaseState state) {
+        Map<String, Order> orders = new TreeMap<>();
+        if (state.definition() == null) {
+            return orders;
+        }
+        Situation now = situation(state);
+        Optional<Upstream> upstream =
+                now.lead().filter(lead -> lead.appliedRevision() == state.revision()).map(Report.Lead::upstream);
+        long sizeBytes = now.primaryReport().map(report -> report.figures().sizeBytes()).orElse(0L);
+        boolean switching = !state.term().successor().isEmpty() && Statuses.health(now) == DatabaseStatus.Health.CHANGING;
+        Stream.concat(state.places().stream().filter(state::wantsCopyOn), heard.keySet().stream()).distinct().forEach(node -> {
+            boolean leaves = now.reportFrom(node).filter(report -> report.host().intent() != Report.Intent.STAYS).isPresent();
+            orders.put(node, new Order(state, upstream, now.room(), sizeBytes, now.replayLagBytes(node), leaves && !switching));
+        });
+        return orders;
+    }
+
+    /** Of a state that has a definition. */
+    public DatabaseStatus status(DatabaseState state) {
+        return Statuses.of(situation(state));
+    }
+
+    public Optional<Upstream> servingPrimary(DatabaseState state) {
+        return Optional.of(situation(state)).filter(Situation::serves).flatMap(Situation::lead).map(Report.Lead::upstream);
+    }
+
+    /** Whether every place that is up has reported, or has had its time. A status before that would name copies as away. */
+    public boolean isInformed(DatabaseState state) {
+        Situation now = situation(state);
+        return !state.exists() || !state.open() || state.places().stream().noneMatch(node -> isAboutToReport(now, node));
+    }
+
+    private boolean isAboutToReport(Situation now, String node) {
+        return nodes.reachable().contains(node) && now.reportFrom(node).isEmpty()
+                && !lasts("silent " + node, 3 * REPORT_INTERVAL_MILLIS);
+    }
+
+    private List<Event> elect(Situation now) {
+        Election election = new Election(now);
+        return election.hasQuorum() && lasts("quorum", election.graceMillis()) ? election.decide() : List.of();
+    }
+
+    /** A primary that may still serve is fenced only if another can be elected. */
+    private List<Event> failOver(Situation now) {
+        if (!now.canElect()) {
+            return List.of();
+        }
+        Member primary = now.state().primary().orElseThrow();
+        String reason;
+        if (now.primaryReport().filter(Report::resigned).isPresent()) {
+            reason = "has ended";
+        } else if (now.primaryReport().filter(report -> !report.intact()).isPresent()) {
+            reason = "does not answer";
+        } else if (now.isReplaced(primary)) {
+            reason = "has lost its data";
+        } else if (now.reportOf(primary).isEmpty()
+                && (!nodes.reachable().contains(primary.node()) || lasts("no primary", SILENT_PRIMARY_MILLIS))) {
+            reason = "is away";
+        } else {
+            return List.of();
+        }
+        return List.of(new Event.ElectionBegun("the primary on " + primary.node() + " " + reason));
+    }
+
+    /** Moves the primary to a standby that is better off. */
+    private List<Event> relieve(Situation now) {
+        if (!now.serves() || !now.canElect()) {
+            return List.of();
+        }
+        Burden burden = now.burden(now.state().primary().orElseThrow());
+        List<Member> better = successors(now).filter(member -> now.burden(member).compareTo(burden) < 0).toList();
+        // The successor of a node that stops needs a standby of its own.
+        boolean due = burden == Burden.STOPPING ? better.size() > 1 : !better.isEmpty() && lasts("burden", BURDEN_MILLIS);
+        return due && now.primaryReport().orElseThrow().host().intent() != Report.Intent.STOPS_WITH_CLOUD
+                ? List.of(new Event.HandOverBegun(better.getFirst().token(), now.primaryNode() + " " + burden.words)) : List.of();
+    }
+
+    /** The best comes first. */
+    private static Stream<Member> successors(Situation now) {
+        return now.followingVoters().stream().sorted(Comparator.comparing(now::burden).thenComparing(now::flushLagBytes));
+    }
+
+    private Situation situation(DatabaseState state) {
+        Map<String, Report> reports = new TreeMap<>();
+        heard.forEach((node, last) -> reports.put(node, last.report()));
+        return new Situation(state, reports, nodes, state.places().stream()
+                .filter(node -> !reports.containsKey(node) && lasts("silent " + node, rebuildAfterMillis))
+                .collect(Collectors.toSet()));
+    }
+
+    /** Notes that a condition holds, and tells whether each plan has noted it for so long. */
+    private boolean lasts(String condition, long millis) {
+        long since = sinceMillis.computeIfAbsent(condition, key -> formerSinceMillis.getOrDefault(key, nowMillis));
+        return nowMillis - since >= millis;
+    }
+
+    private static DatabaseException conflict(DatabaseState state, String problem) {
+        return new DatabaseException(
+                DatabaseException.Reason.CONFLICT, "the database " + state.definition().name() + " " + problem);
+    }
+}

@@ -1,0 +1,95 @@
+package io.lazuli.database.plan;
+
+import io.lazuli.database.model.DatabaseStatus;
+import io.lazuli.database.model.DatabaseStatus.Copy;
+import io.lazuli.database.model.DatabaseStatus.Health;
+import io.lazuli.database.model.DatabaseStatus.Role;
+import io.lazuli.database.model.Room;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells people how a database is. */
+final class Statuses {
+
+    private Statuses() {}
+
+    static DatabaseStatus of(Situation now) {
+        DatabaseState state = now.state();
+        Health health = health(now);
+        List<Copy> copies = state.places().stream().filter(node -> state.exists() || now.reportFrom(node).isPresent()).sorted()
+                .map(node -> copy(now, node)).toList();
+        return new DatabaseStatus(state.definition().id(), health, now.lead().map(Report.Lead::confirmedSerial).orElse(0L),
+                state.term().epoch(), now.primaryNode(), state.failovers(), state.wantedCopies(), now.room(), copies,
+                state.exists() ? problems(now, health) : List.of());
+    }
+
+    static Health health(Situation now) {
+        DatabaseState state = now.state();
+        if (!state.exists()) {
+            return Health.DELETED;
+        } else if (!state.open()) {
+            return Health.CREATING;
+        } else if (now.serves()) {
+            return 1 + now.followingVoters().size() >= state.wantedCopies() ? Health.READY : Health.DEGRADED;
+        }
+        boolean standbyInSight = state.voters().size() == 1 || state.standbys().stream()
+                .anyMatch(member -> now.reportOf(member).filter(report -> report.role() != Role.FAILED).isPresent());
+        boolean goesOn = now.lead().isPresent() ? standbyInSight
+                : now.canElect() || (state.term().acceptsLoss() && now.reports().values().stream().anyMatch(Report::intact));
+        return goesOn ? Health.CHANGING : Health.WAITING;
+    }
+
+    private static Copy copy(Situation now, String node) {
+        // A primary of an earlier epoch has not heard yet that it is none.
+        Optional<Report> heard = now.reportFrom(node);
+        return heard.filter(report -> report.lead().isEmpty() || report.epoch() >= now.state().term().epoch())
+                .map(report -> report.asCopy(now.state(), now.replayLagBytes(node))).orElseGet(
+                        () -> new Copy(node, heard.isPresent() ? Role.STARTING : Role.AWAY, now.hasVoterOn(node), -1, 0, 0, 0, 0));
+    }
+
+    private static List<String> problems(Situation now, Health health) {
+        DatabaseState state = now.state();
+        List<String> problems = new ArrayList<>();
+        if (health == Health.WAITING) {
+            problems.add(waitsFor(now));
+        }
+        for (String node : state.places()) {
+            problemOn(now, node).ifPresent(problem -> problems.add("The copy on " + node + " " + problem + "."));
+        }
+        if (now.staying().size() < state.wantedCopies() && health != Health.WAITING) {
+            problems.add("A copy needs a storage node that has PostgreSQL " + state.definition().majorVersion()
+                    + ", room on its disk and no other copy.");
+        }
+        if (now.serves() && state.wantedCopies() > 1 && state.voters().size() == 1) {
+            problems.add("Its commits are on one disk only, until a standby has caught up.");
+        }
+        if (now.room() != Room.AMPLE) {
+            problems.add("It is read-only, because a disk is nearly full. Make room, or delete data after BEGIN READ WRITE.");
+        }
+        return problems;
+    }
+
+    private static String waitsFor(Situation now) {
+        DatabaseState state = now.state();
+        List<String> missing = state.voters().stream().filter(member -> !now.canAnswer(member))
+                .map(member -> (now.isReplaced(member) ? "the former disk of " : "") + member.node()).toList();
+        int needed = now.lead().isPresent() ? 1 : state.quorum() - (state.voters().size() - missing.size());
+        String whom = needed > 1 ? needed + " of " + String.join(", ", missing) : String.join(" or ", missing);
+        String why = now.lead().isPresent() ? "a commit needs a standby" : "the last commits may be only there";
+        return "It waits for " + whom + ", because " + why + ". If that is lost for good, lazuli database promote "
+                + state.definition().name() + " --accept-loss goes on with the best copy that is left.";
+    }
+
+    private static Optional<String> problemOn(Situation now, String node) {
+        Report report = now.reports().get(node);
+        if (report == null) {
+            return now.state().open() || !now.nodes().reachable().contains(node) ? Optional.of("is away") : Optional.empty();
+        } else if (now.isAhead(report)) {
+            return Optional.of("is newer than the store, which may have been put back from older disks");
+        } else if (!report.problem().isEmpty()) {
+            return Optional.of("has a problem: " + report.problem().replaceFirst("\\.$", ""));
+        }
+        return report.corrupt() ? Optional.of("has a page with a wrong checksum") : Optional.empty();
+    }
+}
