@@ -12,6 +12,7 @@ import io.lazuli.cluster.voters.NodeReplicas;
 import io.lazuli.database.binding.NodeDatabaseBindings;
 import io.lazuli.database.catalog.NodeDatabases;
 import io.lazuli.database.proxy.NodeDatabasePorts;
+import io.lazuli.database.supervisor.NodeDatabaseServers;
 import io.lazuli.database.tunnel.NodeDatabaseTunnel;
 import io.lazuli.entity.NodeEntities;
 import io.lazuli.fabric.service.NodeFabric;
@@ -55,6 +56,7 @@ public final class Services {
                 new NodeWorkflowLinks(),
                 new NodeSecrets(),
                 new NodeDatabaseTunnel(),
+                new NodeDatabaseServers(),
                 new NodeDatabases(),
                 new NodeDatabaseBindings(),
                 new NodeFabric(),

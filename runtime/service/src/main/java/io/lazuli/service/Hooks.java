@@ -6,6 +6,7 @@ import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +62,11 @@ public final class Hooks {
 
         /** The store has taken the order. A crash may leave the call out. */
         CompletionStage<Void> retired(Order order);
+    }
+
+    /** Hears that these nodes are about to stop together. If they have not within that time, the stop was given up. */
+    public interface Stopping {
+        CompletionStage<Void> announce(List<String> nodes, Duration within);
     }
 
     /** Lists the nodes of the cloud as this one knows them, without waiting for the store. */

@@ -164,6 +164,11 @@ public final class ServiceContext {
         CoordinatedShutdown.get(system()).addTask(stage.phase(), service.name(), () -> Steps.logged(task.get()));
     }
 
+    /** For a task of {@link #onStop}: whether the node was asked to stop, and not removed by the others. */
+    public boolean stopsByPlan() {
+        return CoordinatedShutdown.get(system()).getShutdownReason().equals(Optional.of(CoordinatedShutdown.jvmExitReason()));
+    }
+
     /** Closes the part after the node's actors have ended, or after a failed start. The last one is closed first. */
     public <T extends AutoCloseable> T own(T part) {
         return host.own(part);

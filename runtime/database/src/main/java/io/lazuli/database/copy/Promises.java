@@ -36,8 +36,8 @@ final class Promises {
             marks.remove(MAX_MARKS / 2);
         }
         Promises promises = new Promises(site);
-        promises.save(new CopyRecord(
-                last.definition(), last.token(), List.copyOf(marks), last.revision(), last.epoch(), last.ledEpoch(), last.floor()));
+        promises.save(new CopyRecord(last.definition(), last.token(), List.copyOf(marks), last.revision(), last.epoch(),
+                last.ledEpoch(), last.floor()));
         return Optional.of(promises);
     }
 

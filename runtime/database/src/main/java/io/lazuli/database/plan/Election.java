@@ -29,7 +29,8 @@ final class Election {
     }
 
     boolean hasQuorum() {
-        return fenced.size() >= (term.acceptsLoss() ? Math.max(1, electorate.size()) : now.state().quorum());
+        long intact = now.state().places().stream().flatMap(node -> now.reportFrom(node).stream()).filter(Report::intact).count();
+        return fenced.size() >= (term.acceptsLoss() ? Math.max(1, intact) : now.state().quorum());
     }
 
     /** How long a quorum waits for the rest. Safety does not need that. */
@@ -43,7 +44,7 @@ final class Election {
                 ? SUCCESSOR_GRACE_MILLIS : 0;
     }
 
-    /** The longest log wins. All else only breaks ties. */
+    /** The longest log wins. In a tie the former primary stays after a start of its node, and yields after its own failure. */
     List<Event> decide() {
         Member winner = Collections.max(fenced, Comparator.comparing((Member member) -> end(member).orElseThrow())
                 .thenComparing(member -> member.token().equals(term.successor()))

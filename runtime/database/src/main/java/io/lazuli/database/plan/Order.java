@@ -15,4 +15,11 @@ import java.util.Optional;
  * @param mayLeave the copy's node has said that it leaves, and no switchover is under way
  */
 public record Order(
-        DatabaseState state, Optional<Upstream> upstream, Room room, long sizeBytes, long lagBytes, boolean mayLeave) {}
+        DatabaseState state, Optional<Upstream> upstream, Room room, long sizeBytes, long lagBytes, boolean mayLeave) {
+
+    /** Whether they differ only in figures. */
+    public boolean demandsTheSameAs(Order other) {
+        return state.revision() == other.state.revision() && upstream.equals(other.upstream) && room == other.room
+                && mayLeave == other.mayLeave;
+    }
+}

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides for one database. It remembers only what it has heard and since when something is so, and a new one may take over at any
- * moment. Times come from a monotonic clock, and decide only when something is tried.
+ * Decides for one database. It remembers only what it has heard and since when something is so, and a new one may take over at
+ * any moment. Times come from a monotonic clock, and decide only when something is tried.
  */
 public final class Planner {
 

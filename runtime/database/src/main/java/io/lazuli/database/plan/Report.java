@@ -56,6 +56,11 @@ public record Report(Host host, String token, List<String> marks, long revision,
         return token.equals(member.token()) && host.node().equals(member.node()) && marks.contains(member.mark());
     }
 
+    public Report on(Host present) {
+        return new Report(
+                present, token, marks, revision, epoch, role, intact, cold, corrupt, fencedAt, resigned, lead, figures, problem);
+    }
+
     public DatabaseStatus.Copy asCopy(DatabaseState state, long lagBytes) {
         return new DatabaseStatus.Copy(host.node(), role, intact && state.voters().stream().anyMatch(this::isOf), lagBytes,
                 figures.sizeBytes(), figures.connections(), figures.pid(), figures.address().map(ServerAddress::port).orElse(0));

@@ -41,11 +41,11 @@ final class Statuses {
     }
 
     private static Copy copy(Situation now, String node) {
-        // A primary of an earlier epoch has not heard yet that it is none.
         Optional<Report> heard = now.reportFrom(node);
+        // A primary of an earlier epoch has not heard yet that it is none.
         return heard.filter(report -> report.lead().isEmpty() || report.epoch() >= now.state().term().epoch())
-                .map(report -> report.asCopy(now.state(), now.replayLagBytes(node))).orElseGet(
-                        () -> new Copy(node, heard.isPresent() ? Role.STARTING : Role.AWAY, now.hasVoterOn(node), -1, 0, 0, 0, 0));
+                .map(report -> report.asCopy(now.state(), now.replayLagBytes(node)))
+                .orElse(new Copy(node, heard.isPresent() ? Role.STARTING : Role.AWAY, now.hasVoterOn(node), -1, 0, 0, 0, 0));
     }
 
     private static List<String> problems(Situation now, Health health) {

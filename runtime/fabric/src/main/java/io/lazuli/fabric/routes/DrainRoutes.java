@@ -20,8 +20,10 @@ import java.util.function.Supplier;
  *
  * @param nodes all of the cloud, as this node knows them
  * @param services drains a node of the work of all services
+ * @param others tells the other services of a stop
  */
-public record DrainRoutes(FabricService fabric, Supplier<CompletionStage<List<StatusApi.Node>>> nodes, Hooks.Drain services) {
+public record DrainRoutes(FabricService fabric, Supplier<CompletionStage<List<StatusApi.Node>>> nodes, Hooks.Drain services,
+        Hooks.Stopping others) {
 
     /** Nodes stop one after the other. If they have not after this, whoever announced it has given up. */
     private static final Duration STOP_TIME = Duration.ofSeconds(30);
@@ -48,8 +50,9 @@ public record DrainRoutes(FabricService fabric, Supplier<CompletionStage<List<St
         return nodes.get().thenCompose(all -> {
             boolean othersGoOn = all.stream().anyMatch(node ->
                     node.state().equals("up") && node.roles().contains(MemberFacts.COMPUTE) && !stopping.contains(node.id()));
-            return othersGoOn ? CompletableFuture.<Void>completedStage(null)
-                    : fabric.suspendInstances(STOP_TIME.plus(STOP_TIME_PER_NODE.multipliedBy(all.size())));
+            Duration within = STOP_TIME.plus(STOP_TIME_PER_NODE.multipliedBy(all.size()));
+            return others.announce(stopping, within).thenCompose(
+                    told -> othersGoOn ? CompletableFuture.<Void>completedStage(null) : fabric.suspendInstances(within));
         }).thenApply(Empty::after);
     }
 }

@@ -119,7 +119,8 @@ public final class NodeFabric implements Service {
             new JobRoutes(fabric).addTo(routes);
             new RebalanceRoutes(fabric).addTo(routes);
             new DrainRoutes(fabric, node.require(Hooks.CloudNodes.class)::list,
-                    (id, drained) -> node.runAll(Hooks.Drain.class, hook -> hook.setDrained(id, drained))).addTo(routes);
+                    (id, drained) -> node.runAll(Hooks.Drain.class, hook -> hook.setDrained(id, drained)),
+                    (nodes, within) -> node.runAll(Hooks.Stopping.class, hook -> hook.announce(nodes, within))).addTo(routes);
         });
     }
 

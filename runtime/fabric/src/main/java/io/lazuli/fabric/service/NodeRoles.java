@@ -51,7 +51,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -97,7 +96,7 @@ public final class NodeRoles implements Service {
                     new Hooks.DiagnosisTopic(CertificateApi.EXPOSED_TOPIC, () -> exposed(node.system(), agent)));
         }
         node.provide(LocalAgent.class, new LocalAgent(agent));
-        node.onStop(StopStage.HAND_OVER, () -> stop(node.system(), agent));
+        node.onStop(StopStage.HAND_OVER, () -> stop(node.system(), agent, node.stopsByPlan()));
     }
 
     /** Where TLS is required, roles speak plain HTTP only to their own node, on loopback. */
@@ -137,9 +136,7 @@ public final class NodeRoles implements Service {
     }
 
     /** A node that the others have removed has nobody to hand over to: its instances run elsewhere already. */
-    private static CompletionStage<?> stop(ActorSystem<?> system, ActorRef<NodeAgentProtocol.Command> agent) {
-        boolean planned =
-                CoordinatedShutdown.get(system).getShutdownReason().equals(Optional.of(CoordinatedShutdown.jvmExitReason()));
+    private static CompletionStage<?> stop(ActorSystem<?> system, ActorRef<NodeAgentProtocol.Command> agent, boolean planned) {
         CompletionStage<?> handedOver = planned
                 ? Steps.logged(Asking.ask(agent, NodeAgent.HandOver::new, HAND_OVER_TIMEOUT, system))
                 : CompletableFuture.completedStage(null);

@@ -109,7 +109,8 @@ final class ScriptedCloud implements AutoCloseable {
         new DiagnosisRoutes(monitor.diagnosis()).addTo(routes);
         new NodeRoutes(monitor.nodes()).addTo(routes);
         new RebalanceRoutes(deployments).addTo(routes);
-        new DrainRoutes(deployments, () -> StatusRoutes.nodesOf(view), deployments::setDrained).addTo(routes);
+        new DrainRoutes(deployments, () -> StatusRoutes.nodesOf(view), deployments::setDrained,
+                (nodes, within) -> CompletableFuture.completedStage(null)).addTo(routes);
         new DeploymentRoutes(deployments, gateways::urls).addTo(routes);
         new UpdateRoutes(deployments, packages, gateways::urls).addTo(routes);
         new PackageRoutes(packages, deployments).addTo(routes);

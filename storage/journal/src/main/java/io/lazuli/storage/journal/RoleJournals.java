@@ -27,6 +27,9 @@ import java.util.random.RandomGenerator;
  */
 public final class RoleJournals {
 
+    /** Marks the events of the supervisors of databases, which no deployment adopts. It never changes. */
+    public static final int DATABASE_SERIALIZER_ID = 2_300_001;
+
     /**
      * @param groups that take new journals; not empty
      * @param reservedSerializerId marks the cloud's own events, which no deployment adopts
@@ -119,7 +122,8 @@ public final class RoleJournals {
         CompletionStage<Optional<Integer>> ofSnapshot = lastRow(shared, JournalKeys.snapshot(0), JournalKeys.snapshotsEnd())
                 .thenApply(row -> row.map(value -> StoredSnapshot.decode(value).serializerId()));
         return ofEvent.thenCombine(ofSnapshot, (event, snapshot) ->
-                event.or(() -> snapshot).filter(id -> id != needs.reservedSerializerId()).isPresent());
+                event.or(() -> snapshot).filter(id -> id != needs.reservedSerializerId() && id != DATABASE_SERIALIZER_ID)
+                        .isPresent());
     }
 
     private CompletionStage<Optional<byte[]>> lastRow(PartitionId partition, byte[] from, byte[] to) {

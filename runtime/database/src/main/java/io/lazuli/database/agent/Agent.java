@@ -1,0 +1,151 @@
+package io.lazuli.database.agent;
+
+import io.lazuli.database.board.AgentRequest;
+import io.lazuli.database.board.Bulletin;
+import io.lazuli.database.model.EngineOffer;
+import io.lazuli.database.plan.Planner;
+import io.lazuli.database.plan.Report;
+import io.lazuli.database.plan.StorageNodes;
+import io.lazuli.kernel.BroadcastPace;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.Failures;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
+
+/**
+ * Passes orders to the copies of its node, their reports to the supervisors, and what they serve to all nodes. It is silent until
+ * the node has a copy or was asked for its engine.
+ */
+public final class Agent {
+
+    private static final Executor MAY_BLOCK = Thread::startVirtualThread;
+
+    /** @param supervisors takes the id of a database and a report for it */
+    public record Dependencies(
+            Copies copies, Engines engines, String faultDomain, Clock clock, BiConsumer<String, Report> supervisors) {}
+
+    private sealed interface Command {}
+
+    private record Asked(AgentRequest request) implements Command {}
+
+    private record Changed(String id) implements Command {}
+
+    private record Boards(Set<ActorRef<Bulletin>> all) implements Command {}
+
+    private record Searched(EngineOffer offer, ActorRef<AgentRequest.EngineFound> replyTo) implements Command {}
+
+    private enum Tick implements Command { TICK }
+
+    private final ActorContext<Command> context;
+    private final TimerScheduler<Command> timers;
+    private final Dependencies dependencies;
+    private final Copies copies;
+    private final ActorRef<AgentRequest> requests;
+    private final BroadcastPace pace = new BroadcastPace();
+    private Set<ActorRef<Bulletin>> boards = Set.of();
+    private Optional<EngineOffer> offer = Optional.empty();
+    private Optional<Bulletin> told = Optional.empty();
+    private CompletableFuture<EngineOffer> search = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> diskLook = CompletableFuture.completedFuture(null);
+
+    private Agent(ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
+        this.context = context;
+        this.timers = timers;
+        this.dependencies = dependencies;
+        this.copies = dependencies.copies();
+        this.requests = context.messageAdapter(AgentRequest.class, Asked::new);
+        ActorRef<Command> self = context.getSelf();
+        copies.onChange(id -> self.tell(new Changed(id)));
+        context.getSystem().receptionist().tell(Receptionist.register(AgentRequest.KEY, requests));
+        context.getSystem().receptionist().tell(Receptionist.subscribe(Bulletin.KEY, context.messageAdapter(
+                Receptionist.Listing.class, listing -> new Boards(Set.copyOf(listing.getServiceInstances(Bulletin.KEY))))));
+    }
+
+    public static Behavior<?> create(Dependencies dependencies) {
+        return Behaviors.<Command>setup(context ->
+                Behaviors.withTimers(timers -> Behaviors.receiveMessage(new Agent(context, timers, dependencies)::onCommand)));
+    }
+
+    private Behavior<Command> onCommand(Command command) {
+        switch (command) {
+            case Asked asked -> onRequest(asked.request());
+            case Changed changed -> {
+                announce(false);
+                Optional.ofNullable(copies.workers().get(changed.id())).ifPresent(worker -> report(changed.id(), worker));
+            }
+            case Boards listed -> {
+                boards = listed.all();
+                announce(true);
+            }
+            case Searched searched -> {
+                offer = Optional.of(searched.offer());
+                announce(false);
+                searched.replyTo().tell(new AgentRequest.EngineFound(searched.offer()));
+            }
+            case Tick tick -> {
+                if (diskLook.isDone()) {
+                    diskLook = CompletableFuture.runAsync(copies::lookAtDisk, MAY_BLOCK);
+                }
+                announce(true);
+                copies.workers().forEach(this::report);
+            }
+        }
+        return Behaviors.same();
+    }
+
+    private void onRequest(AgentRequest request) {
+        switch (request) {
+            case AgentRequest.Obey obey -> copies.obey(obey.order());
+            case AgentRequest.FindEngine find -> {
+                if (search.isDone()) {
+                    search = CompletableFuture.supplyAsync(dependencies.engines()::offer, MAY_BLOCK);
+                }
+                context.pipeToSelf(search, (found, failure) -> new Searched(failure == null ? found
+                        : new EngineOffer(copies.host().node(), List.of(), Failures.cause(failure).toString()), find.replyTo()));
+            }
+            case AgentRequest.AwaitReplicated wait -> Optional.ofNullable(copies.workers().get(wait.id())).ifPresentOrElse(
+                    worker -> worker.awaitReplicated(wait), () -> wait.replyTo().tell(new AgentRequest.Answer(false)));
+            case AgentRequest.StopWithCloud stop -> {
+                copies.stopWithCloud(stop.withinMillis());
+                copies.workers().forEach(this::report);
+                stop.replyTo().tell(new AgentRequest.Answer(true));
+            }
+        }
+    }
+
+    /** The copy may be within a long step, so the node speaks for itself. */
+    private void report(String id, CopyWorker worker) {
+        worker.published().ifPresent(last -> dependencies.supervisors().accept(id, last.report().on(copies.host())));
+    }
+
+    private void announce(boolean mayRepeat) {
+        Collection<CopyWorker> workers = copies.workers().values();
+        if (told.isEmpty()) {
+            if (workers.isEmpty() && offer.isEmpty()) {
+                return;
+            }
+            timers.startTimerWithFixedDelay(Tick.TICK, Duration.ofMillis(Planner.REPORT_INTERVAL_MILLIS));
+        }
+        List<Bulletin.Listing> listings = workers.stream().flatMap(worker -> worker.published().stream())
+                .map(last -> Bulletin.Listing.of(last.definition(), last.report())).toList();
+        Bulletin bulletin = new Bulletin(new StorageNodes.Site(copies.host(), dependencies.faultDomain(),
+                offer.map(EngineOffer::majorVersions).orElse(List.of()), workers.size(),
+                (int) listings.stream().filter(Bulletin.Listing::writes).count()), requests, listings);
+        if ((mayRepeat || !told.equals(Optional.of(bulletin))) && pace.isDue(bulletin, boards, dependencies.clock().nanos())) {
+            boards.forEach(board -> board.tell(bulletin));
+        }
+        told = Optional.of(bulletin);
+    }
+}

@@ -1,0 +1,267 @@
+package io.lazuli.database.agent;
+
+import io.lazuli.database.board.AgentRequest;
+import io.lazuli.database.copy.CopyKeeper;
+import io.lazuli.database.copy.CopyRecord;
+import io.lazuli.database.copy.CopySite;
+import io.lazuli.database.model.DatabaseStatus.Role;
+import io.lazuli.database.model.Definition;
+import io.lazuli.database.plan.Order;
+import io.lazuli.database.plan.Report;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.pacing.Backoff;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The thread of one copy. It takes its keeper's steps, which block, and ends when the copy is erased or the node stops. */
+final class CopyWorker implements CopySite {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CopyWorker.class);
+    private static final long STEP_MILLIS = 500;
+    private static final long QUICK_STEP_MILLIS = 20;
+    /** After a new state or role, steps are quick for at most so long. */
+    private static final long QUICK_PERIOD_MILLIS = 3_000;
+    private static final Backoff AFTER_FAILURE = Backoff.exponential(100, 5_000);
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** @param changed is told the id after each new report, and at the thread's end */
+    record Dependencies(Engines engines, DiskRoom disk, Supplier<Report.Host> host, Clock clock, Consumer<String> changed) {}
+
+    record Published(Definition definition, Report report) {}
+
+    private enum End { NONE, CLEAN, ABRUPT }
+
+    private final String id;
+    private final Path directory;
+    private final Dependencies dependencies;
+    private final Semaphore wakeUps = new Semaphore(0);
+    private final ReplicationWaits waits = new ReplicationWaits();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final Thread thread;
+    private volatile Optional<Order> order = Optional.empty();
+    private volatile Optional<Published> published = Optional.empty();
+    private volatile End end = End.NONE;
+    private volatile long changedAtMillis;
+    /** The order of the step under way, guarded by this. The thread is interrupted only during a step. */
+    private Optional<Order> stepping = Optional.empty();
+    private Optional<CopyKeeper> keeper = Optional.empty();
+
+    CopyWorker(Path directory, Dependencies dependencies) {
+        this.id = directory.getFileName().toString();
+        this.directory = directory;
+        this.dependencies = dependencies;
+        this.thread = Thread.ofVirtual().name("database-" + id).unstarted(this::run);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    Optional<Published> published() {
+        return published;
+    }
+
+    Optional<Order> order() {
+        return order;
+    }
+
+    boolean hasEnded() {
+        return ended.isDone();
+    }
+
+    /** A step that may wait for a former primary is given up. */
+    synchronized void obey(Order next) {
+        if (order.filter(last -> next.state().revision() < last.state().revision()).isPresent()) {
+            return;
+        }
+        boolean news = order.filter(next::demandsTheSameAs).isEmpty();
+        order = Optional.of(next);
+        boolean needsPrimary = !hasRole(Role.PRIMARY) && !hasRole(Role.STANDBY);
+        interruptIf(step -> !next.state().wantsCopyOn(host().node())
+                || (needsPrimary && step.upstream().isPresent() && step.state().term().epoch() < next.state().term().epoch()));
+        if (news) {
+            changedAtMillis = nowMillis();
+            wakeUps.release();
+        }
+    }
+
+    void awaitReplicated(AgentRequest.AwaitReplicated request) {
+        waits.add(request);
+        wakeUps.release();
+    }
+
+    /** A base backup must not take the store's reserve. */
+    void stopCopying() {
+        interruptIf(step -> hasRole(Role.COPYING));
+    }
+
+    /** Completes when the server has ended. The first call says how. */
+    synchronized CompletableFuture<Void> stop(boolean cleanly) {
+        if (end == End.NONE) {
+            end = cleanly ? End.CLEAN : End.ABRUPT;
+            interruptIf(step -> true);
+            wakeUps.release();
+        }
+        return ended;
+    }
+
+    boolean hasRole(Role role) {
+        return published.filter(last -> last.report().role() == role).isPresent();
+    }
+
+    private synchronized void interruptIf(Predicate<Order> outdated) {
+        if (stepping.filter(outdated).isPresent()) {
+            stepping = Optional.empty();
+            thread.interrupt();
+        }
+    }
+
+    private void run() {
+        try {
+            int failures = 0;
+            while (end == End.NONE) {
+                failures = turn(failures == 0) ? 0 : failures + 1;
+                wakeUps.tryAcquire(pauseMillis(failures), TimeUnit.MILLISECONDS);
+                wakeUps.drainPermits();
+            }
+            if (keeper.isPresent()) {
+                keeper.get().close(end == End.CLEAN);
+            }
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            LOG.warn("the server in {} was not stopped in order", directory, e);
+        } finally {
+            ended.complete(null);
+            dependencies.changed().accept(id);
+        }
+    }
+
+    private long pauseMillis(int failures) {
+        if (failures > 0) {
+            return hasRole(Role.PRIMARY) ? STEP_MILLIS : AFTER_FAILURE.delayMillis(failures);
+        }
+        boolean changing = keeper.filter(CopyKeeper::isSettled).isEmpty() && nowMillis() - changedAtMillis < QUICK_PERIOD_MILLIS;
+        return changing || !waits.isEmpty() ? QUICK_STEP_MILLIS : STEP_MILLIS;
+    }
+
+    /** Returns whether it has succeeded. */
+    private boolean turn(boolean logsFailure) {
+        try {
+            Optional<Order> newest = order;
+            if (keeper.isEmpty()) {
+                keeper = CopyKeeper.open(this, newest, definition ->
+                        dependencies.engines().server(directory, definition.name(), definition.majorVersion(), wakeUps::release));
+            }
+            if (keeper.isPresent() && newest.filter(keeper.get()::isDismissedBy).isPresent()) {
+                erase(keeper.get());
+            }
+            return keeper.isEmpty() || step(keeper.get(), newest);
+        } catch (InterruptedException e) {
+            LOG.debug("a step in {} was given up", directory);
+            return true;
+        } catch (IOException | RuntimeException e) {
+            if (logsFailure) {
+                LOG.warn("the copy of a database in {} cannot be used; it is tried again", directory, e);
+            }
+            return false;
+        }
+    }
+
+    private boolean step(CopyKeeper present, Optional<Order> newest) throws InterruptedException {
+        waits.beforeStep(nowMillis());
+        synchronized (this) {
+            if (end != End.NONE) {
+                return true;
+            }
+            stepping = newest;
+        }
+        try {
+            return present.step(newest);
+        } finally {
+            synchronized (this) {
+                stepping = Optional.empty();
+                Thread.interrupted();
+            }
+            waits.afterStep(present, nowMillis());
+        }
+    }
+
+    /** The directory loses its name first, so that a crash leaves no half copy that looks whole. */
+    private void erase(CopyKeeper present) throws IOException, InterruptedException {
+        present.close(false);
+        Path trash = directory.resolveSibling(id + Copies.TRASH_SUFFIX);
+        if (Files.exists(directory)) {
+            DurableFiles.deleteTree(trash);
+            Files.move(directory, trash);
+            DurableFiles.sync(directory.getParent());
+        }
+        DurableFiles.deleteTree(trash);
+        note("is erased");
+        keeper = Optional.empty();
+        stop(false);
+    }
+
+    @Override
+    public Optional<CopyRecord> load() throws IOException {
+        return CopyRecord.read(directory);
+    }
+
+    @Override
+    public void save(CopyRecord record) throws IOException {
+        record.write(directory);
+    }
+
+    @Override
+    public boolean hasRoomFor(long sizeBytes) throws IOException {
+        long missingBytes = sizeBytes - dependencies.disk().spareBytes();
+        try (Stream<Path> files = Files.walk(directory)) {
+            return missingBytes <= 0 || files.mapToLong(file -> file.toFile().length()).sum() >= missingBytes;
+        }
+    }
+
+    @Override
+    public Report.Host host() {
+        return dependencies.host().get();
+    }
+
+    @Override
+    public void publish(Definition definition, Report report) {
+        Optional<Published> next = Optional.of(new Published(definition, report));
+        if (!next.equals(published)) {
+            if (!hasRole(report.role())) {
+                changedAtMillis = nowMillis();
+            }
+            published = next;
+            dependencies.changed().accept(id);
+        }
+    }
+
+    @Override
+    public String randomWord() {
+        return HexFormat.of().toHexDigits(RANDOM.nextLong());
+    }
+
+    @Override
+    public long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(dependencies.clock().nanos());
+    }
+
+    @Override
+    public void note(String text) {
+        LOG.info("the copy of the database {} on {} {}", published.map(last -> last.definition().name()).orElse(id),
+                host().node(), text);
+    }
+}

@@ -1,0 +1,234 @@
+package io.lazuli.database.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseStatus.Health;
+import io.lazuli.database.model.Definition.Life;
+import io.lazuli.database.model.Definition.NodeOrders;
+import io.lazuli.database.model.Room;
+import io.lazuli.database.plan.DatabaseState;
+import io.lazuli.database.plan.Report;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Single stories in the simulation's world. At first a is the primary of b and c. */
+class ScenariosTest {
+
+    private static final long SEED = World.firstSeed();
+    private static final long LONG_MILLIS = 30_000;
+
+    private final World world = new World(SEED, 3);
+    private final ModelNode a = world.nodes.get("a");
+    private final ModelNode b = world.nodes.get("b");
+    private final ModelNode c = world.nodes.get("c");
+
+    @Test
+    void staleStandbyWaitsAndSaysForWhom() {
+        leaveOnlyStaleC();
+        assertWaitsFor("a or b");
+        b.up = true;
+        world.awaitCommits();
+        assertEquals(b, world.primary());
+    }
+
+    @Test
+    void acceptedLossLetsTheLastCopyServeAndTheOthersRejoin() {
+        assertThrows(DatabaseException.class, () -> world.planner.acceptLoss(world.state));
+        leaveOnlyStaleC();
+        world.promised.retainAll(c.server.log);
+        world.store(world.planner.acceptLoss(world.state));
+        world.awaitCommits();
+        a.up = true;
+        b.up = true;
+        world.awaitReady();
+        assertEquals(c, world.primary());
+    }
+
+    @Test
+    void emptiedDiskHasNoVote() {
+        assertBHasNoVoteAfter(() -> b.restartWith(ModelNode.Disk.EMPTY));
+    }
+
+    @Test
+    void diskFromBeforeTheLastStartHasNoVote() {
+        b.die(true);
+        b.up = true;
+        world.awaitReady();
+        assertBHasNoVoteAfter(() -> b.restartWith(b.olderDisk));
+    }
+
+    @Test
+    void shortenedLogHasNoVote() {
+        assertBHasNoVoteAfter(() -> b.restartWith(new ModelNode.Disk(b.load(), List.copyOf(c.server.log), true)));
+    }
+
+    @Test
+    void storeThatIsOlderThanTheCopiesDecidesNothingUntilAPersonAgrees() {
+        DatabaseState older = world.state;
+        a.server.kill();
+        world.awaitReady();
+        world.nodes.values().forEach(node -> node.die(true));
+        world.run(LONG_MILLIS);
+        world.state = older;
+        world.nodes.values().forEach(node -> node.up = true);
+        world.run(LONG_MILLIS);
+        assertEquals(Health.WAITING, world.status().health());
+        world.store(world.planner.acceptLoss(world.state));
+        world.awaitReady();
+    }
+
+    @Test
+    void primaryWithAStandbyServesWithoutTheStore() {
+        world.storeServes = false;
+        c.die(true);
+        world.run(LONG_MILLIS);
+        world.awaitCommits();
+        assertEquals(1, world.state.term().epoch());
+    }
+
+    @Test
+    void primaryWithoutStandbysNeverCommitsAlone() {
+        b.die(true);
+        c.die(true);
+        world.run(3 * World.REBUILD_AFTER_MILLIS);
+        assertFalse(a.server.commitsAlone());
+        assertWaitsFor("b or c");
+    }
+
+    @Test
+    void stopOfTheCloudKeepsThePrimary() {
+        world.nodes.values().forEach(node -> node.intent = Report.Intent.STOPS_WITH_CLOUD);
+        for (ModelNode node : List.of(a, b, c)) {
+            world.run(8_000);
+            node.server.stop();
+            node.die(true);
+        }
+        for (ModelNode node : List.of(c, b, a)) {
+            world.run(8_000);
+            node.up = true;
+        }
+        world.awaitReady();
+        assertEquals(a, world.primary());
+        assertEquals(0, world.state.failovers());
+    }
+
+    @Test
+    void nodeMayLeaveWhenItsSuccessorServes() {
+        a.intent = Report.Intent.LEAVES;
+        world.await("the leave", () -> world.planner.orders(world.state).get("a").mayLeave());
+        assertTrue(world.status().serves());
+        assertNotEquals(a, world.primary());
+        assertEquals(0, world.state.failovers());
+    }
+
+    @Test
+    void switchoverTakesTheNamedStandbyButNoDrainedOne() {
+        world.define(Life.LIVE, new NodeOrders(List.of("b"), List.of(), List.of()));
+        assertThrows(DatabaseException.class, () -> world.planner.switchOver(world.state, "b"));
+        world.store(world.planner.switchOver(world.state, "c"));
+        world.awaitReady();
+        assertEquals(c, world.primary());
+    }
+
+    @Test
+    void copyWaitsForItsNodeBeforeItIsRebuiltElsewhere() {
+        world.addNode();
+        c.die(true);
+        world.run(World.REBUILD_AFTER_MILLIS - 1_000);
+        assertEquals(List.of("a", "b", "c"), world.state.places());
+        world.awaitReady();
+        assertEquals(List.of("a", "b", "d"), world.state.places());
+        c.up = true;
+        world.await("the erasure", () -> !c.server.hasData);
+    }
+
+    @Test
+    void retiredPrimaryMovesWithoutEverHavingFewerThanThreeVoters() {
+        world.addNode();
+        world.define(Life.LIVE, new NodeOrders(List.of(), List.of("a"), List.of()));
+        world.await("the move", () -> {
+            assertTrue(world.state.voters().size() >= 3);
+            return !a.server.hasData;
+        });
+        world.awaitReady();
+        assertEquals(List.of("b", "c", "d"), world.state.places());
+    }
+
+    @Test
+    void copiesGoWithoutSuccessorsOnlyIfAPersonAcceptsFewer() {
+        List<String> two = List.of("a", "b");
+        world.define(Life.LIVE, new NodeOrders(List.of(), two, List.of()));
+        world.run(LONG_MILLIS);
+        assertEquals(3, world.state.voters().size());
+        world.define(Life.LIVE, new NodeOrders(List.of(), two, two));
+        world.awaitReady();
+        assertEquals(List.of("c"), world.state.places());
+    }
+
+    @Test
+    void singleCopyGetsStandbysWithTheThirdNode() {
+        World small = new World(SEED, 2);
+        assertEquals(List.of("a"), small.state.places());
+        small.addNode();
+        small.awaitReady();
+        assertEquals(3, small.state.voters().size());
+    }
+
+    @Test
+    void primaryWithADamagedPageHandsOverAndIsCopiedAfresh() {
+        a.server.corrupt = true;
+        world.await("a sound copy", () -> !a.server.corrupt);
+        world.awaitReady();
+        assertNotEquals(a, world.primary());
+    }
+
+    @Test
+    void oneFullDiskStopsItsCopyAndTwoStopTheWrites() {
+        a.room = Room.FULL;
+        world.run(LONG_MILLIS);
+        assertEquals(Health.DEGRADED, world.status().health());
+        assertEquals(Room.AMPLE, world.status().room());
+        b.room = Room.LOW;
+        world.run(LONG_MILLIS);
+        assertEquals(Room.LOW, world.status().room());
+    }
+
+    @Test
+    void deletedDatabaseIsErasedAlsoOnANodeThatComesBack() {
+        c.die(true);
+        world.define(Life.DELETED, NodeOrders.NONE);
+        world.define(Life.LIVE, NodeOrders.NONE);
+        world.run(LONG_MILLIS);
+        c.up = true;
+        world.await("the erasure", () -> world.nodes.values().stream().noneMatch(node -> node.server.hasData));
+        assertEquals(Health.DELETED, world.status().health());
+    }
+
+    private void leaveOnlyStaleC() {
+        c.die(true);
+        world.run(LONG_MILLIS);
+        a.die(true);
+        b.die(true);
+        c.up = true;
+        world.run(LONG_MILLIS);
+    }
+
+    private void assertBHasNoVoteAfter(Runnable damage) {
+        leaveOnlyStaleC();
+        damage.run();
+        world.run(LONG_MILLIS);
+        assertWaitsFor("a or the former disk of b");
+        a.up = true;
+        world.awaitReady();
+    }
+
+    private void assertWaitsFor(String whom) {
+        assertEquals(Health.WAITING, world.status().health(), () -> world.describe("it does not wait"));
+        assertTrue(world.status().problems().getFirst().startsWith("It waits for " + whom + ","), world.status()::toString);
+    }
+}
