@@ -3,6 +3,8 @@ package io.lazuli.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.cluster.Roster;
+import io.lazuli.database.board.AgentRequest;
+import io.lazuli.database.board.Bulletin;
 import io.lazuli.gateway.feed.GatewayFeed;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.publish.WebPublisher;
@@ -21,7 +23,7 @@ class ReceptionistKeysTest {
         List<String> released = Files.readAllLines(Path.of("src/test/resources/receptionist-keys.txt")).stream()
                 .filter(line -> !line.startsWith("#")).toList();
         assertEquals(released, Stream.of(Roster.SERVICE_KEY, Informant.keyOf("node-1"), GatewayFeed.SERVICE_KEY,
-                NodeAgentProtocol.SERVICE_KEY, WebPublisher.SERVICE_KEY, WebPublisher.GATEWAYS_KEY).map(Object::toString)
-                        .toList());
+                NodeAgentProtocol.SERVICE_KEY, WebPublisher.SERVICE_KEY, WebPublisher.GATEWAYS_KEY, AgentRequest.KEY,
+                        Bulletin.KEY).map(Object::toString).toList());
     }
 }

@@ -2,6 +2,7 @@ package io.lazuli.database.agent;
 
 import io.lazuli.database.board.AgentRequest;
 import io.lazuli.database.board.Bulletin;
+import io.lazuli.database.engine.Engines;
 import io.lazuli.database.model.EngineOffer;
 import io.lazuli.database.plan.Planner;
 import io.lazuli.database.plan.Report;
@@ -69,8 +70,12 @@ public final class Agent {
         ActorRef<Command> self = context.getSelf();
         copies.onChange(id -> self.tell(new Changed(id)));
         context.getSystem().receptionist().tell(Receptionist.register(AgentRequest.KEY, requests));
-        context.getSystem().receptionist().tell(Receptionist.subscribe(Bulletin.KEY, context.messageAdapter(
-                Receptionist.Listing.class, listing -> new Boards(Set.copyOf(listing.getServiceInstances(Bulletin.KEY))))));
+        // All adapters of an actor are one reference, and the receptionist fails if a registered one subscribes.
+        ActorRef<Receptionist.Listing> subscriber = context.spawn(Behaviors.receiveMessage(listing -> {
+            self.tell(new Boards(Set.copyOf(listing.getServiceInstances(Bulletin.KEY))));
+            return Behaviors.same();
+        }), "subscriber");
+        context.getSystem().receptionist().tell(Receptionist.subscribe(Bulletin.KEY, subscriber));
     }
 
     public static Behavior<?> create(Dependencies dependencies) {

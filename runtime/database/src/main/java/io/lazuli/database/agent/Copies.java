@@ -1,6 +1,7 @@
 package io.lazuli.database.agent;
 
 import io.lazuli.database.copy.CopyRecord;
+import io.lazuli.database.engine.Engines;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.LocalCopies;
 import io.lazuli.database.model.Room;

@@ -4,6 +4,7 @@ import io.lazuli.database.board.AgentRequest;
 import io.lazuli.database.copy.CopyKeeper;
 import io.lazuli.database.copy.CopyRecord;
 import io.lazuli.database.copy.CopySite;
+import io.lazuli.database.engine.Engines;
 import io.lazuli.database.model.DatabaseStatus.Role;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.plan.Order;

@@ -4,6 +4,7 @@ import io.lazuli.database.agent.Agent;
 import io.lazuli.database.agent.Copies;
 import io.lazuli.database.board.AgentRequest;
 import io.lazuli.database.board.Board;
+import io.lazuli.database.engine.Engines;
 import io.lazuli.database.model.LocalCopies;
 import io.lazuli.database.model.ServerLinks;
 import io.lazuli.database.model.Supervisors;
