@@ -23,7 +23,7 @@ record AuditSearch(RowStore store, int maxScannedRows) {
     AuditApi.Entries find(AuditApi.ListEntries query, Predicate<LogEntry> visible) {
         if (query.resource() != null && !query.resource().equals("cloud")
                 && ProjectLookup.resourceOf(query.resource()).isEmpty()) {
-            throw ApiException.invalid("a resource is deployment/NAME, account/NAME, project/NAME or cloud");
+            throw ApiException.invalid("a resource is deployment/NAME, account/NAME, database/NAME, project/NAME or cloud");
         }
         byte[] from = EntryKey.first(Objects.requireNonNullElse(query.sinceMillis(), 0L));
         byte[] to = end(query);

@@ -30,7 +30,7 @@ record ProjectLookup(Supplier<Projects> projects) implements UnaryOperator<List<
     /** Empty for the cloud, and for a text that is no resource. */
     static Optional<Resource> resourceOf(String text) {
         String name = text.substring(text.indexOf('/') + 1);
-        return Stream.of(Resource.project(name), Resource.deployment(name), Resource.account(name))
+        return Stream.of(Resource.project(name), Resource.deployment(name), Resource.account(name), Resource.database(name))
                 .filter(resource -> resource.toString().equals(text)).findFirst();
     }
 

@@ -13,6 +13,7 @@ import io.lazuli.cli.command.GlobalOptions;
 import io.lazuli.cli.context.ContextChoice;
 import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.context.Contexts;
+import io.lazuli.cli.database.DatabaseCommand;
 import io.lazuli.cli.demo.DemoCommand;
 import io.lazuli.cli.deployment.DeploymentCommands;
 import io.lazuli.cli.deployment.RemoveCommand;
@@ -92,6 +93,7 @@ public final class Main implements Runnable, GlobalOptions {
             List.of(QueueCommand.class),
             List.of(BlobCommand.class),
             List.of(WorkflowCommand.class),
+            List.of(DatabaseCommand.class),
             List.of(TopCommand.class, EventsCommand.class),
             ShellCommands.ALL,
             TeamCommands.ALL,

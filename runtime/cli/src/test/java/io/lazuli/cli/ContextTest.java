@@ -91,6 +91,7 @@ class ContextTest {
                 "account lifecycle --set", "account lifecycle --clear", "queue delete", "queue get --delete", "blob rm",
                 "workflow start --replace", "workflow cancel", "workflow terminate", "workflow suspend", "workflow purge",
                 "workflow hub create --retention", "workflow hub delete",
+                "database password --roll", "database promote", "database delete",
                 "project set --sandbox", "project set --no-sandbox", "project move", "project rm", "token revoke", "grant rm",
                 "secret rm", "key change --lost",
                 "prices rm", "budget rm", "restore", "certs revoke", "node remove", "node replace"),

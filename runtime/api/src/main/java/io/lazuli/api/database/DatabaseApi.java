@@ -117,9 +117,11 @@ public final class DatabaseApi {
      * @param role {@code primary, standby, starting, copying, rewinding, failed, away}
      * @param lagBytes of WAL that it has not replayed; -1 if that is unknown
      * @param pid of its postmaster; 0 if none runs, so also {@code port}
+     * @param drained whether its node is drained or being removed
      */
     public record Copy(
-            String node, String role, boolean votes, long lagBytes, long sizeBytes, int connections, long pid, int port) {}
+            String node, String role, boolean votes, long lagBytes, long sizeBytes, int connections, long pid, int port,
+            boolean drained) {}
 
     /**
      * Where the caller reaches all databases.

@@ -7,13 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps a command with {@code --project} from what another project has. A node finds deployments and accounts by their names
- * alone. This catches mistakes, and is no check of rights. Any thread.
+ * Keeps a command with {@code --project} from what another project has. A node finds deployments, accounts and databases by
+ * their names alone. This catches mistakes, and is no check of rights. Any thread.
  */
 final class ProjectGuard {
 
     private static final Pattern NAMED =
-            Pattern.compile("(?:^/api/v1/|[?&](?:owner=)?)(deployment|account)(?:s/|=|/|%2F)([a-z0-9-]+)");
+            Pattern.compile("(?:^/api/v1/|[?&](?:owner=)?)(deployment|account|database)(?:s/|=|/|%2F)([a-z0-9_-]+)");
 
     private final String wanted;
     private final AdminClient ofCloud;
@@ -32,8 +32,12 @@ final class ProjectGuard {
             String name = named.group(2);
             for (ProjectApi.Project project : projects()) {
                 // The node explains a name that is kept, unless it is asked to free it.
-                boolean has = kind.equals("account") ? project.accounts().contains(name) : project.deployments().contains(name)
-                        || (method.equals("DELETE") && project.removedDeployments().contains(name));
+                boolean has = switch (kind) {
+                    case "account" -> project.accounts().contains(name);
+                    case "database" -> project.databases().contains(name);
+                    default -> project.deployments().contains(name)
+                            || (method.equals("DELETE") && project.removedDeployments().contains(name));
+                };
                 if (has && !project.name().equals(wanted)) {
                     throw new AdminException(HttpURLConnection.HTTP_CONFLICT, "OtherProject",
                             kind + " '" + name + "' belongs to project '" + project.name() + "', not to '" + wanted + "'");

@@ -45,7 +45,7 @@ public final class AuditCommand extends CloudCommand {
     private String who;
 
     @Option(names = "--resource", paramLabel = "RESOURCE",
-            description = "Only deployment/NAME, account/NAME, project/NAME or cloud.")
+            description = "Only deployment/NAME, account/NAME, database/NAME, project/NAME or cloud.")
     private String resource;
 
     @Option(names = "--kind", paramLabel = "KIND", description = "Only change, disclosure, refusal, data or gap.")

@@ -1,17 +1,16 @@
 package io.lazuli.cli.command;
 
-import io.lazuli.cli.admin.Reply;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.Console;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -19,8 +18,6 @@ import picocli.CommandLine.Spec;
 /** What every command has at hand: the console, the cloud's directory and a client of its management API. */
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
 public abstract class CloudCommand implements Callable<Integer> {
-
-    private static final Pattern HIGH_CONTROL = Pattern.compile("[\\x7f-\\x9f]");
 
     @Spec
     private CommandSpec spec;
@@ -89,8 +86,7 @@ public abstract class CloudCommand implements Callable<Integer> {
 
     private void printJson(ObjectMapper mapper, Object value) {
         try {
-            String json = mapper.writeValueAsString(value);
-            console().print(HIGH_CONTROL.matcher(json).replaceAll(found -> "\\\\u%04X".formatted((int) found.group().charAt(0))));
+            console().print(Console.plainJson(mapper.writeValueAsString(value)));
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(e);
         }

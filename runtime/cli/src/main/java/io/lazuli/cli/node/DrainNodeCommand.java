@@ -5,6 +5,7 @@ import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.DeploymentApi.ListInstances;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.database.DatabaseClient;
 import io.lazuli.cli.job.JobClient;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
@@ -15,9 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Drains a node and waits until it runs no instance and no job. */
+/** Drains a node and waits until it runs no instance, no job and no primary of a database that could move. */
 @Command(name = "drain", description = {
     "Moves the role instances of a node to others, without failing a request. Its /ready answers 503.",
+    "Databases switch over to other nodes, which ends their sessions.",
     "The node keeps its data. It stays drained, also after a restart, until 'lazuli node resume'."})
 public final class DrainNodeCommand extends CloudCommand {
 
@@ -48,6 +50,7 @@ public final class DrainNodeCommand extends CloudCommand {
             console().progress("moving " + String.join(", ", left));
             Processes.pause();
         }
+        new DatabaseClient(admin, console()).awaitNoPrimaryOn(name, deadlineNanos);
         new JobClient(admin, console()).awaitRunsOn(name, deadlineNanos);
         console().clearProgress();
         console().print(name + " is drained. 'lazuli node resume " + name + "' lets it take instances again.");

@@ -6,6 +6,7 @@ import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
+import io.lazuli.cli.database.DatabaseClient;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.NumberOptions;
@@ -55,8 +56,14 @@ public final class RemoveNodeCommand extends CloudCommand {
                 Processes.pause();
             }
         }
+        new DatabaseClient(admin, console()).awaitNoCopyOn(() -> idIn(admin.call(StatusApi.STATUS)), deadline);
         console().print(name + " holds nothing any more. Stop it if it runs: when it is started again, it takes a share again.");
         return 0;
+    }
+
+    private String idIn(StatusApi.Status status) {
+        return status.nodes().stream().filter(node -> name.equals(node.endpoints().get("raft"))).map(StatusApi.Node::id)
+                .findFirst().orElse(name);
     }
 
     /** Also while a group has no leader that could say. */

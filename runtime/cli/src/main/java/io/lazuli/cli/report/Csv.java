@@ -15,12 +15,16 @@ public final class Csv {
     private Csv() {}
 
     public static String of(List<List<String>> rows) {
-        return rows.stream().map(row -> row.stream().map(Csv::cell).collect(Collectors.joining(",", "", "\r\n")))
-                .collect(Collectors.joining());
+        return rows.stream().map(row -> row.stream().map(Csv::withoutFormulas).map(Csv::quoted)
+                .collect(Collectors.joining(",", "", "\r\n"))).collect(Collectors.joining());
     }
 
-    private static String cell(String value) {
-        String text = (FORMULA.matcher(value).lookingAt() ? "'" : "") + INNER_FORMULA.matcher(value).replaceAll("$1'");
+    public static String withoutFormulas(String value) {
+        return (FORMULA.matcher(value).lookingAt() ? "'" : "") + INNER_FORMULA.matcher(value).replaceAll("$1'");
+    }
+
+    /** The cell, in quotes if it needs them. */
+    public static String quoted(String text) {
         return NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text;
     }
 }

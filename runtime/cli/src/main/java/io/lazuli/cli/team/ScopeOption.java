@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 final class ScopeOption {
 
     @Option(names = "--scope", paramLabel = "SCOPE",
-            description = "cloud, project/NAME, deployment/NAME or account/NAME (default: the project).")
+            description = "cloud, project/NAME, deployment/NAME, account/NAME or database/NAME (default: the project).")
     private String scope;
 
     /** Null if the option is not given. */

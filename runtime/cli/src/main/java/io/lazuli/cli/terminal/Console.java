@@ -13,6 +13,7 @@ public final class Console {
     /** Elsewhere than on a terminal, no more than one line of progress in this time. */
     private static final long QUIET_NANOS = 2_000_000_000L;
     private static final String ERASE_LINE = "\r\u001b[K";
+    private static final Pattern HIGH_CONTROL = Pattern.compile("[\\x7f-\\x9f]");
     private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\n]]");
 
     private final PrintStream out;
@@ -33,6 +34,16 @@ public final class Console {
     /** The same text without characters that a terminal would obey: names and messages may be anybody's. Keeps line ends. */
     public static String plain(String text) {
         return CONTROL.matcher(text).replaceAll(" ");
+    }
+
+    /** The same JSON, with escapes also for the control characters that JSON allows. */
+    public static String plainJson(String json) {
+        return HIGH_CONTROL.matcher(json).replaceAll(found -> "\\\\u%04X".formatted((int) found.group().charAt(0)));
+    }
+
+    /** Whether a result could not be written, as to a full disk or a closed pipe. */
+    public boolean hasLostOutput() {
+        return out.checkError();
     }
 
     /** Standard output, for a library that prints by itself. */

@@ -1,7 +1,6 @@
 package io.lazuli.database.catalog;
 
 import com.typesafe.config.Config;
-import io.lazuli.api.ApiJson;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.database.model.Databases;
@@ -61,7 +60,7 @@ public final class NodeDatabases implements Service {
     private static DatabaseApi.Address address(Config config, String host) {
         return new DatabaseApi.Address(host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host,
                 DatabasePorts.WRITE.advertised(config), DatabasePorts.READ.advertised(config),
-                ApiJson.word(TlsMode.ofPort(config, DatabasePorts.WRITE.key())));
+                TlsMode.ofPort(config, DatabasePorts.WRITE.key()).word());
     }
 
     private record Retiring(StorageNodes nodes) implements Hooks.Retire {

@@ -104,13 +104,14 @@ public record DatabaseRoutes(DatabaseOperations databases, Function<String, Data
                 status.map(known -> ApiJson.word(known.room())).orElse(DatabaseApi.Database.UNKNOWN),
                 sizeBytes, copies.stream().mapToInt(DatabaseStatus.Copy::connections).sum(),
                 Definition.login(definition.name(), (version - 1) % 2), version, address,
-                copies.stream().map(DatabaseRoutes::shown).toList(),
+                copies.stream().map(copy -> shown(copy, definition.nodes())).toList(),
                 status.map(DatabaseStatus::problems).orElse(List.of("Its supervisor does not answer. It may still serve.")));
     }
 
-    private static DatabaseApi.Copy shown(DatabaseStatus.Copy copy) {
+    private static DatabaseApi.Copy shown(DatabaseStatus.Copy copy, Definition.NodeOrders nodes) {
         return new DatabaseApi.Copy(copy.node(), ApiJson.word(copy.role()), copy.votes(), copy.lagBytes(), copy.sizeBytes(),
-                copy.connections(), copy.pid(), copy.port());
+                copy.connections(), copy.pid(), copy.port(),
+                nodes.drained().contains(copy.node()) || nodes.retired().contains(copy.node()));
     }
 
     private static ApiException error(DatabaseException refused) {

@@ -36,6 +36,15 @@ public final class Trust extends X509ExtendedTrustManager {
         return file.isEmpty() ? this : new Trust(Stream.concat(files.stream(), file.stream()).distinct().toList());
     }
 
+    /** All roots as they are now, for a client that takes no trust manager. */
+    public List<X509Certificate> roots() throws IOException {
+        List<X509Certificate> roots = new ArrayList<>(List.of(KeyStores.trustingDefaults().getAcceptedIssuers()));
+        for (Path file : files) {
+            roots.addAll(Pem.certificatesOf(file));
+        }
+        return roots;
+    }
+
     boolean addsRoots() {
         return !files.isEmpty();
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.ApiJson;
+import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testing.api.Right.Column;
@@ -72,6 +73,7 @@ class RightsTest {
     private static TestCloud cloud;
     private static String address;
     private static String digest;
+    private static boolean hasDatabase;
     private static String withoutGrant;
 
     /** @param colors those that its holders may see */
@@ -93,6 +95,10 @@ class RightsTest {
         address = cloud.adminEndpoint(NODE);
         for (String color : COLORS) {
             furnish(color, packages.resolve(color + ".zip"));
+        }
+        hasDatabase = NeedsPostgres.Condition.isMet("the rights on a database");
+        if (hasDatabase) {
+            cloud.command("database", "create", "crimsondb", "--project", "crimson");
         }
         digest = must("GET", "/deployments/crimsonapp", "").get("packageDigest").asText();
         for (Scope scope : SCOPES) {
@@ -149,6 +155,9 @@ class RightsTest {
     void eachRoleMayDoWhatTheTableSaysAndLearnsNothingOfOtherProjects() throws IOException {
         List<String> faults = new ArrayList<>();
         for (Right row : Right.table()) {
+            if (!hasDatabase && row.uri().contains("crimsondb")) {
+                continue;
+            }
             makeFresh(row);
             // A stream waits for its events, which all get at the same time.
             Executor senders = row.uri().endsWith("/live") ? Thread::startVirtualThread : SENDERS;

@@ -115,6 +115,7 @@ final class ScriptedCloud implements AutoCloseable {
         new UpdateRoutes(deployments, packages, gateways::urls).addTo(routes);
         new PackageRoutes(packages, deployments).addTo(routes);
         new JobRoutes(deployments).addTo(routes);
+        ScriptedDatabases.routes(script).addTo(routes);
         ScriptedSecrets.routes(script).addTo(routes);
         new GatewayRoutes(gateways).addTo(routes);
         new EntityRoutes(fabric.entities()).addTo(routes);

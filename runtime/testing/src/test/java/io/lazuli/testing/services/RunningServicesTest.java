@@ -3,6 +3,8 @@ package io.lazuli.testing.services;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.database.catalog.Catalog;
+import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.node.Services;
 import io.lazuli.service.RowKind;
@@ -109,6 +111,17 @@ class RunningServicesTest {
         cloud.command("blob", "put", blob.toString(), "fresh/one", "--account", DOOMED_ACCOUNT);
         cloud.command("blob", "get", "fresh/one", files.resolve("back").toString(), "--account", DOOMED_ACCOUNT);
         assertEquals(DOOMED, Files.readString(files.resolve("back")));
+    }
+
+    @Test
+    @NeedsPostgres
+    void allThatADatabaseStoresIsDeclaredAndItsEntryGoesWithIt() {
+        cloud.command("database", "create", "ledger");
+        requireDeclared(partitions());
+        cloud.command("database", "delete", "ledger", "--yes");
+        Await.until("the catalog is empty",
+                () -> Catalog.of(Blocking.await(TOY.node().documents().read(Catalog.DOCUMENT))).entries().isEmpty());
+        requireDeclared(partitions());
     }
 
     /** Returns the ranges of its table and its container, which the store does not list. */

@@ -1,0 +1,59 @@
+package io.lazuli.cli.database;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.api.database.DatabaseApi.Database;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.cli.terminal.NumberOptions;
+import io.lazuli.cli.terminal.Table;
+import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Creates a database, and waits until it serves. */
+@Command(name = "create", description = "Creates a database, and prints its URLs. Only an owner gets them with the password.")
+final class CreateDatabase extends OneDatabase {
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "120", converter = NumberOptions.Seconds.class,
+            description = "How long to wait (default: ${DEFAULT-VALUE}).")
+    private int timeoutSeconds;
+
+    @Override
+    public Integer call() {
+        DatabaseClient client = new DatabaseClient(this);
+        DatabaseApi.Create request = new DatabaseApi.Create(name(), UUID.randomUUID().toString());
+        if (console().isTerminal()) {
+            console().progress("creating " + name());
+        }
+        Reply<Database> made = client.repeat(DatabaseApi.CREATE, request);
+        if (!made.value().serves()) {
+            made = client.awaitServing(name(), 0, timeoutSeconds);
+        }
+        Database database = made.value();
+        DatabaseApi.Login login = login(client, database);
+        if (json()) {
+            printJson(((ObjectNode) made.json()).put("password", login.password()).put("url", login.url())
+                    .put("jdbcUrl", login.jdbcUrl()).put("readUrl", login.readUrl()));
+        } else {
+            console().print("Created " + name() + " in project " + database.project() + ": PostgreSQL " + database.majorVersion()
+                    + (database.wantedCopies() == 1 ? ", with one copy until the cloud has three storage nodes."
+                            : ", with " + database.wantedCopies() + " copies."));
+            console().print(new Table("URL", login.url()).row("JDBC URL", login.jdbcUrl()).toString());
+            database.problems().forEach(problem -> console().note("lazuli: warning: " + problem));
+        }
+        return 0;
+    }
+
+    private DatabaseApi.Login login(DatabaseClient client, Database database) {
+        try {
+            return client.login(name()).value();
+        } catch (AdminException e) {
+            if (!e.isDenial()) {
+                throw e;
+            }
+            console().note("Only an owner sees the password. Roles get it by 'databases = [" + name() + "]' in service.conf.");
+            return DatabaseApi.Login.of(name(), database.user(), "", database.passwordVersion(), database.address());
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package io.lazuli.cli.database;
+
+import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.api.database.DatabaseApi.Database;
+import io.lazuli.cli.terminal.ByteCount;
+import io.lazuli.cli.terminal.Console;
+import io.lazuli.cli.terminal.Table;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** Databases for people. */
+final class DatabaseText {
+
+    private DatabaseText() {}
+
+    static String table(DatabaseApi.Databases all) {
+        Table table = new Table("NAME", "PROJECT", "STATE", "PRIMARY", "STANDBYS", "LAG", "SIZE", "CONNECTIONS");
+        StringBuilder problems = new StringBuilder();
+        for (Database database : all.databases()) {
+            List<DatabaseApi.Copy> standbys = database.copies().stream().filter(copy -> copy.role().equals("standby")).toList();
+            table.row(database.name(), database.project(), database.state(), database.serves() ? database.primary() : "-",
+                    standbys.isEmpty() ? "-" : String.join(",", standbys.stream().map(DatabaseApi.Copy::node).toList()),
+                    lag(standbys.stream().mapToLong(DatabaseApi.Copy::lagBytes).max().orElse(-1)), size(database.sizeBytes()),
+                    database.copies().isEmpty() ? "-" : database.connections());
+            database.problems().forEach(problem -> problems.append('\n').append(database.name()).append(": ").append(problem));
+        }
+        return all.databases().isEmpty() ? "There are no databases. 'lazuli database create NAME' makes one."
+                : table + (problems.isEmpty() ? "" : "\n" + Console.plain(problems.toString()));
+    }
+
+    static String of(Database database) {
+        Table facts = new Table("Database", database.name()).row("Project", database.project()).row("State", database.state())
+                .row("Engine", "PostgreSQL " + database.majorVersion()).row("Id", database.id())
+                .row("Created", Instant.ofEpochMilli(database.createdAtMillis()).truncatedTo(ChronoUnit.SECONDS))
+                .row("Failovers", database.failovers()).row("URL", database.address().url(database.name(), database.user(), ""))
+                .row("Read URL", database.address().forReading().url(database.name(), database.user(), ""));
+        Table copies = new Table("NODE", "ROLE", "VOTES", "LAG", "SIZE", "CONNECTIONS", "PID", "PORT");
+        database.copies().forEach(copy -> copies.row(copy.node(), copy.role(), copy.votes() ? "yes" : "no",
+                copy.role().equals("primary") ? "-" : lag(copy.lagBytes()), size(copy.sizeBytes()), copy.connections(),
+                copy.pid() == 0 ? "-" : copy.pid(), copy.port() == 0 ? "-" : copy.port()));
+        return facts + (database.copies().isEmpty() ? "" : "\n\n" + copies)
+                + (database.problems().isEmpty() ? "" : "\n\n" + Console.plain(String.join("\n", database.problems())));
+    }
+
+    static String of(DatabaseApi.Login login) {
+        return new Table("User", login.user()).row("Password", login.password()).row("URL", login.url())
+                .row("JDBC URL", login.jdbcUrl()).row("Read URL", login.readUrl()).toString();
+    }
+
+    private static String lag(long bytes) {
+        return bytes < 0 ? "-" : ByteCount.of((double) bytes);
+    }
+
+    private static String size(long bytes) {
+        return bytes == 0 ? "-" : ByteCount.of((double) bytes);
+    }
+}
