@@ -13,7 +13,7 @@ final class Accounts {
      * For {@code template1}, which the user's database copies. A cancel makes a waiting commit report success. The row of
      * {@code pg_init_privs} keeps the revocation out of dumps, where it would fail a restore by the owner.
      */
-    static final String TEMPLATE = """
+    private static final String TEMPLATE = """
             revoke execute on function pg_cancel_backend from public
             insert into pg_init_privs select oid, tableoid, 0, 'i', proacl from pg_proc where proname = 'pg_cancel_backend'
             revoke all on database postgres, template1 from public
@@ -24,6 +24,20 @@ final class Accounts {
     private static final Pattern VERIFIER = Pattern.compile("SCRAM-SHA-256\\$[A-Za-z0-9+/=:$]+");
 
     private Accounts() {}
+
+    /** For new data. A database that is made here costs no WAL, and no checkpoint before the first base backup. */
+    static String firstStatements(String name) {
+        return TEMPLATE + createOwner(name) + "\n" + createDatabase(name) + " strategy file_copy\n";
+    }
+
+    /** Sessions belong to the logins. Without these two roles the owner could neither see nor end its own. */
+    private static String createOwner(String name) {
+        return "create role " + AdminSession.identifier(Definition.owner(name)) + " in role pg_read_all_stats, pg_signal_backend";
+    }
+
+    private static String createDatabase(String name) {
+        return "create database " + AdminSession.identifier(name) + " owner " + AdminSession.identifier(Definition.owner(name));
+    }
 
     static void apply(AdminSession session, Definition definition) throws IOException, InterruptedException {
         try {
@@ -45,11 +59,10 @@ final class Accounts {
         String database = AdminSession.identifier(name);
         String owner = AdminSession.identifier(Definition.owner(name));
         if (!hasRole(session, Definition.owner(name))) {
-            // Sessions belong to the logins. Without these two roles the owner could neither see nor end its own.
-            session.execute("create role " + owner + " in role pg_read_all_stats, pg_signal_backend");
+            session.execute(createOwner(name));
         }
         if (!session.exists("select from pg_database where datname = ?", name)) {
-            session.execute("create database " + database + " owner " + owner);
+            session.execute(createDatabase(name));
         }
         if (session.exists("select from pg_database where datname = ?"
                 + " and (datconnlimit = 0 or not has_database_privilege(datdba, oid, 'connect'))", name)) {

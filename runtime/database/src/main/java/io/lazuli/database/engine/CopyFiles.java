@@ -17,6 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The engine's files in a copy's directory. */
 final class CopyFiles {
@@ -28,6 +30,9 @@ final class CopyFiles {
 
     private static final String DATA = "data";
     private static final String UNFINISHED = "unfinished";
+    private static final Logger LOG = LoggerFactory.getLogger(CopyFiles.class);
+    /** File systems of Linux whose {@code syncfs} reaches the disk. That of FUSE, for example, does not. */
+    private static final Set<String> WITH_SYNCFS = Set.of("ext4", "xfs", "btrfs");
     private static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> PRIVATE_DIRECTORY = PosixFilePermissions.fromString("rwx------");
 
@@ -67,6 +72,16 @@ final class CopyFiles {
         Path data = directory.resolve(DATA);
         return !Files.exists(directory.resolve(UNFINISHED))
                 && !(Files.notExists(data.resolve("PG_VERSION")) && Files.notExists(data.resolve("base")));
+    }
+
+    /** One {@code syncfs} is much faster than an {@code fsync} for each of a thousand files. */
+    boolean hasSyncfs() {
+        try {
+            return WITH_SYNCFS.contains(Files.getFileStore(directory).type());
+        } catch (IOException e) {
+            LOG.debug("cannot tell the file system of {}", directory, e);
+            return false;
+        }
     }
 
     void markUnfinished() throws IOException {
@@ -121,7 +136,10 @@ final class CopyFiles {
         write(passfile, "*:*:*:" + Definition.ADMIN + ":" + password() + "\n");
         Files.setPosixFilePermissions(passwordFile, PRIVATE_FILE);
         write(ident, "");
-        for (String name : List.of("postmaster.pid", "postgresql.auto.conf", "promote", "recovery.signal")) {
+        if (Files.exists(data.resolve("PG_VERSION"))) {
+            write(data.resolve("postgresql.auto.conf"), "");
+        }
+        for (String name : List.of("postmaster.pid", "promote", "recovery.signal")) {
             Files.deleteIfExists(data.resolve(name));
         }
         if (Files.isDirectory(data.resolve("pg_replslot"), LinkOption.NOFOLLOW_LINKS)) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 /** Passes each call to the part for the server's present role. */
 final class PostgresServer implements Server {
 
+    private final String database;
     private final CopyFiles files;
     private final Programs programs;
     private final ServerLinks links;
@@ -24,6 +25,7 @@ final class PostgresServer implements Server {
     private Primary primary;
 
     PostgresServer(String database, CopyFiles files, Programs programs, ServerLinks links, Postmaster postmaster) {
+        this.database = database;
         this.files = files;
         this.programs = programs;
         this.links = links;
@@ -42,7 +44,7 @@ final class PostgresServer implements Server {
     public void initialize() throws IOException, InterruptedException {
         programs.requireEngine();
         endPrimary();
-        rebuilder.initialize();
+        rebuilder.initialize(database);
     }
 
     @Override

@@ -54,20 +54,30 @@ final class Programs {
     }
 
     Child startPostmaster(Consumer<String> lines, Runnable onExit) throws IOException, InterruptedException {
-        return Child.start(builder("postgres", serverArguments(), "QUIT"), lines.andThen(log::append), onExit);
+        List<String> arguments = new ArrayList<>(serverArguments());
+        arguments.add("--recovery_init_sync_method=" + (files.hasSyncfs() ? "syncfs" : "fsync"));
+        return Child.start(builder("postgres", arguments, "QUIT"), lines.andThen(log::append), onExit);
     }
 
-    /** Recovers the data without a listener, runs one statement per line in {@code template1}, and ends with a checkpoint. */
+    /** Recovers the data, runs one statement per line in {@code template1}, and ends with a checkpoint. It syncs nothing. */
     void runSingleUser(String statements) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("--single"));
         arguments.addAll(serverArguments());
-        arguments.addAll(List.of("--exit_on_error=on", "--synchronous_commit=local",
+        arguments.addAll(List.of("--exit_on_error=on", "--synchronous_commit=local", "--fsync=off",
                 "--wal_keep_size=" + EngineSettings.MAX_BYTES + "B", "template1"));
         run("postgres", arguments, statements, log::append);
     }
 
     void run(String name, String... arguments) throws IOException, InterruptedException {
         run(name, List.of(arguments), "", log::append);
+    }
+
+    void syncData() throws IOException, InterruptedException {
+        if (files.hasSyncfs()) {
+            run("sync", Child.builder(List.of("sync", "-f", files.data.toString()), files.directory), "", log::append);
+        } else {
+            run("initdb", "--sync-only", "--pgdata=" + files.data);
+        }
     }
 
     ControlData controlData() throws IOException, InterruptedException {
@@ -80,7 +90,12 @@ final class Programs {
 
     private List<String> run(String name, List<String> arguments, String input, Consumer<String> lines)
             throws IOException, InterruptedException {
-        Child child = Child.start(builder(name, arguments, "KILL"), lines, () -> {});
+        return run(name, builder(name, arguments, "KILL"), input, lines);
+    }
+
+    private static List<String> run(String name, ProcessBuilder builder, String input, Consumer<String> lines)
+            throws IOException, InterruptedException {
+        Child child = Child.start(builder, lines, () -> {});
         child.finish(name, input, MAX_SILENCE);
         List<String> output = child.tail();
         if (child.exitCode() != 0) {

@@ -30,14 +30,15 @@ final class Rebuilder {
         this.standby = standby;
     }
 
-    void initialize() throws IOException, InterruptedException {
+    void initialize(String database) throws IOException, InterruptedException {
         byte[] password = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(password);
         postmaster.kill();
         files.reset(HexFormat.of().formatHex(password));
         programs.run("initdb", "--pgdata=" + files.data, "--username=" + Definition.ADMIN, "--pwfile=" + files.passwordFile,
-                "--auth=scram-sha-256", "--encoding=UTF8", "--locale=C", "--data-checksums", "--no-instructions");
-        postmaster.runSingleUser(Accounts.TEMPLATE);
+                "--auth=scram-sha-256", "--encoding=UTF8", "--locale=C", "--data-checksums", "--no-instructions", "--no-sync");
+        postmaster.runSingleUser(Accounts.firstStatements(database));
+        programs.syncData();
         files.markFinished();
     }
 
@@ -46,7 +47,7 @@ final class Rebuilder {
         Slots.claim(source.session(), slot);
         files.reset(source.upstream().password());
         programs.run("pg_basebackup", "--pgdata=" + files.data, "--dbname=" + toolConninfo(source), "--slot=" + slot,
-                "--wal-method=stream", "--checkpoint=fast", "--no-manifest", "--no-password", "--progress");
+                "--wal-method=stream", "--checkpoint=fast", "--no-manifest", "--no-password", "--no-sync", "--progress");
         finish(source, ServerConfig.Feed.NONE);
     }
 
@@ -65,7 +66,7 @@ final class Rebuilder {
             throw new IOException("the copy cannot be rewound, because its crash recovery has not reached " + end);
         }
         programs.run("pg_rewind", "--target-pgdata=" + files.data, "--source-server=" + toolConninfo(source),
-                "--no-ensure-shutdown", "--progress");
+                "--no-ensure-shutdown", "--no-sync", "--progress");
         if (!Files.exists(files.data.resolve("backup_label"))) {
             throw new IOException("pg_rewind has not found where the copy has diverged");
         }
@@ -77,6 +78,7 @@ final class Rebuilder {
     /** Both programs set the point of consistency beyond all that the source had when they began. */
     private void finish(Source source, ServerConfig.Feed feed) throws IOException, InterruptedException {
         source.requirePrimary();
+        programs.syncData();
         standby.forgetPosition();
         standby.start(feed);
         Deadline deadline = new Deadline(REPLAY_TIMEOUT);

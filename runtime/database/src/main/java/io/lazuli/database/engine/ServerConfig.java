@@ -28,6 +28,7 @@ final class ServerConfig {
             hot_standby = on
             max_wal_senders = 16
             max_replication_slots = 16
+            max_logical_replication_workers = 0
             min_wal_size = 32MB
             wal_sender_timeout = 10s
             wal_receiver_timeout = 10s

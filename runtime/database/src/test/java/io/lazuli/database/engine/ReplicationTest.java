@@ -141,7 +141,6 @@ class ReplicationTest {
 
     @Test
     void recordThatIsTornBetweenSegmentsKeepsNobodyFromFollowing() throws Exception {
-        standby.catchUp(primary);
         String startup = standby.admin("select pid from pg_stat_activity where backend_type = 'startup'");
         primary.server().checkpoint();
         standby.catchUp(primary);
