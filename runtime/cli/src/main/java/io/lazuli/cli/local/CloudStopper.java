@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Stops the nodes of this machine in order, the newest first, each with the signal that lets it hand over what it holds
- * (SIGTERM), and sees to it that no process is left: neither a node that does not end in time nor a role host that lost its
- * node.
+ * (SIGTERM), and sees to it that no process is left: neither a node that does not end in time nor a role host or database
+ * server that lost its node.
  */
 public final class CloudStopper {
 
@@ -23,6 +23,7 @@ public final class CloudStopper {
     private static final long TURN_MILLIS = 8_000;
     private static final long ANNOUNCE_MILLIS = 10_000;
     private static final String ROLE_HOST = "io.lazuli.host.process";
+    private static final String DATABASE_SERVER = " --cluster_name=lazuli-";
 
     private final CloudDirectory cloud;
     private final Consumer<String> progress;
@@ -82,18 +83,24 @@ public final class CloudStopper {
         }
     }
 
-    /** Children of the nodes, and role hosts of this cloud whose node was killed before. */
+    /** Children of the nodes, and role hosts and database servers of this cloud whose node was killed before. */
     private List<ProcessHandle> roleHosts(Map<LocalNode, ProcessHandle> running) {
         List<ProcessHandle> found = new ArrayList<>();
         running.values().forEach(process -> process.descendants().forEach(found::add));
         List<String> directories = cloud.nodes().stream().map(node -> node.directory() + "/").toList();
         try (Stream<ProcessHandle> all = ProcessHandle.allProcesses()) {
             all.filter(process -> process.info().commandLine()
-                            .filter(line -> line.contains(ROLE_HOST) && directories.stream().anyMatch(line::contains)).isPresent())
+                            .filter(line -> directories.stream().anyMatch(directory -> worksIn(line, directory))).isPresent())
+                    .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
                     .filter(process -> !found.contains(process))
                     .forEach(found::add);
         }
         return found;
+    }
+
+    private static boolean worksIn(String commandLine, String directory) {
+        return (commandLine.contains(ROLE_HOST) && commandLine.contains(directory))
+                || (commandLine.contains(DATABASE_SERVER) && commandLine.contains(" -D " + directory));
     }
 
     private void endRoleHosts(List<ProcessHandle> roleHosts) {
