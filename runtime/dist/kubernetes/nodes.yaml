@@ -25,6 +25,7 @@ spec:
         options: [{name: ndots, value: "2"}]
       securityContext:
         runAsNonRoot: true
+        # PostgreSQL needs a user that the image has a name for.
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
@@ -56,6 +57,8 @@ spec:
             - {name: queue, containerPort: 10001}
             - {name: table, containerPort: 10002}
             - {name: workflow, containerPort: 10003}
+            - {name: database, containerPort: 10032}
+            - {name: database-read, containerPort: 10033}
             - {name: admin, containerPort: 10080}
             - {name: console, containerPort: 10081}
             - {name: gateway, containerPort: 10088}
@@ -69,7 +72,7 @@ spec:
             # Services go on sending new connections for a moment after a pod is deleted.
             preStop:
               exec: {command: [sleep, "5"]}
-          # Without the component "compute", roles run in this container, too. Add what they need.
+          # Without the component "compute", roles run in this container, too. Add what they and databases need.
           resources:
             requests: {cpu: 500m, memory: 2Gi}
           securityContext:
@@ -81,6 +84,7 @@ spec:
             - {name: configuration, mountPath: /etc/lazuli}
             - {name: master-key, mountPath: /etc/lazuli-master-key, readOnly: true}
             - {name: tmp, mountPath: /tmp}
+            - {name: shared-memory, mountPath: /dev/shm}
       volumes:
         - name: configuration
           configMap: {name: lazuli}
@@ -89,6 +93,9 @@ spec:
           secret: {secretName: lazuli-master-key, optional: true, defaultMode: 288}
         - name: tmp
           emptyDir: {}
+        # Parallel queries of PostgreSQL need more than the usual 64 MiB. Only what is used counts as memory.
+        - name: shared-memory
+          emptyDir: {medium: Memory, sizeLimit: 1Gi}
   volumeClaimTemplates:
     - metadata:
         name: data

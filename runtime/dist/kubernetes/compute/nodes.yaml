@@ -56,6 +56,8 @@ spec:
             - {name: queue, containerPort: 10001}
             - {name: table, containerPort: 10002}
             - {name: workflow, containerPort: 10003}
+            - {name: database, containerPort: 10032}
+            - {name: database-read, containerPort: 10033}
             - {name: admin, containerPort: 10080}
             - {name: console, containerPort: 10081}
             - {name: gateway, containerPort: 10088}

@@ -11,9 +11,10 @@ configMapGenerator:
 patches:
   - path: nodes.yaml
     target: {kind: StatefulSet, name: lazuli|lazuli-compute}
-  # Instances listen on loopback now, so nodes need only these ports of each other: cluster, Raft, chunks, instances.
+  # Instances and database servers listen on loopback now. So nodes need only these ports of each other: cluster, Raft, chunks,
+  # instances, databases.
   - target: {kind: NetworkPolicy, name: lazuli}
     patch: |-
       - op: add
         path: /spec/ingress/0/ports
-        value: [{port: 25520}, {port: 26000}, {port: 26050}, {port: 26051}]
+        value: [{port: 25520}, {port: 26000}, {port: 26050}, {port: 26051}, {port: 26052}]
