@@ -1,7 +1,7 @@
 /**
  * Who is signed in, what they may do, and which project they look at. Views ask it only to leave out what would be refused; the
- * node decides. A role is 'reader', 'operator' or 'owner'. A scope is 'cloud', 'project/NAME', 'deployment/NAME' or
- * 'account/NAME'.
+ * node decides. A role is 'reader', 'operator' or 'owner'. A scope is 'cloud', 'project/NAME', 'deployment/NAME',
+ * 'account/NAME' or 'database/NAME'.
  *
  * The event 'lazuli:access' follows every change. With `detail.rebuild`, the grants or the chosen project have changed.
  */
@@ -37,7 +37,7 @@ export const mayInCloud = role => may(role, 'cloud');
 
 export const mayAnywhere = role => me.grants.some(grant => includes(grant, role));
 
-/** Whether the role applies to any 'project', 'deployment' or 'account' that the switch shows. */
+/** Whether the role applies to any 'project', 'deployment', 'account' or 'database' that the switch shows. */
 export const mayWithSome = (role, kind) => me.grants.some(grant => includes(grant, role) && (grant.scope === 'cloud'
   || ['project', kind].includes(grant.scope.split('/')[0]) && ['', grant.project].includes(chosenProject())));
 

@@ -17,8 +17,8 @@ export class ApiError extends Error {
 /** path`/deployments/${name}/logs` encodes each value as one segment. */
 export const path = (parts, ...values) => String.raw({ raw: parts }, ...values.map(encodeURIComponent));
 
-/** Names are unique in the cloud, so a link to a deployment or an account works whichever project is chosen. */
-const NOT_NARROWED = /^\/((deployments|accounts|storage|projects)\/|(session|whoami|ready|status)$)/;
+/** Names are unique in the cloud, so a link to a deployment, account or database works whichever project is chosen. */
+const NOT_NARROWED = /^\/((deployments|accounts|databases|storage|projects)\/|(session|whoami|ready|status)$)/;
 
 let project = '';
 

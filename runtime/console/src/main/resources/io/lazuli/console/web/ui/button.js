@@ -45,6 +45,10 @@ export const copyField = (text, name) =>
   h('div', { class: 'copy-field' }, h('code', text),
     copyButton(text, { label: `Copy ${name}`, iconOnly: true, kind: 'quiet', small: true }));
 
+/** Such boxes beside their names: copyFields([['Host', copyField(host, 'host')], ...]). */
+export const copyFields = pairs =>
+  h('dl', { class: 'copy-fields' }, pairs.map(([name, value]) => [h('dt', name), h('dd', value)]));
+
 export async function copyText(text) {
   try {
     await navigator.clipboard.writeText(text);

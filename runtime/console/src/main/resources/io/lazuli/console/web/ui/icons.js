@@ -5,6 +5,7 @@ const PATHS = {
   overview: 'M4 4h6v8H4zM14 4h6v4h-6zM14 12h6v8h-6zM4 16h6v4H4z',
   deployment: 'M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5l8-4.5M12 12v9',
   storage: 'M4 6a8 3 0 1 0 16 0a8 3 0 1 0-16 0v12a8 3 0 0 0 16 0V6M4 12a8 3 0 0 0 16 0',
+  database: 'M3 6a7 3 0 1 0 14 0a7 3 0 1 0-14 0v11c0 1.5 2.5 2.8 6 3M17 6v4M13 13h8v8h-8zM13 17h8M17 13v8',
   partitions: 'M4 4h16v16H4zM11 4v16M11 11h9M4 15h7', events: 'M3 12h4l3-7l4 14l3-7h4',
   chart: 'M4 4v16h16M9 16v-4M13.5 16V7M18 16v-6', bill: 'M6 3h12v18l-3-2l-3 2l-3-2l-3 2zM9.5 8h5M9.5 12h5',
   book: 'M12 7c-2-2-5-2-9-2v13c4 0 7 0 9 2c2-2 5-2 9-2V5c-4 0-7 0-9 2v13',

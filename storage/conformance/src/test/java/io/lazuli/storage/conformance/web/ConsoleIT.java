@@ -1,5 +1,6 @@
 package io.lazuli.storage.conformance.web;
 
+import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.testing.Cloud;
 import org.junit.jupiter.api.AutoClose;
@@ -45,6 +46,10 @@ class ConsoleIT {
 
     @Nested
     class Workflows extends WorkflowTests {}
+
+    @Nested
+    @NeedsPostgres
+    class Databases extends DatabaseTests {}
 
     @Nested
     class Billing extends BillingTests {}

@@ -78,7 +78,7 @@ async function edit(view, budget, others = []) {
       field({ label: 'Amount for each month', name: 'amount', value: budget.amount, required: true, inputmode: 'decimal',
         hint: 'In the currency of the prices, such as 200 or 49.50.' }),
       field({ label: 'For', name: 'scope', value: budget.scope, placeholder: 'Everything',
-        hint: 'deployment/NAME, account/NAME, project/NAME, or a tag such as team=shop.' }),
+        hint: 'deployment/NAME, account/NAME, database/NAME, project/NAME, or a tag such as team=shop.' }),
       field({ label: 'Warn at these percentages', name: 'warnAt', value: budget.warnAt?.join(', ') ?? '80, 100' }),
       field({ label: 'Webhook (optional)', name: 'webhook', inputmode: 'url',
         hint: budget.webhookHost ? `Leave it empty to keep the one at ${budget.webhookHost}.`

@@ -35,7 +35,7 @@ async function edit(view, owner, before = {}) {
   const saved = await formDialog({
     title: owner ? `Tags of ${owner}` : 'Tag an owner',
     fields: [
-      !owner && field({ label: 'Owner', name: 'owner', required: true, hint: 'deployment/NAME or account/NAME.' }),
+      !owner && field({ label: 'Owner', name: 'owner', required: true, hint: 'deployment/NAME, account/NAME or database/NAME.' }),
       field({
         label: 'Tags', name: 'text', type: 'textarea', mono: true, value: lines(before).join('\n'), required: !owner,
         hint: 'One KEY=VALUE a line.',

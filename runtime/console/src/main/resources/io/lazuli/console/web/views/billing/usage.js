@@ -26,7 +26,7 @@ const ofMeter = (meter, lines) => lines.filter(line => line.meter === meter);
 export async function showUsage(view) {
   const { signal } = view;
   view.root.append(pageHeader({
-    title: 'Usage', subtitle: 'What each storage account and each deployment has used. Days are UTC.',
+    title: 'Usage', subtitle: 'What each storage account, deployment and database has used. Days are UTC.',
   }));
   const read = per => api.get('/usage', { query: { ...reportQuery(view), per }, signal });
   // The API refuses a report of too many lines; that of the whole month is shorter.

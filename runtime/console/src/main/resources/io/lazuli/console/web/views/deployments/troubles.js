@@ -1,4 +1,4 @@
-/** Work that fails although its instances may be Ready: jobs, queues, updates and workflows. The node words it. */
+/** Work that fails although its instances may be Ready: jobs, queues, updates, workflows, databases. The node words it. */
 import { may } from '../../access.js';
 import { api } from '../../api.js';
 import { href } from '../../links.js';
@@ -22,6 +22,7 @@ export async function readTroubles(query, signal) {
 
 /** Where to see more of it. `project` is that of its deployment, if that is known. */
 export function troubleLink({ kind, deployment, account, name }, project) {
+  if (kind === 'database') return { label: 'Open database', href: href(['databases', name]) };
   const opensAccount = !deployment || may('reader', `account/${account}`, project);
   if (name && opensAccount) {
     return kind === 'workflows' ? { label: 'Open hub', href: href(['workflows', account, name]) }

@@ -2,7 +2,7 @@
 import { href } from '../../links.js';
 import { h, icon, sentence, userText } from '../../ui/index.js';
 
-const GOOD_NEWS = ['joined', 'restarted', 'returned', 'cleared', 'recovered', 'released'];
+const GOOD_NEWS = ['joined', 'restarted', 'returned', 'cleared', 'recovered', 'released', 'writable'];
 
 export function eventIcon({ severity, action }) {
   const [tone, name] = severity === 'error' ? ['bad', 'Error'] : severity === 'warning' ? ['warn', 'Warning']
@@ -16,5 +16,6 @@ export const eventMessage = ({ message }) => userText(sentence(message));
 export function subjectLink({ kind, action, subject }) {
   if (action === 'removed' || action === 'deleted') return undefined;
   if (kind === 'account') return href(['storage', subject]);
+  if (kind === 'database') return href(['databases', subject]);
   return ['deployment', 'instance', 'job'].includes(kind) ? href(['deployments', subject]) : undefined;
 }

@@ -16,6 +16,7 @@ const SEARCH_RESULTS = 3;
 const MIN_SEARCH_LENGTH = 3;
 const KINDS = {
   node: 'Nodes', warning: 'Warnings', deployment: 'Deployments', instance: 'Instances', job: 'Jobs', account: 'Accounts',
+  database: 'Databases',
 };
 const SEVERITIES = [{ value: '', label: 'All' }, { value: 'warning', label: 'Warnings and errors' },
   { value: 'error', label: 'Errors' }];
@@ -90,4 +91,4 @@ function toolbar(view, read) {
 const nothingFound = filtered => filtered
   ? emptyState({ icon: 'search', title: 'No event matches', action: button('Show all events', { href: href(['events']) }) })
   : emptyState({ icon: 'events', title: 'Nothing has happened yet',
-    text: 'Changes of nodes, deployments and accounts appear here.' });
+    text: 'Changes of nodes, deployments, accounts and databases appear here.' });

@@ -1,6 +1,6 @@
 /** What is wrong with the cloud, the gravest first. */
 import { href } from '../../links.js';
-import { plural } from '../../ui/format.js';
+import { plural, sentence } from '../../ui/format.js';
 import { projectOf } from '../deployments/parts.js';
 import { troubleLink } from '../deployments/troubles.js';
 
@@ -19,7 +19,7 @@ const manual = (label, page) => ({ label, href: href(['manual', page]) });
 /**
  * Each issue has a `tone`, a `title`, the `advice` what to do, perhaps a `link`, and the `headline` for the cloud if it is
  * the first.
- * `reasons` say why the cloud does not serve. `work` has the troubles of jobs, queues, updates and workflows.
+ * `reasons` say why the cloud does not serve. `work` has the troubles of jobs, queues, updates, workflows and databases.
  */
 export function issuesOf({ status, deployments, instances, reasons, work }) {
   const leaderless = status.groups.filter(group => !group.leader);
@@ -59,12 +59,14 @@ export function issuesOf({ status, deployments, instances, reasons, work }) {
     }))),
     ...work.troubles.map(trouble => ({
       tone: 'warn', title: trouble.problem, error: trouble.cause, advice: trouble.remedy,
-      headline: `${trouble.deployment ? `Deployment ${trouble.deployment}` : `Account ${trouble.account}`} has `
-        + `${HEADLINES[trouble.kind] ?? 'work that fails'}.`,
+      headline: troubleHeadline(trouble),
       link: troubleLink(trouble, projectOf(deployments.find(({ name }) => name === trouble.deployment) ?? {})),
     })),
   ];
 }
+
+const troubleHeadline = ({ kind, deployment, account, problem }) => kind === 'database' ? sentence(problem)
+  : `${deployment ? `Deployment ${deployment}` : `Account ${account}`} has ${HEADLINES[kind] ?? 'work that fails'}.`;
 
 /** Groups that lack copies in the same way make one line. */
 function withoutRepeats(problems) {

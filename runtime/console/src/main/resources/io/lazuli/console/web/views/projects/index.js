@@ -13,7 +13,7 @@ import { projectLink } from './parts.js';
 
 const POLL_MILLIS = 5000;
 const NEARLY_FULL = 0.9;
-const KINDS = { deployment: 'Deployment', account: 'Account', removed: 'Removed deployment' };
+const KINDS = { deployment: 'Deployment', account: 'Account', database: 'Database', removed: 'Removed deployment' };
 
 export const routes = { '/projects': showProjects, '/projects/:name': showProject };
 
@@ -38,7 +38,7 @@ async function showProjects(view) {
     ],
   });
   view.root.append(pageHeader({
-    title: 'Projects', subtitle: 'A project owns the deployments, accounts and secrets of a team.',
+    title: 'Projects', subtitle: 'A project owns the deployments, accounts, databases and secrets of a team.',
     actions: mayInCloud('owner') && button('New project', {
       icon: 'plus', kind: 'primary',
       async onclick() {
@@ -69,7 +69,7 @@ async function showProject(view) {
       {
         title: 'Name',
         cell: row => row.kind === 'removed' ? h('span', { class: 'wrap' }, row.name)
-          : h('a', { class: 'wrap', href: href([row.kind === 'account' ? 'storage' : 'deployments', row.name]) }, row.name),
+          : h('a', { class: 'wrap', href: href([row.kind === 'account' ? 'storage' : `${row.kind}s`, row.name]) }, row.name),
       },
       {
         title: 'Kind', class: 'wide',
@@ -79,7 +79,8 @@ async function showProject(view) {
       {
         actions: true,
         cell: row => owner && (row.kind === 'removed' ? action('Purge', row, () => purge(row.name))
-          : !row.own && otherOwnedProjects(name).length > 0 && action('Move', row, () => move(row.kind, row.name, name))),
+          : !row.own && row.kind !== 'database' && otherOwnedProjects(name).length > 0
+            && action('Move', row, () => move(row.kind, row.name, name))),
       },
     ],
   });
@@ -95,6 +96,7 @@ async function showProject(view) {
     owned.update([
       ...project.deployments.map(one => ({ kind: 'deployment', name: one })),
       ...project.accounts.map(one => ({ kind: 'account', name: one, own: one === project.account })),
+      ...(project.databases ?? []).map(one => ({ kind: 'database', name: one })),
       ...project.removedDeployments.map(one => ({ kind: 'removed', name: one })),
     ]);
     patch(trouble);

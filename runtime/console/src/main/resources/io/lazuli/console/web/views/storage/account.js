@@ -5,7 +5,7 @@ import { href, navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { hiddenValue } from '../../ui/hidden-value.js';
 import {
-  badge, button, card, copyField, facts, formatBytes, formatNumber, formatPercent, h, loaded, notice, plural,
+  badge, button, card, copyField, copyFields, facts, formatBytes, formatNumber, formatPercent, h, loaded, notice, plural,
   stat, stats,
 } from '../../ui/index.js';
 import { projectLink } from '../projects/parts.js';
@@ -63,7 +63,7 @@ async function figures(account, signal) {
 async function connection(account, signal) {
   const read = async () => (await api.get(path`/accounts/${account}/connection-string`, { signal })).connectionString;
   const urls = await api.get(path`/accounts/${account}/endpoints`, { signal });
-  return values([
+  return copyFields([
     ['Connection string', hiddenValue('connection string', read)],
     ...Object.entries(ENDPOINTS).map(([service, label]) => [label, copyField(urls[service], label.toLowerCase())]),
   ]);
@@ -84,11 +84,9 @@ function keysCard(view, { name, state }) {
     title: 'Keys',
     subtitle: state === 'configured' ? 'This account and its keys are set in the configuration of the nodes.'
       : 'To change a key without an interruption, let programs use the other one first.',
-  }, values([1, 2].map(number =>
+  }, copyFields([1, 2].map(number =>
     [`Key ${number}`, [hiddenValue(`key ${number}`, () => read(number)), state === 'active' && roll(number)]])));
 }
-
-const values = pairs => h('dl', { class: 'account-values' }, pairs.map(([name, value]) => [h('dt', name), h('dd', value)]));
 
 async function protection(account, signal) {
   const { versioning, softDeleteDays, containerRetentionDays } = await protectionOf(account, signal);

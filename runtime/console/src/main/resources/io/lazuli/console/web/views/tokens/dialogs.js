@@ -20,12 +20,13 @@ export const scopeText = scope => scope === 'cloud' ? 'the cloud' : scope.replac
 function grantFields() {
   const scopes = [
     ...knownProjects().flatMap(project => [`project/${project.name}`, ...project.deployments.map(name => `deployment/${name}`),
-      ...project.accounts.map(name => `account/${name}`)].map(scope => ({ scope, project }))), { scope: 'cloud' },
+      ...project.accounts.map(name => `account/${name}`), ...(project.databases ?? []).map(name => `database/${name}`),
+    ].map(scope => ({ scope, project }))), { scope: 'cloud' },
   ].filter(({ scope }) => may('owner', scope));
   const warning = h('div', { role: 'status', class: 'form-problem' });
   const explain = () => {
     const { scope: chosen, project } = scopes.find(one => one.scope === scope.control.value) ?? {};
-    patch(warning, role.control.value !== 'reader' && project?.sandbox === false && !chosen.startsWith('account/')
+    patch(warning, role.control.value !== 'reader' && project?.sandbox === false && !/^(account|database)\//.test(chosen)
       && notice({ tone: 'warn' }, `The project ${project.name} has no sandbox. To deploy there amounts to owning the cloud.`));
   };
   const role = field({ label: 'Role', name: 'role', options: ROLE_OPTIONS, onchange: explain });
