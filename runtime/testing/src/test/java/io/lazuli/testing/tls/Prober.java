@@ -49,6 +49,7 @@ public final class Prober {
         tries.put("master-key", () -> Files.isReadable(node.resolve("master.key")));
         tries.put("node-key", () -> Files.isReadable(Path.of(arguments.get(1))));
         tries.put("other-files", () -> Files.exists(node.resolve("host/work/neighbour/data")));
+        tries.put("databases", () -> Files.exists(node.resolve("databases/copy/password")));
         tries.put("logs", () -> Files.exists(node.resolve("log/instances")));
         tries.put("tmp", () -> Files.exists(Path.of(arguments.get(6))));
         tries.put("process", () -> ProcessHandle.of(pid).isPresent());

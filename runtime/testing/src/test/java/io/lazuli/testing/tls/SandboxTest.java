@@ -47,6 +47,7 @@ class SandboxTest {
         // So the code runs on the node whose files it tries.
         cloud.command("node", "drain", "node-2");
         Files.writeString(Files.createDirectories(cloud.data().resolve("node-1/host/work/neighbour")).resolve("data"), "x");
+        Files.writeString(Files.createDirectories(cloud.data().resolve("node-1/databases/copy")).resolve("password"), "x");
         cloud.command("project", "create", "red", "--account", "reddata");
         cloud.command("project", "create", "blue", "--account", "bluedata", "--no-sandbox");
         String jar = probe().toString();
@@ -69,8 +70,8 @@ class SandboxTest {
         String output = run("outside/hosted", "reddata");
 
         assertTrue(output.replaceAll("no-capabilities, |read-only-system, ", "").contains("bluedata got [configuration, "
-                + "environment, logs, master-key, node-key, other-files, other-keys, own-account, own-files, process, tmp]"),
-                output);
+                + "databases, environment, logs, master-key, node-key, other-files, other-keys, own-account, own-files, "
+                + "process, tmp]"), output);
     }
 
     @Test
