@@ -486,3 +486,79 @@ tests:
         exp_alerts:
           - exp_labels: {job: lazuli, severity: warning}
             exp_annotations: {summary: "The management API refuses over 30 requests a minute. See 'lazuli audit --kind refusal'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_database_serves{job="lazuli", instance="a", database="shop"}'
+        values: 1+0x9 0+0x60
+    alert_rule_test:
+      - {alertname: LazuliDatabaseDown, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliDatabaseDown
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, database: "shop"}
+            exp_annotations: {summary: "The database shop does not serve. See 'lazuli database show'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_database_health{job="lazuli", instance="a", database="shop", health="ready"}'
+        values: 1+0x9 stale
+      - series: 'lazuli_database_health{job="lazuli", instance="a", database="shop", health="degraded"}'
+        values: _x10 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliDatabaseDegraded, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliDatabaseDegraded
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, database: "shop"}
+            exp_annotations: {summary: "The database shop lacks a copy. See 'lazuli database show'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_database_read_only{job="lazuli", instance="a", database="shop"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliDatabaseReadOnly, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliDatabaseReadOnly
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, database: "shop"}
+            exp_annotations: {summary: "The database shop is read-only for lack of room. See 'lazuli doctor'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_database_lag_bytes{job="lazuli", instance="a", database="shop"}'
+        values: 4096+0x9 200000000+0x60
+    alert_rule_test:
+      - {alertname: LazuliDatabaseLags, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliDatabaseLags
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, database: "shop"}
+            exp_annotations: {summary: "A standby of the database shop is over 128 MiB behind."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_database_failovers_total{job="lazuli", instance="a", database="shop"}'
+        values: 2+0x9 stale
+      - series: 'lazuli_database_failovers_total{job="lazuli", instance="b", database="shop"}'
+        values: _x10 3+0x60
+    alert_rule_test:
+      - {alertname: LazuliDatabaseFailedOver, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliDatabaseFailedOver
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, database: "shop"}
+            exp_annotations: {summary: "The database shop has failed over. See 'lazuli events'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_database_password_outdated{job="lazuli", instance="a", deployment="shop"}'
+        values: _x10 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliDatabasePasswordOutdated, eval_time: 20m, exp_alerts: []}
+      - alertname: LazuliDatabasePasswordOutdated
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop"}
+            exp_annotations: {summary: "shop lacks the newest password of a database. See 'lazuli restart'."}

@@ -247,6 +247,48 @@ groups:
         annotations:
           summary: "The hub {{ $labels.account }}/{{ $labels.hub }} is paused. See 'lazuli workflow hub resume'."
 
+      - alert: LazuliDatabaseDown
+        expr: max by (job, database) (lazuli_database_serves) == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The database {{ $labels.database }} does not serve. See 'lazuli database show'."
+
+      - alert: LazuliDatabaseDegraded
+        expr: max by (job, database) (lazuli_database_health{health="degraded"}) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The database {{ $labels.database }} lacks a copy. See 'lazuli database show'."
+
+      - alert: LazuliDatabaseReadOnly
+        expr: max by (job, database) (lazuli_database_read_only) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The database {{ $labels.database }} is read-only for lack of room. See 'lazuli doctor'."
+
+      - alert: LazuliDatabaseLags
+        expr: max by (job, database) (lazuli_database_lag_bytes) > 128 * 1024 * 1024
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A standby of the database {{ $labels.database }} is over 128 MiB behind."
+
+      # The node that reports the count may fail together with the primary.
+      - alert: LazuliDatabaseFailedOver
+        expr: increase(max by (job, database) (lazuli_database_failovers_total)[1h:15s]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The database {{ $labels.database }} has failed over. See 'lazuli events'."
+
+      - alert: LazuliDatabasePasswordOutdated
+        expr: max by (job, deployment) (lazuli_database_password_outdated) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.deployment }} lacks the newest password of a database. See 'lazuli restart'."
+
       - alert: LazuliAuditLogStalled
         expr: lazuli_audit_waiting > 0
         for: 10m

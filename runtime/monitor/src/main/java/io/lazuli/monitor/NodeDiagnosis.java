@@ -60,6 +60,7 @@ public final class NodeDiagnosis implements Service {
                 .orElseGet(() -> new HubFacts(0, 0, 0, List.of()));
         return new TroubleSurvey(node.require(FabricService.class), node.rows(), node.require(Projects.class),
                 node.require(ConfiguredAccounts.class).home().account(),
-                new SharedReading<>(hubs, node.blocking(), node.machineClock()), node.clock());
+                new SharedReading<>(hubs, node.blocking(), node.machineClock()), node.require(Hooks.DatabaseStates.class),
+                node.clock());
     }
 }

@@ -14,6 +14,7 @@ import io.lazuli.database.catalog.NodeDatabases;
 import io.lazuli.database.proxy.NodeDatabasePorts;
 import io.lazuli.database.supervisor.NodeDatabaseServers;
 import io.lazuli.database.tunnel.NodeDatabaseTunnel;
+import io.lazuli.database.watch.NodeDatabaseWatch;
 import io.lazuli.entity.NodeEntities;
 import io.lazuli.fabric.service.NodeFabric;
 import io.lazuli.fabric.service.NodeRoles;
@@ -62,6 +63,7 @@ public final class Services {
                 new NodeFabric(),
                 new NodeEntities(),
                 new NodeUsage(),
+                new NodeDatabaseWatch(),
                 new NodeAccounts(),
                 new NodeProjects(),
                 new NodeTokens(),

@@ -2,6 +2,7 @@ package io.lazuli.service;
 
 import io.lazuli.api.Routes;
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.monitor.DatabaseFacts;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.backup.FrozenRows;
@@ -92,6 +93,11 @@ public final class Hooks {
     /** Tells the roles whose count follows a rule now, by the names of their deployments. */
     public interface ScaledRoles {
         CompletionStage<Map<String, List<String>>> all();
+    }
+
+    /** Tells how the databases of the whole cloud are, sorted by name. */
+    public interface DatabaseStates {
+        CompletionStage<List<DatabaseFacts.Database>> read();
     }
 
     /** Says which nodes are drained, as far as this node has heard. */

@@ -17,7 +17,7 @@ public final class EventApi {
     private EventApi() {}
 
     /** What an event is about. */
-    public enum Kind { NODE, WARNING, DEPLOYMENT, INSTANCE, JOB, ACCOUNT, LOG }
+    public enum Kind { NODE, WARNING, DEPLOYMENT, INSTANCE, JOB, ACCOUNT, LOG, DATABASE }
 
     /** In ascending order. */
     public enum Severity { INFO, WARNING, ERROR }
@@ -25,7 +25,7 @@ public final class EventApi {
     public record ListEvents(
             @InQuery Kind kind,
             @InQuery(value = "The lowest that is listed", fallback = "info") Severity severity,
-            @InQuery(value = "A node, deployment or account", fallback = "") String subject,
+            @InQuery(value = "A node, deployment, account or database", fallback = "") String subject,
             @InQuery(value = "A part of the message, in any letter case", fallback = "") String text,
             @InQuery("The nextMarker of the page before") @Range(min = 1) Long marker,
             @InQuery(fallback = "100") @Range(min = 1, max = 1_000) Integer maxResults,

@@ -17,7 +17,8 @@ public final class TroubleApi {
 
     public static final Endpoint<ListTroubles, Troubles> LIST = Endpoint.get(
             "/troubles", Permission.READ, ListTroubles.class, Troubles.class,
-            "Lists jobs, queues, updates, instances and workflows that fail").on(Target.DEPLOYMENT.in("deployment").orAny());
+            "Lists jobs, queues, updates, instances, workflows and databases that fail")
+            .on(Target.DEPLOYMENT.in("deployment").orAny());
 
     /** In one reply. */
     public static final int MAX_TROUBLES = 200;
@@ -26,7 +27,7 @@ public final class TroubleApi {
 
     /** The gravest comes first. */
     public enum Kind {
-        INSTANCES, JOB, POISON, UPDATE, SCHEDULE, BACKLOG, WORKFLOWS, SCALING;
+        DATABASE, INSTANCES, JOB, POISON, UPDATE, SCHEDULE, BACKLOG, WORKFLOWS, SCALING;
 
         public boolean isOf(Trouble trouble) {
             return name().equalsIgnoreCase(trouble.kind());
@@ -56,8 +57,8 @@ public final class TroubleApi {
 
     /**
      * @param kind a {@link Kind} in lower case
-     * @param deployment null for a queue or hub that only its account is known of
-     * @param name of the queue or hub
+     * @param deployment null for a database, and for a queue or hub that only its account is known of
+     * @param name of the queue, hub or database
      * @param count of instances, runs, messages or workflows
      * @param sinceMillis null if it is not known
      * @param cause one line that the user's code may have written; empty if it is not known
@@ -68,6 +69,9 @@ public final class TroubleApi {
 
         /** Whoever may read this sees the trouble. */
         public Resource resource() {
+            if (Kind.DATABASE.isOf(this)) {
+                return Resource.database(name);
+            }
             return deployment == null ? Resource.account(account) : Resource.deployment(deployment);
         }
 

@@ -18,7 +18,7 @@ public final class VisibleMetrics {
 
     private VisibleMetrics() {}
 
-    /** Keeps the series whose labels name only deployments and accounts that the view has. One without any is the cloud's. */
+    /** Keeps the series whose labels name only what the view has. One that names nothing of a project is the cloud's. */
     public static String visibleIn(View view, String text) {
         if (view.seesAll()) {
             return text;
@@ -52,9 +52,11 @@ public final class VisibleMetrics {
                 named.add(Resource.deployment(label.group(2)));
             } else if (label.group(1).equals("account")) {
                 named.add(Resource.account(label.group(2)));
+            } else if (label.group(1).equals("database")) {
+                named.add(Resource.database(label.group(2)));
             }
         }
-        named.removeIf(resource -> resource.name().equals(REST));
+        named.removeIf(resource -> resource.name().equals(REST) && resource.kind() != Resource.Kind.DATABASE);
         return named.isEmpty() ? view.project().isEmpty() && view.seesCloud() : named.stream().allMatch(view::sees);
     }
 }

@@ -69,8 +69,8 @@ public final class BudgetCommand extends CloudCommand {
         private String amount;
 
         @Option(names = "--for", paramLabel = "SCOPE",
-                description = "account/NAME, deployment/NAME, project/NAME or those with KEY=VALUE (default: the whole "
-                        + "project, or without one the whole cloud).")
+                description = "account/NAME, deployment/NAME, database/NAME, project/NAME or those with KEY=VALUE (default: "
+                        + "the whole project, or without one the whole cloud).")
         private String scope;
 
         @Option(names = "--cloud", description = "A budget of the cloud, although the context names a project.")

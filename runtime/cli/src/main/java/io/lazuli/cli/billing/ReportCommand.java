@@ -25,7 +25,7 @@ abstract class ReportCommand extends CloudCommand {
     String month;
 
     @Option(names = "--for", paramLabel = "SCOPE",
-            description = "Only account/NAME, deployment/NAME, project/NAME or those with KEY=VALUE.")
+            description = "Only account/NAME, deployment/NAME, database/NAME, project/NAME or those with KEY=VALUE.")
     String scope;
 
     @Option(names = "--by", paramLabel = "KEY", description = "Split by the values of this tag.")

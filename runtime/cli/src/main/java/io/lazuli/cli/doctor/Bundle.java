@@ -84,6 +84,7 @@ final class Bundle {
             missing.replaceAll(examination::scrub);
             put("contents.txt", "Support bundle of Lazuli, made at " + Instant.ofEpochMilli(facts.nowMillis())
                     + "\nSecrets are replaced by " + Redactor.HIDDEN + ". Stored data and the logs of roles are never included."
+                    + " Nor are the logs of database servers."
                     + "\n\nIncluded\n" + lines(included) + "\nMissing\n" + (missing.isEmpty() ? "  nothing\n" : lines(missing)));
             return List.copyOf(missing);
         }

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.certs.CertificateApi.NodeTlsReport;
+import io.lazuli.api.monitor.DatabaseFacts;
 import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.monitor.TroubleApi;
@@ -97,7 +98,9 @@ final class Examination {
                 Contacts.inParallel(nodes.stream().filter(Facts.Node::answered).toList(), this::tls).stream()
                         .flatMap(Optional::stream).toList(),
                 cloud.filter(found -> found.notServing().isEmpty()).map(serving -> hubs(nodes)).orElse(Facts.Hubs.NONE),
-                cloud.filter(found -> found.notServing().isEmpty()).map(serving -> access(nodes)).orElse(Facts.Access.NONE));
+                cloud.filter(found -> found.notServing().isEmpty()).map(serving -> access(nodes)).orElse(Facts.Access.NONE),
+                cloud.filter(found -> found.notServing().isEmpty()).map(serving -> databases(nodes))
+                        .orElse(Facts.Databases.NONE));
     }
 
     /**
@@ -164,6 +167,20 @@ final class Examination {
             return new Facts.Hubs(Optional.of(contacts.ask(answered.getFirst().id(), HubFacts.TOPIC, "", 0, HubFacts.class)), "");
         } catch (AdminException | CliException untold) {
             return new Facts.Hubs(Optional.empty(), Contacts.reason(untold));
+        }
+    }
+
+    /** Any node tells of all databases. There are none before every node knows them. */
+    private Facts.Databases databases(List<Facts.Node> nodes) {
+        List<Facts.Node> answered = nodes.stream().filter(Facts.Node::answered).toList();
+        if (answered.isEmpty() || answered.stream().anyMatch(node -> node.formatLevel() < FormatLevel.DATABASES)) {
+            return Facts.Databases.NONE;
+        }
+        try {
+            String node = answered.getFirst().id();
+            return new Facts.Databases(contacts.ask(node, DatabaseFacts.TOPIC, "", 0, DatabaseFacts.class), "");
+        } catch (AdminException | CliException untold) {
+            return Facts.Databases.untold(Contacts.reason(untold));
         }
     }
 

@@ -2,6 +2,7 @@ package io.lazuli.cli.doctor;
 
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.certs.CertificateApi;
+import io.lazuli.api.monitor.DatabaseFacts;
 import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.api.monitor.StatusApi.Group;
 import io.lazuli.api.project.ProjectApi;
@@ -19,11 +20,11 @@ import java.util.Set;
  * @param silence why none answers; empty also if none was asked
  */
 record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates,
-        List<Tls> tls, Hubs hubs, Access access) {
+        List<Tls> tls, Hubs hubs, Access access, Databases databases) {
 
-    /** Of nodes that tell nothing of TLS, hubs and access. */
+    /** Of nodes that tell nothing of TLS, hubs, access and databases. */
     Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates) {
-        this(nowMillis, cloud, silence, nodes, certificates, List.of(), Hubs.NONE, Access.NONE);
+        this(nowMillis, cloud, silence, nodes, certificates, List.of(), Hubs.NONE, Access.NONE, Databases.NONE);
     }
 
     /** @param byLoopback whether the cloud has no admin token */
@@ -42,6 +43,15 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
     record Hubs(Optional<HubFacts> facts, String silence) {
 
         static final Hubs NONE = new Hubs(Optional.empty(), "");
+    }
+
+    record Databases(DatabaseFacts facts, String silence) {
+
+        static final Databases NONE = untold("");
+
+        static Databases untold(String silence) {
+            return new Databases(new DatabaseFacts(List.of(), List.of()), silence);
+        }
     }
 
     /** @param exposed instances that listen beyond loopback although they were told not to */

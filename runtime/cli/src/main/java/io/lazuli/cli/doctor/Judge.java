@@ -25,6 +25,7 @@ final class Judge {
         AgreementRules.judge(facts, diagnosis);
         CertificateRules.judge(facts, diagnosis);
         HubRules.judge(facts.hubs(), diagnosis);
+        DatabaseRules.judge(facts.databases(), diagnosis);
         AccessRules.judge(facts.access(), facts.nowMillis(), diagnosis);
         for (Facts.Node node : facts.nodes()) {
             DiskRules.judge(node, diagnosis);

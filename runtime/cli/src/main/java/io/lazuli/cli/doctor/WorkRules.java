@@ -15,9 +15,11 @@ final class WorkRules {
         if (told.unchecked().isEmpty()) {
             diagnosis.checked(Check.WORK, "the instances, scheduled jobs, queues and last updates of deployments");
         }
-        // HubRules tells more about workflows.
-        told.troubles().stream().filter(trouble -> !TroubleApi.Kind.WORKFLOWS.isOf(trouble)).forEach(
-                trouble -> diagnosis.add(severity, Check.WORK, "", problem(trouble), trouble.consequence(), trouble.remedy()));
+        // HubRules and DatabaseRules tell more about theirs.
+        told.troubles().stream()
+                .filter(trouble -> !TroubleApi.Kind.WORKFLOWS.isOf(trouble) && !TroubleApi.Kind.DATABASE.isOf(trouble))
+                .forEach(trouble -> diagnosis.add(
+                        severity, Check.WORK, "", problem(trouble), trouble.consequence(), trouble.remedy()));
         if (told.more() > 0) {
             diagnosis.add(severity, Check.WORK, "", Words.count(told.more(), "more trouble") + " did not fit into this list",
                     "more work fails than is shown", "list those of one project with 'lazuli status --project NAME'");
@@ -25,7 +27,7 @@ final class WorkRules {
     }
 
     /** Users have written the cause, and no line of theirs may look like a finding. */
-    private static String problem(Trouble trouble) {
+    static String problem(Trouble trouble) {
         String since = trouble.sinceMillis() == null ? ""
                 : " (" + (TroubleApi.Kind.UPDATE.isOf(trouble) ? "begun " : "since ")
                         + Instant.ofEpochMilli(trouble.sinceMillis()).truncatedTo(ChronoUnit.SECONDS) + ")";

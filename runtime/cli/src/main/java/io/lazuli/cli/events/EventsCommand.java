@@ -33,7 +33,7 @@ public final class EventsCommand extends CloudCommand {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
     @Parameters(paramLabel = "NAME[/ROLE]", arity = "0..1",
-            description = "Only those of a deployment, of one of its roles, of a node or of an account.")
+            description = "Only those of a deployment, of one of its roles, of a node, an account or a database.")
     private String name = "";
 
     @Option(names = {"-f", "--follow"}, description = "Keep running and print new events.")

@@ -135,7 +135,8 @@ public final class StatusCommand extends CloudCommand {
         console().print("");
         for (TroubleApi.Trouble trouble : told.troubles().stream().limit(MAX_TROUBLES_SHOWN).toList()) {
             String cause = trouble.cause().isEmpty() ? "" : ": " + trouble.cause().replaceAll("\\R", " ");
-            console().print(Console.plain("Trouble: " + trouble.problem() + cause + "\n  What to do: " + trouble.remedy()));
+            String label = TroubleApi.Kind.DATABASE.isOf(trouble) ? "Warning: " : "Trouble: ";
+            console().print(Console.plain(label + trouble.problem() + cause + "\n  What to do: " + trouble.remedy()));
         }
         int more = told.more() + Math.max(0, told.troubles().size() - MAX_TROUBLES_SHOWN);
         if (more > 0) {

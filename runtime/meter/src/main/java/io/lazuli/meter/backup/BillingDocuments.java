@@ -10,6 +10,7 @@ import io.lazuli.api.backup.ItemKind;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.meter.MeterJson;
 import io.lazuli.meter.bill.Scope;
+import io.lazuli.meter.price.PriceSheet;
 import io.lazuli.meter.price.PriceVersions;
 import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.storage.store.RowStore;
@@ -71,6 +72,16 @@ record BillingDocuments(StoredDocuments documents) {
     static boolean namesProjects(Item item) {
         return item.properties().path(BUDGETS).path(BUDGETS).valueStream().map(entry -> entry.path("budget"))
                 .anyMatch(budget -> budget.has("project") || new Scope(budget.path("scope").asText()).project().isPresent());
+    }
+
+    static boolean namesDatabases(Item item) {
+        return item.properties().path(BUDGETS).findValuesAsText("scope").stream().anyMatch(BillingDocuments::isDatabase)
+                || item.properties().path(PRICES).path("sheets").valueStream()
+                        .anyMatch(sheet -> PriceSheet.parse(sheet.asText()).namesDatabases());
+    }
+
+    static boolean isDatabase(String owner) {
+        return owner.startsWith("database/");
     }
 
     static boolean isPart(String name) {

@@ -114,6 +114,16 @@ public final class BillingTransfer implements ItemTransfer {
         if (BillingDocuments.namesProjects(item)) {
             requireProjects();
         }
+        if (BillingDocuments.namesDatabases(item)) {
+            requireDatabases();
+        }
+    }
+
+    /** An earlier version could show no bill at all. */
+    private void requireDatabases() {
+        if (!store.formatLevel().hasReached(FormatLevel.DATABASES)) {
+            throw new BackupException(Reason.BUSY, "not all nodes know the bills of databases; finish the upgrade first");
+        }
     }
 
     private void requireProjects() {
@@ -137,6 +147,9 @@ public final class BillingTransfer implements ItemTransfer {
         List<RowOp> tenures = new ArrayList<>();
         for (Entry entry : entries) {
             JsonNode json = entry.value();
+            if (BillingDocuments.isDatabase(json.path("owner").asText())) {
+                requireDatabases();
+            }
             if (text(json, "type").equals("usage")) {
                 UsageCounter counter = new UsageCounter(UsageCounter.hourOf(Instant.parse(text(json, "hour")).toEpochMilli()),
                         text(json, "owner"), text(json, "meter"), text(json, "resource"), text(json, "variant"));

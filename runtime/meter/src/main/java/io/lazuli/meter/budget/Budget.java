@@ -45,6 +45,9 @@ public record Budget(Scope scope, BigDecimal amount, String currency, List<Integ
         if (stop && scope.owner().filter(owner -> owner.kind() == Owner.Kind.ACCOUNT).isPresent()) {
             throw MeterException.invalid("a budget stops only deployments; an account is limited by its quotas");
         }
+        if (stop && scope.owner().filter(owner -> owner.kind() == Owner.Kind.DATABASE).isPresent()) {
+            throw MeterException.invalid("a budget stops only deployments; for a database it can only warn");
+        }
     }
 
     /** One of the cloud. */

@@ -21,6 +21,11 @@ public record PriceSheet(Currency currency, Map<String, Price> prices) {
         return prices.keySet().stream().anyMatch(item -> item.matches("(storage|transactions)/workflow(/.*)?"));
     }
 
+    /** Whether it has an item that versions without databases cannot read. */
+    public boolean namesDatabases() {
+        return prices.containsKey("storage/database");
+    }
+
     /** The price of the most specific item. What no item covers costs nothing. */
     public Price priceOf(UsageKey key) {
         String meter = key.meter().id();

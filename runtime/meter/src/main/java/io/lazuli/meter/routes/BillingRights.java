@@ -47,6 +47,7 @@ record BillingRights(Caller caller, Optional<String> project) {
         Resource resource = switch (owner.kind()) {
             case ACCOUNT -> Resource.account(owner.name());
             case DEPLOYMENT -> Resource.deployment(owner.name());
+            case DATABASE -> Resource.database(owner.name());
         };
         return payers.isLatest(holding) && caller.may(needed, resource, paying);
     }

@@ -5,6 +5,7 @@ import io.lazuli.api.Call;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Routes;
 import io.lazuli.api.meter.BillingApi;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.meter.Inputs;
 import io.lazuli.meter.MeterException;
 import io.lazuli.meter.bill.Bill;
@@ -27,17 +28,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Usage, bills, prices and tags. Requests are read on the event loop, and answered from another thread.
  *
- * @param knowsWorkflows whether all nodes do
+ * @param hasReached whether all nodes have a format level
  */
-public record BillingRoutes(BillingOperations operations, KnownOwners owners, BooleanSupplier knowsWorkflows) {
+public record BillingRoutes(BillingOperations operations, KnownOwners owners, IntPredicate hasReached) {
 
     public void addTo(Routes routes) {
         MeterErrors.addTo(routes);
@@ -97,9 +98,13 @@ public record BillingRoutes(BillingOperations operations, KnownOwners owners, Bo
 
     private void setPrices(LocalDate from, String typed) {
         String sheet = TypedSheet.stored(typed);
-        if (!knowsWorkflows.getAsBoolean() && PriceSheet.parse(sheet).namesWorkflows()) {
+        if (!hasReached.test(FormatLevel.WORKFLOWS) && PriceSheet.parse(sheet).namesWorkflows()) {
             throw new MeterException(MeterException.Reason.CONFLICT,
                     "not all nodes can read prices of workflows; upgrade them first");
+        }
+        if (!hasReached.test(FormatLevel.DATABASES) && PriceSheet.parse(sheet).namesDatabases()) {
+            throw new MeterException(MeterException.Reason.CONFLICT,
+                    "not all nodes can read prices of databases; upgrade them first");
         }
         billing().setPrices(from, sheet);
     }

@@ -65,7 +65,7 @@ public final class NodeBilling implements Service {
         BillingCalls calls = new BillingCalls(billing, budgets);
         node.routes(routes -> {
             KnownOwners owners = node.require(KnownOwners.class);
-            new BillingRoutes(calls, owners, () -> node.formatLevel().hasReached(FormatLevel.WORKFLOWS)).addTo(routes);
+            new BillingRoutes(calls, owners, node.formatLevel()::hasReached).addTo(routes);
             new BudgetRoutes(calls, owners, webhooks::requireAllowed, () -> node.formatLevel().hasReached(FormatLevel.TEAMS))
                     .addTo(routes);
         });

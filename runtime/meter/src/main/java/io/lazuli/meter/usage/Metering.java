@@ -6,6 +6,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.periodic.Periodic;
+import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.StoredSizes;
 import io.lazuli.service.usage.UsageKey;
 import io.lazuli.service.usage.UsageSink;
@@ -18,6 +19,7 @@ import io.lazuli.storage.store.RowStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +37,8 @@ final class Metering {
     private static final long QUOTA_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(4);
     /** While instances run and nothing else happens, and while disks are full. */
     private static final long RARE_FLUSH_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** They grow also in an idle cloud. */
+    private static final Set<Meter> STEADY_METERS = Set.of(Meter.INSTANCES, Meter.STORAGE);
     /** The last nodes of a cloud that stops have no majority. */
     private static final long LAST_FLUSH_MILLIS = 1_500;
 
@@ -140,7 +144,7 @@ final class Metering {
         InstanceTimes.Drained ran = instances.drain();
         Map<UsageKey, Long> used = requests.drain();
         if (UsageCounter.isCounting(level)) {
-            urgent |= ran.anyEnded() || !used.isEmpty();
+            urgent |= ran.anyEnded() || !used.keySet().stream().map(UsageKey::meter).allMatch(STEADY_METERS::contains);
             used.putAll(ran.seconds());
             used.forEach((key, amount) -> writer.add(HourlyRows.increment(clock.epochMillis(), key, amount)));
         }

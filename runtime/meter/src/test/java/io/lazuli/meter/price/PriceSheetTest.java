@@ -49,6 +49,16 @@ class PriceSheetTest {
     }
 
     @Test
+    void theDefaultSheetPricesDatabasesWithItemsThatEarlierVersionsRead() {
+        UsageKey bytes = new UsageKey(Owner.database("shop"), Meter.STORAGE, "database", "");
+        PriceSheet usual = PriceSheet.parse(DEFAULT);
+        PriceSheet own = PriceSheet.parse(DEFAULT + "storage/database 1 per GiB-month");
+        assertEquals(usual.prices().get("storage"), usual.priceOf(bytes));
+        assertEquals("storage/database", own.priceOf(bytes).item());
+        assertEquals(List.of(false, true), List.of(usual.namesDatabases(), own.namesDatabases()));
+    }
+
+    @Test
     void aMistakeIsNamedWithItsLine() {
         Map.of("egress 0,08 per GiB", "'0,08' is not a number", "egress -1 per GiB", "'-1' is not a number",
                 "egres 1 per GiB", "must begin with", "storage/blobs 1 per GiB-month", "is no item",

@@ -65,6 +65,8 @@ final class Changes {
         compare(before.deployments(), after.deployments(), changes::deployment);
         compare(before.failures(), after.failures(), changes::instance);
         compare(before.projects(), after.projects(), changes::project);
+        compare(before.databases(), after.databases(),
+                (name, was, is) -> changes.events.addAll(new DatabaseEvents(name, nowMillis).between(was, is)));
         return changes.bounded();
     }
 

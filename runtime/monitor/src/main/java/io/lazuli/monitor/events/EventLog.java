@@ -21,14 +21,14 @@ public interface EventLog {
     EventLog only(Predicate<Event> events);
 
     /** What an event is about. The names are stored. */
-    enum Kind { NODE, WARNING, DEPLOYMENT, INSTANCE, JOB, ACCOUNT, LOG }
+    enum Kind { NODE, WARNING, DEPLOYMENT, INSTANCE, JOB, ACCOUNT, LOG, DATABASE }
 
     /** In ascending order. The names are stored. */
     enum Severity { INFO, WARNING, ERROR }
 
     /**
      * @param action what has happened, as a word for programs, such as {@code joined} or {@code rolled-back}
-     * @param subject the node, deployment or account; empty if it is about the whole cloud
+     * @param subject the node, deployment, account or database; empty if it is about the whole cloud
      * @param message a sentence for people
      * @param project that had the subject then; null for the default project, as in events that are older than projects
      */
@@ -43,6 +43,7 @@ public interface EventLog {
             return switch (kind) {
                 case DEPLOYMENT, INSTANCE, JOB -> Resource.deployment(subject);
                 case ACCOUNT -> Resource.account(subject);
+                case DATABASE -> Resource.database(subject);
                 case NODE, WARNING, LOG -> Resource.CLOUD;
             };
         }

@@ -1,14 +1,11 @@
 package io.lazuli.monitor.events;
 
 import io.lazuli.cluster.ClusterView.Health;
-import io.lazuli.fabric.account.AccountService;
-import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.Rebalancing;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.service.periodic.Periodic;
-import io.lazuli.service.projects.Projects;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -47,12 +44,12 @@ final class EventRecorder {
     private Set<String> lastWarningKeys = Set.of();
 
     EventRecorder(
-            ActorSystem<?> system, StoredEvents log, Supplier<CompletionStage<Health>> health, FabricService fabric,
-            AccountService accounts, Projects projects, BooleanSupplier leadsStore, Clock clock) {
+            ActorSystem<?> system, StoredEvents log, Supplier<CompletionStage<Health>> health, Surveyor surveyor,
+            BooleanSupplier leadsStore, Clock clock) {
         this.system = system;
         this.log = log;
         this.health = health;
-        this.surveyor = new Surveyor(fabric, accounts, projects);
+        this.surveyor = surveyor;
         this.leadsStore = leadsStore;
         this.clock = clock;
         this.startedNanos = clock.nanos();
@@ -81,13 +78,16 @@ final class EventRecorder {
         // After a failure the next look claims anew.
         writer = Optional.empty();
         boolean starting = clock.nanos() - startedNanos < START_NANOS;
+        var databases = surveyor.databases();
         List<Rebalancing.Move> moves = FormatLevels.of(system).hasReached(FormatLevel.SCALING) ? surveyor.moves() : List.of();
         Survey survey = surveyor.survey(
                 health.get().thenApply(seen -> new Survey.Members(seen.nodes(), seen.problems(), departures.nodes(), starting)));
         long nowMillis = clock.epochMillis();
         Picture before = current.head().picture();
         Picture after = survey.applyTo(before, lastWarningKeys, nowMillis).ownedBy(surveyor.ownership()::of, before)
-                .withLastMove(MoveEvents.mark(before.lastMove(), moves));
+                .withLastMove(MoveEvents.mark(before.lastMove(), moves))
+                .withDatabases(databases.join().map(seen -> DatabaseEvents.picture(before.databases(), seen, starting))
+                        .orElse(before.databases()));
         List<EventLog.Event> events = Stream.concat(
                         Changes.between(before, after, survey.decisions(), nowMillis).stream(),
                         MoveEvents.after(before.lastMove(), moves, after, nowMillis).stream())

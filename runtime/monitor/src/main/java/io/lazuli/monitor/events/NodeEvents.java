@@ -5,6 +5,7 @@ import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.service.Service;
@@ -26,9 +27,10 @@ public final class NodeEvents implements Service {
         StoredEvents events = new StoredEvents(node.rows());
         Projects projects = node.require(Projects.class);
         if (node.place().hasRole(MemberFacts.STORAGE)) {
+            Surveyor surveyor = new Surveyor(node.require(FabricService.class), node.require(AccountService.class), projects,
+                    node.require(Hooks.DatabaseStates.class));
             EventRecorder recorder = new EventRecorder(node.system(), events, node.require(ClusterView.class)::health,
-                    node.require(FabricService.class), node.require(AccountService.class), projects, node::leadsStore,
-                    node.clock());
+                    surveyor, node::leadsStore, node.clock());
             node.spawn(recorder.memberListener(), "departures");
             node.repeat(recorder.task());
         }

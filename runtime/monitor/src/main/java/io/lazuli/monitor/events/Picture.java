@@ -26,22 +26,28 @@ record Picture(
         Map<String, Node> nodes, Map<String, Warning> warnings, Map<String, Deployment> deployments,
                 Map<String, Failure> failures,
         Map<String, Long> accounts, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> projects,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) String lastMove) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String lastMove,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Database> databases) {
 
     static final Picture EMPTY = new Picture(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
 
     Picture {
         projects = Objects.requireNonNullElse(projects, Map.of());
         lastMove = Objects.requireNonNullElse(lastMove, "");
+        databases = Objects.requireNonNullElse(databases, Map.of());
     }
 
     Picture(Map<String, Node> nodes, Map<String, Warning> warnings, Map<String, Deployment> deployments,
             Map<String, Failure> failures, Map<String, Long> accounts) {
-        this(nodes, warnings, deployments, failures, accounts, Map.of(), "");
+        this(nodes, warnings, deployments, failures, accounts, Map.of(), "", Map.of());
     }
 
     Picture withLastMove(String mark) {
-        return new Picture(nodes, warnings, deployments, failures, accounts, projects, mark);
+        return new Picture(nodes, warnings, deployments, failures, accounts, projects, mark, databases);
+    }
+
+    Picture withDatabases(Map<String, Database> others) {
+        return new Picture(nodes, warnings, deployments, failures, accounts, projects, lastMove, others);
     }
 
     /** Null for the default project. */
@@ -56,7 +62,7 @@ record Picture(
         return new Picture(nodes, warnings,
                 attribution.of(deployments, before.deployments, (name, any) -> Resource.deployment(name)),
                 attribution.of(failures, before.failures, (key, failure) -> Resource.deployment(failure.deployment())),
-                attribution.of(accounts, before.accounts, (name, any) -> Resource.account(name)), found, lastMove);
+                attribution.of(accounts, before.accounts, (name, any) -> Resource.account(name)), found, lastMove, databases);
     }
 
     private record Attribution(Function<Resource, Optional<String>> owners, Picture before, Map<String, String> found) {
@@ -113,6 +119,14 @@ record Picture(
     record Version(int number, Cause cause, Outcome outcome, String error) {}
 
     record FailedRun(String role, int number, long endedAtMillis, String error) {}
+
+    record Database(String id, String project, Primary primary, boolean waits, boolean readOnly) {}
+
+    /** The last one that was seen serving. */
+    record Primary(String node, long epoch, long failovers) {
+
+        static final Primary NONE = new Primary("", 0, 0);
+    }
 
     record Failure(String deployment, String error) {}
 }

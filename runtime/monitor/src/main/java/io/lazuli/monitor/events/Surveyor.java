@@ -1,5 +1,6 @@
 package io.lazuli.monitor.events;
 
+import io.lazuli.api.monitor.DatabaseFacts;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricService;
@@ -11,6 +12,7 @@ import io.lazuli.host.RunResult;
 import io.lazuli.monitor.events.Picture.FailedRun;
 import io.lazuli.monitor.events.Picture.Past;
 import io.lazuli.monitor.events.Picture.Version;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.projects.Ownership;
 import io.lazuli.service.projects.Projects;
 import java.util.Comparator;
@@ -35,12 +37,14 @@ final class Surveyor {
     private final FabricService fabric;
     private final AccountService accounts;
     private final Projects projects;
+    private final Hooks.DatabaseStates databases;
     private String lastAsked = "";
 
-    Surveyor(FabricService fabric, AccountService accounts, Projects projects) {
+    Surveyor(FabricService fabric, AccountService accounts, Projects projects, Hooks.DatabaseStates databases) {
         this.fabric = fabric;
         this.accounts = accounts;
         this.projects = projects;
+        this.databases = databases;
     }
 
     Survey survey(CompletionStage<Survey.Members> members) {
@@ -50,6 +54,11 @@ final class Surveyor {
         Optional<List<DeploymentInfo>> deployments = inTime(fabric.deployments()).join();
         Map<String, Past> pasts = pasts(deployments.orElse(List.of()));
         return new Survey(seenMembers.join(), deployments, pasts, instances.join(), seenAccounts.join());
+    }
+
+    /** It does not block. The result is empty if no answer comes. */
+    CompletableFuture<Optional<List<DatabaseFacts.Database>>> databases() {
+        return inTime(databases.read());
     }
 
     /** Oldest first; none if no answer comes. */

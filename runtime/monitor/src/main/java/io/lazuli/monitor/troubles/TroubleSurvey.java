@@ -12,6 +12,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.monitor.troubles.TroubleRules.Taker;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.projects.Ownership;
 import io.lazuli.service.projects.Projects;
 import io.lazuli.storage.store.RowStore;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public record TroubleSurvey(
         FabricService fabric, RowStore store, Projects projects, String homeAccount, Supplier<CompletionStage<HubFacts>> hubs,
-        Clock clock) {
+        Hooks.DatabaseStates databases, Clock clock) {
 
     static final long ANSWER_TIMEOUT_MILLIS = 3_000;
 
@@ -53,6 +54,7 @@ public record TroubleSurvey(
         List<String> unchecked = new ArrayList<>();
         var instances = inTime(fabric.instances(Optional.empty()));
         var facts = inTime(hubs.get());
+        var states = inTime(databases.read());
         List<Trouble> found = ofWork(work(unchecked), unchecked);
         await(instances, "instances", unchecked).ifPresent(all -> {
             found.addAll(TroubleRules.ofInstances(all));
@@ -63,6 +65,12 @@ public record TroubleSurvey(
             await(inTime(projects.ownership()), "workflows", unchecked).ifPresent(
                     owners -> notable.forEach(hub -> TroubleRules.of(hub, isOfDeployment(hub, owners)).ifPresent(found::add)));
         }
+        await(states, "databases", unchecked).ifPresent(all -> {
+            all.stream().filter(one -> one.state() != null).forEach(one -> found.addAll(one.state().troubles()));
+            if (all.stream().anyMatch(one -> one.state() == null)) {
+                unchecked.add("some databases were not looked at: no answer came in time");
+            }
+        });
         found.sort(Comparator.comparing(trouble -> Kind.valueOf(trouble.kind().toUpperCase(Locale.ROOT))));
         return new Troubles(List.copyOf(found), 0, List.copyOf(unchecked));
     }

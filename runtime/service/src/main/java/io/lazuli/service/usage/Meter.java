@@ -5,9 +5,9 @@ import java.util.Optional;
 
 /** What is counted. Each says what the resource and the variant of its {@link UsageKey} are. Ids are stored: never change one. */
 public enum Meter {
-    /** Resource: the role. Variant: its memory in MiB, as digits. */
+    /** Resource: the role, or database for a copy of one. Variant: its memory in MiB, as digits. */
     INSTANCES("instances", "instance-seconds"),
-    /** Resource: blob, queue, table or workflow. Variant: hot, cool, cold or archive for blobs, otherwise empty. */
+    /** Resource: blob, queue, table, workflow or database. Variant: hot, cool, cold or archive for blobs, otherwise empty. */
     STORAGE("storage", "byte-seconds"),
     /** Resource: blob, queue, table, workflow or gateway. Variant: read, list, write, delete or other; empty for the gateway. */
     TRANSACTIONS("transactions", "requests"),

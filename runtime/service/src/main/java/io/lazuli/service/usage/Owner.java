@@ -2,11 +2,12 @@ package io.lazuli.service.usage;
 
 import java.util.Locale;
 
-/** Who has used something: a storage account or a deployment. Text form: {@code account/photos}, {@code deployment/shop}. */
+/** Who has used something. Text forms: {@code account/photos}, {@code deployment/shop}, {@code database/shop}. */
 public record Owner(Kind kind, String name) {
     public enum Kind {
         ACCOUNT,
-        DEPLOYMENT
+        DEPLOYMENT,
+        DATABASE
     }
 
     public static Owner account(String name) {
@@ -17,6 +18,10 @@ public record Owner(Kind kind, String name) {
         return new Owner(Kind.DEPLOYMENT, name);
     }
 
+    public static Owner database(String name) {
+        return new Owner(Kind.DATABASE, name);
+    }
+
     /** Throws {@link IllegalArgumentException} unless given the text form. */
     public static Owner parse(String text) {
         for (Kind kind : Kind.values()) {
@@ -25,7 +30,7 @@ public record Owner(Kind kind, String name) {
                 return candidate;
             }
         }
-        throw new IllegalArgumentException("'" + text + "' is neither account/NAME nor deployment/NAME");
+        throw new IllegalArgumentException("'" + text + "' is not account/NAME, deployment/NAME or database/NAME");
     }
 
     @Override

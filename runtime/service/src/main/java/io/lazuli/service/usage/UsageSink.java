@@ -3,6 +3,6 @@ package io.lazuli.service.usage;
 /** Takes what services count for bills. The meter provides it. Any thread may use it, and it never waits. */
 public interface UsageSink {
 
-    /** Adds to the present hour. What a node has counted in the last second before a crash is lost. */
+    /** Adds to the present hour. A crash loses the last second of requests and traffic, and the last 30 s of other meters. */
     void add(UsageKey key, long amount);
 }

@@ -95,7 +95,7 @@ final class ScriptedCloud implements AutoCloseable {
         PackageSource packages = fabric.packages();
         AccountOperations accounts = storage.accounts();
         CloudView view = monitor.view();
-        KnownOwners owners = new KnownOwners(accounts::keys, deployments::deployment);
+        KnownOwners owners = new KnownOwners(accounts::keys, deployments::deployment, name -> false);
         ScriptedMeter meter = new ScriptedMeter(clock);
         transfers = new TransferRoutes(storage.transfers());
         RouteTable routes = new RouteTable();
@@ -126,7 +126,7 @@ final class ScriptedCloud implements AutoCloseable {
         new LinkRoutes(accounts, clock).addTo(routes);
         new PartitionRoutes(storage.partitions(), storage.chunks()).addTo(routes);
         new QuotaRoutes(ScriptedMeter.quotas(script), owners).addTo(routes);
-        new BillingRoutes(meter, owners, () -> true).addTo(routes);
+        new BillingRoutes(meter, owners, level -> true).addTo(routes);
         new BudgetRoutes(meter, owners, webhook -> { }).addTo(routes);
         new Revocations(meter, Optional.empty(), uploads).addTo(routes);
         transfers.addTo(routes);

@@ -1,5 +1,6 @@
 package io.lazuli.storage.service;
 
+import io.lazuli.api.Resource;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.account.AccountKeyCache;
 import io.lazuli.fabric.account.AccountOwners;
@@ -8,6 +9,7 @@ import io.lazuli.fabric.account.AccountSettings;
 import io.lazuli.fabric.account.Accounts;
 import io.lazuli.fabric.account.ClearKeys;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.SettingsReader;
@@ -93,7 +95,8 @@ public final class NodeAccounts implements Service {
             CloudAccounts all = new CloudAccounts(configured, cache, owners, services.blobs()::findImmutable);
             node.provide(AccountKeys.class, all);
             node.provide(AccountOperations.class, all);
-            node.provide(KnownOwners.class, new KnownOwners(all::keys, node.require(FabricService.class)::deployment));
+            node.provide(KnownOwners.class, new KnownOwners(all::keys, node.require(FabricService.class)::deployment,
+                    name -> Blocking.await(node.require(Projects.class).of(Resource.database(name))).isPresent()));
             node.health(storeServes -> CompletableFuture.completedStage(
                     all.areKnown() ? List.of() : List.of("this node does not know the storage accounts yet")));
             node.routes(routes -> {

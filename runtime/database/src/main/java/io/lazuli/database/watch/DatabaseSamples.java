@@ -1,0 +1,59 @@
+package io.lazuli.database.watch;
+
+import io.lazuli.api.ApiJson;
+import io.lazuli.database.model.DatabaseStatus;
+import io.lazuli.database.model.DatabaseStatus.Role;
+import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.LocalCopies.LocalCopy;
+import io.lazuli.database.model.Room;
+import io.lazuli.service.Samples;
+import java.util.List;
+
+/** The metrics of databases. The catalog's limit on their number bounds the series. Pure. */
+final class DatabaseSamples {
+
+    private static final String DATABASE = "database";
+
+    private DatabaseSamples() {}
+
+    static void addCloud(Samples samples, List<Sighting> all) {
+        samples.gauge("lazuli.databases", "SQL databases", all.size());
+        for (Sighting one : all) {
+            samples.gauge("lazuli.database.health", "1 for the present health of a database", 1, DATABASE, one.name(),
+                    "health", one.status().map(status -> ApiJson.word(status.health())).orElse("unknown"));
+            samples.flag("lazuli.database.serves", "Whether a database is known to admit clients",
+                    one.status().filter(DatabaseStatus::serves).isPresent(), DATABASE, one.name());
+            one.status().ifPresent(status -> add(samples, status, DATABASE, one.name()));
+        }
+    }
+
+    /** A hidden database may have the name of a live one, so it has no series. */
+    static void addLocal(Samples samples, List<LocalCopy> copies) {
+        copies.stream().filter(local -> local.definition().life() == Definition.Life.LIVE).forEach(local -> {
+            DatabaseStatus.Copy copy = local.copy();
+            String name = local.definition().name();
+            samples.gauge("lazuli.database.role", "1 for the present role of this node's copy", 1,
+                    DATABASE, name, "role", ApiJson.word(copy.role()));
+            samples.gauge("lazuli.database.connections", "Of users, to this node's copy", copy.connections(), DATABASE, name);
+            samples.gauge("lazuli.database.room", "On this node's disk: 0 ample, 1 low, 2 full", local.room().ordinal(),
+                    DATABASE, name);
+            if (copy.sizeBytes() > 0) {
+                samples.gauge("lazuli.database.size.bytes", "Of this node's copy, without WAL", copy.sizeBytes(), DATABASE, name);
+            }
+            if (copy.lagBytes() >= 0) {
+                samples.gauge("lazuli.database.lag.bytes", "WAL that this node's copy has not replayed", copy.lagBytes(),
+                        DATABASE, name);
+            }
+        });
+    }
+
+    private static void add(Samples samples, DatabaseStatus status, String... labels) {
+        long sound = status.copies().stream()
+                .filter(copy -> copy.votes() && (copy.role() == Role.PRIMARY || copy.role() == Role.STANDBY)).count();
+        samples.gauge("lazuli.database.copies", "Copies that serve and vote", sound, labels);
+        samples.gauge("lazuli.database.wanted.copies", "Copies that a database should have", status.wantedCopies(), labels);
+        samples.counter("lazuli.database.failovers", "Since the database was created", status.failovers(), labels);
+        samples.flag("lazuli.database.read.only", "Whether writes are refused for lack of room", status.room() != Room.AMPLE,
+                labels);
+    }
+}
