@@ -7,6 +7,7 @@ import io.lazuli.database.copy.CopySite;
 import io.lazuli.database.engine.Engines;
 import io.lazuli.database.model.DatabaseStatus.Role;
 import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.Room;
 import io.lazuli.database.plan.Order;
 import io.lazuli.database.plan.Report;
 import io.lazuli.kernel.Clock;
@@ -34,6 +35,8 @@ final class CopyWorker implements CopySite {
     private static final Logger LOG = LoggerFactory.getLogger(CopyWorker.class);
     private static final long STEP_MILLIS = 500;
     private static final long QUICK_STEP_MILLIS = 20;
+    /** Writers are stopped only by a step. */
+    private static final long FULL_DISK_STEP_MILLIS = 100;
     /** After a new state or role, steps are quick for at most so long. */
     private static final long QUICK_PERIOD_MILLIS = 3_000;
     private static final Backoff AFTER_FAILURE = Backoff.exponential(100, 5_000);
@@ -155,7 +158,10 @@ final class CopyWorker implements CopySite {
             return hasRole(Role.PRIMARY) ? STEP_MILLIS : AFTER_FAILURE.delayMillis(failures);
         }
         boolean changing = keeper.filter(CopyKeeper::isSettled).isEmpty() && nowMillis() - changedAtMillis < QUICK_PERIOD_MILLIS;
-        return changing || !waits.isEmpty() ? QUICK_STEP_MILLIS : STEP_MILLIS;
+        if (changing || !waits.isEmpty()) {
+            return QUICK_STEP_MILLIS;
+        }
+        return order.filter(last -> last.room() == Room.FULL).isPresent() ? FULL_DISK_STEP_MILLIS : STEP_MILLIS;
     }
 
     /** Returns whether it has succeeded. */
