@@ -22,6 +22,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,7 +38,7 @@ class DatabaseClientsIT {
             databases = [shop]
             before-update = [migrate]
             roles.migrate { kind = job, class = "%1$s" }
-            roles.inside { kind = job, class = "%1$s", isolation = node }
+            roles.inside { kind = worker, class = "%1$s", isolation = node }
             roles.shell { kind = job, command = [sh, -ec], overlap = true, settings.PATH = "%2$s:/usr/bin:/bin" }
             """;
     private static final String LEGACY = """
@@ -67,6 +68,9 @@ class DatabaseClientsIT {
                 statement.execute("insert into visits values ('" + context.role() + "')");
             }
             context.logger().log(System.Logger.Level.INFO, "uses " + shop.password() + " in " + context.setting("DATABASE_URL"));
+            if (!context.isJob()) {
+                context.stopped().toCompletableFuture().join();
+            }
         }
     }
 
@@ -128,11 +132,12 @@ class DatabaseClientsIT {
 
     @Test
     void javaRolesAndMigrationsConnectAndTheirLogsHideThePassword() throws IOException {
-        for (String role : List.of("inside", "migrate")) {
-            String log = cloud.command("run", "tools/" + role).text();
+        Supplier<String> logOfWorker = () -> cloud.admin().get("/deployments/tools/logs?instance=inside/0").toString();
+        Await.until("the worker has connected", () -> logOfWorker.get().contains("uses "));
+        assertEquals("inside\nmigrate", shell("psql -XAt -c 'select distinct role from visits order by 1'"));
+        for (String log : List.of(logOfWorker.get(), cloud.command("run", "tools/migrate").text())) {
             assertTrue(log.contains("uses [hidden] in postgresql://shop_") && log.contains(":[hidden]@"), log);
         }
-        assertEquals("inside\nmigrate\nmigrate", shell("psql -XAt -c 'select role from visits order by 1'"));
         assertTrue(cloud.command("run", "tools/shell", "--", "echo $SHOP_JDBC_URL").text().contains("password=[hidden]&"));
     }
 
