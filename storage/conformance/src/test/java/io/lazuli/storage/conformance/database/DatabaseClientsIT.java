@@ -135,7 +135,7 @@ class DatabaseClientsIT {
         Supplier<String> logOfWorker = () -> cloud.admin().get("/deployments/tools/logs?instance=inside/0").toString();
         Await.until("the worker has connected", () -> logOfWorker.get().contains("uses "));
         assertEquals("inside\nmigrate", shell("psql -XAt -c 'select distinct role from visits order by 1'"));
-        for (String log : List.of(logOfWorker.get(), cloud.command("run", "tools/migrate").text())) {
+        for (String log : List.of(logOfWorker.get(), cloud.command("run", "tools/migrate").error())) {
             assertTrue(log.contains("uses [hidden] in postgresql://shop_") && log.contains(":[hidden]@"), log);
         }
         assertTrue(cloud.command("run", "tools/shell", "--", "echo $SHOP_JDBC_URL").text().contains("password=[hidden]&"));
