@@ -1,0 +1,97 @@
+package io.lazuli.database.catalog;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.Definition.Life;
+import io.lazuli.database.model.Definition.NodeOrders;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class CatalogTest {
+
+    static CatalogEntry entry(String id, String name, Life life) {
+        return new CatalogEntry(new Definition(id, 0, name, "default", 15, life, List.of("a", "b"), "", NodeOrders.NONE),
+                7, 1, List.of("a", "b"), 0, "");
+    }
+
+    @Test
+    void theStoredFormStays() {
+        String text = """
+                {"serial":1,"nodes":{"drained":[],"retired":[],"fewerCopies":[]},"entries":[{"definition":{"id":"1","serial":1,\
+                "name":"shop","project":"default","majorVersion":15,"life":"LIVE","verifiers":["a","b"],"seedNode":"",\
+                "nodes":{"drained":[],"retired":[],"fewerCopies":[]}},"createdMillis":7,"passwordVersion":1,\
+                "passwords":["a","b"],"rollSerial":0,"requestId":""}]}""";
+        Catalog catalog = Catalog.EMPTY.added(entry("1", "shop", Life.LIVE));
+        assertEquals(text, catalog.text());
+        assertEquals(catalog, Catalog.of(Optional.of(text)));
+    }
+
+    @Test
+    void namesThatPostgresReservesAreRefused() {
+        for (String name : List.of("postgres", "template0", "template1", "pg", "pg_x", "Shop", "", "1a", "a b", "a".repeat(41))) {
+            assertEquals(Reason.INVALID, assertThrows(DatabaseException.class, () -> Catalog.checkName(name), name).reason());
+        }
+        List.of("pgx", "pg-x", "select", "a".repeat(40)).forEach(Catalog::checkName);
+    }
+
+    @Test
+    void aFullCloudTakesNoNewDatabaseButCanRestoreOne() {
+        Catalog catalog = Catalog.EMPTY;
+        for (int i = 0; i < Catalog.MAX_DATABASES; i++) {
+            catalog = catalog.added(entry("id" + i, "shop" + i, Life.LIVE));
+        }
+        Catalog full = catalog.added(entry("new", "shop0", Life.HIDDEN));
+        assertEquals(Reason.CONFLICT,
+                assertThrows(DatabaseException.class, () -> full.added(entry("x", "x", Life.LIVE))).reason());
+        assertEquals(Reason.EXISTS, assertThrows(DatabaseException.class, () -> full.published("new", false)).reason());
+        Catalog restored = full.published("new", true);
+        assertEquals("new", restored.named("shop0").orElseThrow().id());
+        assertTrue(restored.all(Life.DELETED).getFirst().definition().serial() < restored.get("new").definition().serial());
+        assertEquals(restored, restored.published("new", true).discarded("new").without(Set.of("new")));
+    }
+
+    @Test
+    void ordersOnNodesReachAllDatabasesButReviveNone() {
+        NodeOrders orders = NodeRules.drained(NodeOrders.NONE, "node-1", true);
+        Catalog before = Catalog.EMPTY.added(entry("1", "shop", Life.LIVE)).deleted("1").added(entry("2", "shop", Life.LIVE));
+        Catalog after = before.ordered(orders).added(entry("3", "mail", Life.LIVE));
+        assertEquals(before.all(Life.DELETED), after.all(Life.DELETED));
+        for (String id : List.of("2", "3")) {
+            assertEquals(orders, after.get(id).definition().nodes());
+            assertTrue(after.get(id).definition().serial() > before.serial());
+        }
+    }
+
+    /** Each step acts on an entry that was read some steps ago. A password is its own verifier here. */
+    @Test
+    void theCurrentPasswordWorksHoweverRollsOverlapOrBreakOff() {
+        long seed = Long.getLong("lazuli.seed", System.nanoTime());
+        System.out.println("seed " + seed);
+        Random random = new Random(seed);
+        Catalog catalog = Catalog.EMPTY.added(entry("1", "shop", Life.LIVE));
+        List<CatalogEntry> history = new ArrayList<>(List.of(catalog.get("1")));
+        Definition applied = catalog.get("1").definition();
+        for (int step = 0; step < 20_000; step++) {
+            CatalogEntry seen = history.get(Math.max(0, history.size() - 1 - random.nextInt(6)));
+            switch (random.nextInt(3)) {
+                case 0 -> catalog = catalog.rollBegun(seen, "p" + step, "p" + step);
+                case 1 -> catalog = applied.serial() >= seen.rollSerial() ? catalog.rollEnded(seen) : catalog;
+                default -> applied = seen.definition().serial() > applied.serial() ? seen.definition() : applied;
+            }
+            CatalogEntry now = catalog.get("1");
+            assertEquals(now.passwords().get(now.activeIndex()), applied.verifiers().get(now.activeIndex()));
+            assertTrue(now.rollSerial() != 0 || now.passwords().equals(applied.verifiers()));
+            history.add(now);
+        }
+        assertTrue(catalog.get("1").passwordVersion() > 10);
+    }
+}

@@ -1,0 +1,167 @@
+package io.lazuli.testing.databases;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.Output;
+import io.lazuli.testing.TestCloud;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code lazuli database} on a cloud of three nodes. */
+@NeedsPostgres
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class DatabaseCommandsTest {
+
+    @AutoClose
+    private static TestCloud cloud;
+
+    @BeforeAll
+    static void start() {
+        cloud = TestCloud.start(3, "lazuli.store.max-groups = 1");
+        cloud.command("project", "create", "blue", "--no-sandbox");
+        Await.until("the database is created", () -> create("node-1", "first") == 201);
+        Await.until("it has all its copies", () -> show().path("state").asText().equals("ready"));
+    }
+
+    @Test
+    void onlyTheSameRequestMayCreateADatabaseAgain() {
+        String id = show().path("id").asText();
+        assertEquals(201, create("node-2", "first"));
+        assertEquals(id, show().path("id").asText());
+        assertRefused("already", "database", "create", "shop", "--project", "blue");
+        assertRefused("already", "database", "create", "shop");
+        assertRefused("no project", "database", "create", "mail", "--project", "green");
+    }
+
+    @Test
+    void aDatabaseBelongsToItsProject() {
+        assertEquals("[\"shop\"]", cloud.command("project", "show", "blue", "--json").json().path("databases").toString());
+        assertTrue(cloud.command("database", "list", "--project", "default", "--json").json().path("databases").isEmpty());
+        assertRefused("database shop", "project", "rm", "blue");
+        assertRefused("belongs to project 'blue'", "database", "delete", "shop", "--yes", "--project", "default");
+        String password = cloud.command("database", "password", "shop", "--json").json().path("password").asText();
+        Await.until("the reading is recorded", () -> cloud.command(
+                "audit", "--resource", "database/shop", "--project", "blue", "--json").text().contains("disclosure"));
+        assertFalse((cloud.command("audit", "--json").text() + show()).contains(password));
+    }
+
+    @Test
+    void valuesArePrintedAsTheyAre() {
+        String sql = "select null a, '' a, -12345678901234567890.10 n, 'NaN'::real r, true b, '[1]'::jsonb j, '=é,\"' t";
+        assertEquals("""
+                [
+                  {"a": null, "a_2": "", "n": -12345678901234567890.10, "r": "NaN", "b": true, "j": [1], "t": "=é,\\""}
+                ]
+                """, query(sql, "--json"));
+        assertEquals("a,a,n,r,b,j,t\n,\"\",-12345678901234567890.10,NaN,t,[1],\"'=é,\"\"\"\n", query(sql, "--csv"));
+        assertEquals("a     b   n\nNULL     10\n(1 row)\n",
+                cloud.command("database", "query", "select null a, '' b, 10 n").text());
+    }
+
+    @Test
+    void rowsArePrintedBeforeTheLastOneIsRead() {
+        Output broken = cloud.run("database", "query", "shop", "select 1 / (5000 - i) from generate_series(1, 5000) i", "--csv");
+        assertEquals(new Output(1, broken.text(), "lazuli: division by zero (SQLSTATE 22012)\n"), broken);
+        assertTrue(broken.text().lines().count() > 3_000);
+    }
+
+    @Test
+    void aScriptEndsAtItsFirstErrorAndKeepsOnlyWhatItHasCommitted() {
+        assertEquals("[]\n", query("create table t (n int); insert into t values (1); vacuum t", "--json"));
+        assertRefused("statement 4 of 5", "database", "query", "shop",
+                "insert into t values (2); begin; insert into t values (3); selec; commit");
+        assertRefused("no COMMIT", "database", "query", "shop", "begin; insert into t values (4); table t");
+        assertEquals("n\n1\n2\n5\n", query("begin; insert into t values (5); commit; vacuum t; table t order by n", "--csv"));
+        assertRefused("read-only", "database", "query", "shop", "create table u ()", "--standby");
+    }
+
+    @Test
+    void theShellGetsItsArgumentsAndNoOtherServer(@TempDir Path files) throws IOException {
+        Path psql = NeedsPostgres.Condition.INSTALLED.program(show().path("majorVersion").asInt(), "psql").orElseThrow();
+        Path out = files.resolve("out");
+        cloud.command(Map.of("PATH", psql.getParent().toString(), "PGSERVICE", "other"),
+                "database", "shell", "shop", "-XAt", "-o", out.toString(), "-c", "select current_user");
+        assertEquals("shop_owner\n", Files.readString(out));
+    }
+
+    @Test
+    void aPasswordOutlivesOneRollAndItsRepetitions() throws SQLException {
+        String first = cloud.command("database", "password", "shop", "--json").json().path("jdbcUrl").asText();
+        assertEquals(List.of(2, 2, 2), cloud.nodeIds().stream().map(node -> CompletableFuture.supplyAsync(
+                () -> cloud.admin(node).call(DatabaseApi.ROLL, new DatabaseApi.Roll("shop", 1)), Thread::startVirtualThread))
+                .toList().stream().map(roll -> roll.join().passwordVersion()).toList());
+        assertEquals("u\nshop_b\n", query("select session_user u", "--csv"));
+        DriverManager.getConnection(first).close();
+        String third = cloud.command("database", "password", "shop", "--roll", "--json").json().path("jdbcUrl").asText();
+        DriverManager.getConnection(third).close();
+        assertEquals("28P01", assertThrows(SQLException.class, () -> DriverManager.getConnection(first)).getSQLState());
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void thePrimaryLeavesADrainedNodeAndItsCopyARemovedOne() {
+        query("create table kept as select 1 n", "--csv");
+        String node = show().path("primary").asText();
+        cloud.command("node", "drain", node);
+        assertNotEquals(node, show().path("primary").asText());
+        cloud.command("node", "resume", node);
+        Await.until("it has all its copies", () -> show().path("state").asText().equals("ready"));
+        assertEquals(node,
+                cloud.command("database", "switchover", "shop", "--to", node, "--json").json().path("primary").asText());
+        assertRefused("--fewer-copies", "node", "remove", node);
+        cloud.command("node", "remove", node, "--fewer-copies");
+        assertFalse(show().findValuesAsText("node").contains(node));
+        assertEquals("n\n1\n", query("table kept", "--csv"));
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aNewDatabaseInheritsNeitherDataNorGrants() {
+        query("create table former ()", "--csv");
+        cloud.command("token", "create", "analyst", "--role", "reader", "--scope", "project/blue");
+        cloud.command("grant", "analyst", "owner", "--scope", "database/shop");
+        assertRefused("--yes", "database", "delete", "shop");
+        cloud.command("database", "delete", "shop", "--yes");
+        assertTrue(cloud.command("database", "create", "shop", "--project", "blue").text().contains("jdbc:postgresql://"));
+        assertRefused("42P01", "database", "query", "shop", "table former");
+        assertFalse(cloud.command("grant", "list").text().contains("database/shop"));
+    }
+
+    private static int create(String node, String requestId) {
+        return cloud.http(node, "PUT", "/api/v1/databases/shop?project=blue&requestId=" + requestId, "").statusCode();
+    }
+
+    private static JsonNode show() {
+        return cloud.command("database", "show", "shop", "--json").json();
+    }
+
+    private static String query(String sql, String format) {
+        return cloud.command("database", "query", "shop", sql, format).text();
+    }
+
+    private static void assertRefused(String reason, String... arguments) {
+        Output refused = cloud.run(arguments);
+        assertTrue(refused.status() == 1 && refused.error().contains(reason), refused::toString);
+    }
+}
