@@ -9,14 +9,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Runs psql on the terminal of this process. */
-@Command(name = "shell", modelTransformer = DatabaseShell.PassingOptions.class,
-        description = "Runs psql on a database, for an owner, and ends with its exit status.")
+@Command(name = "shell", description = "Runs psql on a database, for an owner, and ends with its exit status.")
 final class DatabaseShell extends CloudCommand {
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The database.")
@@ -29,13 +28,9 @@ final class DatabaseShell extends CloudCommand {
     @Option(names = "--standby", description = "Read from a standby.")
     private boolean standby;
 
-    static final class PassingOptions implements IModelTransformer {
-
-        @Override
-        public CommandSpec transform(CommandSpec command) {
-            command.parser().unmatchedOptionsArePositionalParams(true);
-            return command;
-        }
+    @Spec
+    void passUnknownOptions(CommandSpec command) {
+        command.parser().unmatchedOptionsArePositionalParams(true);
     }
 
     @Override

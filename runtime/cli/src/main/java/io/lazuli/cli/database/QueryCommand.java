@@ -61,7 +61,7 @@ final class QueryCommand extends CloudCommand {
             throw new ParameterException(command.commandLine(), "the SQL is missing; give it after the name, or in a pipe");
         }
         try {
-            List<SqlStatement> statements = SqlStatement.split(sql == null || sql.equals(STANDARD_INPUT) ? input() : sql);
+            List<SqlStatement> statements = SqlScript.split(sql == null || sql.equals(STANDARD_INPUT) ? input() : sql);
             RowFormat format = json ? new JsonRows() : csv ? new CsvRows(exact, console()) : new TableRows();
             try (SqlAccess access = SqlAccess.open(this, name, standby); Connection connection = access.connect()) {
                 new SqlSession(connection.unwrap(BaseConnection.class), format, console()).run(statements);

@@ -2,17 +2,14 @@ package io.lazuli.cli.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.ApiJson;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.postgresql.core.Oid;
 
@@ -20,7 +17,7 @@ import org.postgresql.core.Oid;
 class SqlTextTest {
 
     @Test
-    void aScriptIsCutOnlyBetweenItsStatements() throws SQLException {
+    void aScriptIsCutOnlyBetweenItsStatements() {
         Random random = seeded();
         List<String> samples = List.of("select ';', \"a;b\"", "select E'\\';'", "do $x$ begin; $$; end $x$", "vacuum",
                 "select '{}'::jsonb ? 'a'", "select '\\'", "create rule r as on insert to t do (select 1; select 2)", "begin",
@@ -31,17 +28,18 @@ class SqlTextTest {
             List<String> chosen = random.ints(1 + random.nextInt(5), 0, samples.size()).mapToObj(samples::get).toList();
             String script = chosen.stream().map(sql -> gaps.get(random.nextInt(gaps.size())) + sql)
                     .collect(Collectors.joining(";", "", random.nextBoolean() ? ";; -- end" : ""));
-            List<SqlStatement> found = SqlStatement.split(script);
+            List<SqlStatement> found = SqlScript.split(script);
             assertEquals(chosen.stream().map(sql -> sql.replaceAll(" .*", "").toUpperCase(Locale.ROOT)).toList(),
                     found.stream().map(SqlStatement::verb).toList(), script);
-            IntStream.range(0, chosen.size()).forEach(i -> assertTrue(found.get(i).text().endsWith(chosen.get(i)), script));
+            assertEquals(chosen, found.stream().map(SqlStatement::text).toList(), script);
         }
+        assertEquals(2, SqlScript.split("select E'%1$s', $$%1$s$$; end".formatted("a\\n;".repeat(100_000))).size());
     }
 
     @Test
     void whatCannotRunIsRefusedBeforeTheFirstStatement() {
         for (String script : List.of("", " ; -- no", "select 1; \\dt", "select 1; copy t from stdin", "select 1; /* a", "a\0")) {
-            assertThrows(CliException.class, () -> SqlStatement.split(script), script);
+            assertThrows(CliException.class, () -> SqlScript.split(script), script);
         }
     }
 
