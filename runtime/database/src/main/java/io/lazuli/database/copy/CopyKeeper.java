@@ -61,6 +61,7 @@ public final class CopyKeeper {
         this.server = server;
         this.site = site;
         this.promises = promises;
+        this.floorAtMillis = site.nowMillis();
     }
 
     /** It is empty for a copy without a sound record, until there is an order. It ends what an earlier life has left running. */
@@ -101,6 +102,8 @@ public final class CopyKeeper {
                 site.note("has a problem: " + text);
             }
             problem = text;
+        } finally {
+            role = isRepairing() ? Role.STARTING : role;
         }
         publish();
         return problem.isEmpty();
@@ -214,6 +217,7 @@ public final class CopyKeeper {
         }
         // Its own disk counts also while no supervisor runs.
         server.limitWrites(Collections.max(List.of(order.room(), site.host().room())));
+        raiseFloor();
     }
 
     private void handOver(Leadership lead) throws IOException, InterruptedException {
@@ -230,18 +234,20 @@ public final class CopyKeeper {
     }
 
     private void follow(Order order, Member self) throws IOException, InterruptedException {
-        if (site.host().room() == Room.FULL && order.room() != Room.FULL) {
+        if (site.host().room() == Room.FULL && order.mayPause()) {
             fence();
             throw new IOException("its disk is full, so it receives no WAL");
         }
-        if (following && keepsFollowing(order.upstream().isPresent())) {
+        // A copy with a bad page may be the only standby. It keeps its data for as long as it has a vote.
+        boolean discards = corrupt && self.standing() == Member.Standing.LEARNER && order.upstream().isPresent();
+        if (following && !discards && keepsFollowing(order.upstream().isPresent())) {
             return;
         } else if (order.upstream().isEmpty()) {
             fence();
             return;
         }
         Upstream upstream = order.upstream().get();
-        if (!server.hasData() || corrupt || failedRepairs >= MAX_REPAIRS) {
+        if (!server.hasData() || discards || failedRepairs >= MAX_REPAIRS) {
             copy(order, self);
         } else if (fence()) {
             switch (server.compare(upstream)) {
@@ -271,11 +277,16 @@ public final class CopyKeeper {
         } else {
             role = Role.STARTING;
         }
+        raiseFloor();
+        return !knowsPrimary || nowMillis - streamedAtMillis < STALLED_AFTER_MILLIS;
+    }
+
+    private void raiseFloor() throws IOException {
+        long nowMillis = site.nowMillis();
         if (nowMillis - floorAtMillis >= FLOOR_INTERVAL_MILLIS && seen.position().compareTo(promises.record().floor()) > 0) {
             promises.setFloor(seen.position());
             floorAtMillis = nowMillis;
         }
-        return !knowsPrimary || (!corrupt && nowMillis - streamedAtMillis < STALLED_AFTER_MILLIS);
     }
 
     private void copy(Order order, Member self) throws IOException, InterruptedException {
@@ -333,6 +344,10 @@ public final class CopyKeeper {
         return unansweredCalls > 1 && site.nowMillis() - unansweredSinceMillis >= millis;
     }
 
+    private boolean isRepairing() {
+        return role == Role.COPYING || role == Role.REWINDING;
+    }
+
     private boolean hasResigned() {
         return leadership.isEmpty() && promises.record().ledEpoch() == promises.record().epoch();
     }
@@ -358,12 +373,10 @@ public final class CopyKeeper {
         CopyRecord record = promises.record();
         long pid = server.pid();
         boolean failed = isSilentFor(FAILED_AFTER_MILLIS);
-        // A repair whose source has ended before it could begin leaves the data whole.
-        boolean repairing = (role == Role.COPYING || role == Role.REWINDING) && problem.isEmpty();
         Report.Figures figures = new Report.Figures(seen.position().lsn(), seen.sizeBytes(), pid == 0 ? 0 : seen.connections(),
                 pid, pid == 0 ? Optional.empty() : Optional.of(server.address()));
         site.publish(record.definition(), new Report(site.host(), record.token(), record.marks(), record.revision(),
-                record.epoch(), failed ? Role.FAILED : role, !failed && !repairing && server.hasData(), cold, corrupt,
+                record.epoch(), failed ? Role.FAILED : role, !failed && !isRepairing() && server.hasData(), cold, corrupt,
                 fencedAt.filter(end -> !failed), hasResigned(), leadership.map(Leadership::report), figures, problem));
     }
 }

@@ -52,11 +52,12 @@ final class Membership {
             return events;
         }
         Predicate<Member> goes = member -> now.isReplaced(member) || Placement.mayVacate(now, member.node())
-                || now.reportInEpoch(member).filter(report -> report.role() == DatabaseStatus.Role.COPYING).isPresent();
+                || now.reportInEpoch(member).filter(Membership::needsNewData).isPresent();
         if (now.followingVoters().stream().anyMatch(goes.negate())) {
             events.addAll(set(now, member -> member.standing() == Standing.VOTER && goes.test(member), Standing.LEAVING));
         }
-        Predicate<Member> caughtUp = member -> now.follows(member) && now.flushLagBytes(member) <= CAUGHT_UP_BYTES;
+        Predicate<Member> caughtUp = member -> now.follows(member) && now.flushLagBytes(member) <= CAUGHT_UP_BYTES
+                && (!goes.test(member) || (member.votes() && now.followingVoters().isEmpty()));
         events.addAll(set(now, caughtUp.and(member -> !member.acknowledges() && staying.contains(member.node())),
                 state.voters().size() == 1 ? Standing.JOINING : Standing.VOTER));
         return events;
@@ -67,6 +68,10 @@ final class Membership {
         DatabaseState state = now.state();
         boolean safe = state.wantedCopies() == 1 || state.voters().size() > 1 || !state.definition().seedNode().isEmpty();
         return !state.open() && safe ? List.of(new Event.Opened()) : List.of();
+    }
+
+    private static boolean needsNewData(Report report) {
+        return report.corrupt() || report.role() == DatabaseStatus.Role.COPYING;
     }
 
     private static List<Event> set(Situation now, Predicate<Member> which, Standing standing) {

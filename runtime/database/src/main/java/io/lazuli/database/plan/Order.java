@@ -13,13 +13,14 @@ import java.util.Optional;
  * @param sizeBytes of the database on the primary
  * @param lagBytes of this copy; -1 if that is unknown
  * @param mayLeave the copy's node has said that it leaves, and no switchover is under way
+ * @param mayPause commits do not need this standby, so it stops receiving while its disk is full
  */
-public record Order(
-        DatabaseState state, Optional<Upstream> upstream, Room room, long sizeBytes, long lagBytes, boolean mayLeave) {
+public record Order(DatabaseState state, Optional<Upstream> upstream, Room room, long sizeBytes, long lagBytes, boolean mayLeave,
+        boolean mayPause) {
 
     /** Whether they differ only in figures. */
     public boolean demandsTheSameAs(Order other) {
         return state.revision() == other.state.revision() && upstream.equals(other.upstream) && room == other.room
-                && mayLeave == other.mayLeave;
+                && mayLeave == other.mayLeave && mayPause == other.mayPause;
     }
 }

@@ -128,10 +128,12 @@ public final class Planner {
         Optional<Upstream> upstream =
                 now.lead().filter(lead -> lead.appliedRevision() == state.revision()).map(Report.Lead::upstream);
         long sizeBytes = now.primaryReport().map(report -> report.figures().sizeBytes()).orElse(0L);
-        boolean switching = !state.term().successor().isEmpty() && Statuses.health(now) == DatabaseStatus.Health.CHANGING;
+        boolean maySwitch = !isInformed(state)
+                || (!state.term().successor().isEmpty() && Statuses.health(now) == DatabaseStatus.Health.CHANGING);
         Stream.concat(state.places().stream().filter(state::wantsCopyOn), heard.keySet().stream()).distinct().forEach(node -> {
             boolean leaves = now.reportFrom(node).filter(report -> report.host().intent() != Report.Intent.STAYS).isPresent();
-            orders.put(node, new Order(state, upstream, now.room(), sizeBytes, now.replayLagBytes(node), leaves && !switching));
+            orders.put(node, new Order(
+                    state, upstream, now.room(), sizeBytes, now.replayLagBytes(node), leaves && !maySwitch, now.canSpare(node)));
         });
         return orders;
     }
@@ -205,8 +207,15 @@ public final class Planner {
         Map<String, Report> reports = new TreeMap<>();
         heard.forEach((node, last) -> reports.put(node, last.report()));
         return new Situation(state, reports, nodes, state.places().stream()
-                .filter(node -> !reports.containsKey(node) && lasts("silent " + node, rebuildAfterMillis))
+                .filter(node -> reports.containsKey(node)
+                        ? isStuck(reports.get(node)) && lasts("stuck " + node, rebuildAfterMillis)
+                        : lasts("silent " + node, rebuildAfterMillis))
                 .collect(Collectors.toSet()));
+    }
+
+    /** Its node lacks the room or the engine, for example. */
+    private static boolean isStuck(Report report) {
+        return !report.intact() && report.role() != DatabaseStatus.Role.COPYING && report.role() != DatabaseStatus.Role.REWINDING;
     }
 
     /** Notes that a condition holds, and tells whether each plan has noted it for so long. */

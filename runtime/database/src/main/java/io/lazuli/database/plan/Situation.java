@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * A database at one moment: what is stored, and what was heard.
  *
  * @param reports by node; only recent ones
- * @param overdue the places that have been silent for so long that their copies are rebuilt elsewhere
+ * @param overdue the places that have been silent or unusable for so long that their copies are rebuilt elsewhere
  */
 record Situation(DatabaseState state, Map<String, Report> reports, StorageNodes nodes, Set<String> overdue) {
 
@@ -133,10 +133,16 @@ record Situation(DatabaseState state, Map<String, Report> reports, StorageNodes 
 
     /** A commit needs room on the primary and on one standby. */
     Room room() {
-        Stream<Room> bestStandby = state.standbys().stream().filter(Member::acknowledges)
+        Stream<Room> bestStandby = followingVoters().stream()
                 .flatMap(member -> reportOf(member).stream()).map(report -> report.host().room()).sorted().limit(1);
         return Stream.concat(primaryReport().map(report -> report.host().room()).stream(), bestStandby)
                 .max(Comparator.naturalOrder()).orElse(Room.AMPLE);
+    }
+
+    /** Whether commits go on without the standby on this node. */
+    boolean canSpare(String node) {
+        return state.voters().size() == 1 || followingVoters().stream()
+                .anyMatch(other -> !other.node().equals(node) && reports.get(other.node()).host().room() != Room.FULL);
     }
 
     /** The WAL that a node's copy has not replayed; -1 if that is unknown. */

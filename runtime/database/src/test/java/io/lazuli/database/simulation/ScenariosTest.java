@@ -68,6 +68,35 @@ class ScenariosTest {
     }
 
     @Test
+    void shortenedLogOfThePrimaryHasNoVote() {
+        leaveOnlyStaleC();
+        a.restartWith(new ModelNode.Disk(a.load(), List.copyOf(c.server.log), true));
+        world.run(LONG_MILLIS);
+        assertWaitsFor("the former disk of a or b");
+    }
+
+    @Test
+    void lastStandbyKeepsFollowingWithADamagedPageAndAFullDisk() {
+        c.die(true);
+        world.run(LONG_MILLIS);
+        b.server.corrupt = true;
+        b.room = Room.FULL;
+        world.run(LONG_MILLIS);
+        world.awaitCommits();
+        assertTrue(b.server.corrupt);
+        assertEquals(Room.FULL, world.status().room());
+    }
+
+    @Test
+    void copyThatHasNoRoomMovesToAnotherNode() {
+        world.addNode();
+        c.room = Room.LOW;
+        c.restartWith(ModelNode.Disk.EMPTY);
+        world.awaitReady();
+        assertEquals(List.of("a", "b", "d"), world.state.places());
+    }
+
+    @Test
     void storeThatIsOlderThanTheCopiesDecidesNothingUntilAPersonAgrees() {
         DatabaseState older = world.state;
         a.server.kill();

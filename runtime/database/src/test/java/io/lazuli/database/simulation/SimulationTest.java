@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.NodeOrders;
+import io.lazuli.database.model.Room;
 import io.lazuli.database.plan.Planner;
 import io.lazuli.database.plan.Report;
 import java.util.List;
@@ -46,7 +47,7 @@ class SimulationTest {
         ModelNode node = random.nextBoolean() ? world.primary()
                 : List.copyOf(world.nodes.values()).get(random.nextInt(world.nodes.size()));
         List<String> named = List.of(node.name);
-        int kind = random.nextInt(22);
+        int kind = random.nextInt(24);
         world.trace("fault " + kind + " at " + node.name);
         switch (kind) {
             case 0, 1 -> node.server.kill();
@@ -73,6 +74,8 @@ class SimulationTest {
                     world.addNode();
                 }
             }
+            case 16 -> node.room = random.nextBoolean() ? Room.LOW : Room.FULL;
+            case 17 -> node.server.corrupt = true;
             default -> heal(world);
         }
     }
@@ -83,6 +86,7 @@ class SimulationTest {
             node.up = true;
             node.paused = false;
             node.side = 0;
+            node.room = Room.AMPLE;
             node.intent = Report.Intent.STAYS;
         }
     }
