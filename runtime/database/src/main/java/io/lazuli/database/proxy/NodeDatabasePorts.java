@@ -26,9 +26,6 @@ public final class NodeDatabasePorts implements Service {
 
     @Override
     public void start(ServiceContext node) {
-        if (node.all(Topology.class).isEmpty()) {
-            return;
-        }
         Topology topology = node.require(Topology.class);
         Cancels cancels = new Cancels(key -> DatabaseEdge.cancelAtAll(node.system(), key));
         EdgePorts ports = node.own(new EdgePorts(node, cancels));

@@ -1,0 +1,162 @@
+package io.lazuli.testing.tls;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.database.proxy.DatabaseEdge;
+import io.lazuli.kernel.Asking;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.TestCloud;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import javax.net.SocketFactory;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A database of three copies, where clients and nodes must speak TLS. Another program has the shared port for reading. */
+@NeedsPostgres
+class SecureDatabaseTest {
+
+    private static final String HOST = SecureCloud.HOST;
+    private static final DatabaseApi.OfDatabase SHOP = new DatabaseApi.OfDatabase("shop");
+
+    @TempDir
+    static Path ca;
+
+    @AutoClose
+    private static ServerSocket stranger;
+    @AutoClose
+    private static TestCloud cloud;
+    private static DatabaseApi.Login login;
+
+    /** The driver cancels on a second socket of the same factory. That one goes to node-3. */
+    public static final class CancelElsewhere extends SocketFactory {
+
+        private volatile boolean connected;
+
+        @Override
+        public Socket createSocket() {
+            return new Socket() {
+                @Override
+                public void connect(SocketAddress address, int timeoutMillis) throws IOException {
+                    super.connect(connected ? new InetSocketAddress(HOST, port("node-3", DatabasePorts.WRITE)) : address,
+                            timeoutMillis);
+                    connected = true;
+                }
+            };
+        }
+
+        @Override
+        public Socket createSocket(String host, int port) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(String host, int port, InetAddress local, int localPort) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    @BeforeAll
+    static void start() throws IOException {
+        stranger = new ServerSocket();
+        stranger.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+        stranger.bind(new InetSocketAddress(HOST, 0));
+        cloud = TestCloud.start(3, SecureCloud.in(ca, 3).settings(), "lazuli.tls { nodes = required, database = required }",
+                "lazuli.store.max-groups = 1", "lazuli.ports.shared-database-read = " + stranger.getLocalPort());
+        for (int unused : List.of(port("node-1", DatabasePorts.WRITE), SecureCloud.port(cloud, "node-1", "chunk") + 2)) {
+            assertThrows(ConnectException.class, () -> new Socket(HOST, unused).close());
+        }
+        AdminClient admin = cloud.admin().impatient(Await.PATIENCE);
+        admin.call(DatabaseApi.CREATE, new DatabaseApi.Create(SHOP.database(), "once"));
+        Await.until("all copies run", () -> admin.call(DatabaseApi.SHOW, SHOP).state().equals("ready"));
+        login = admin.call(DatabaseApi.PASSWORD, SHOP);
+    }
+
+    @Test
+    void eachEdgeLeadsWritersToThePrimaryAndReadersToAStandby() throws SQLException {
+        for (String node : cloud.nodeIds()) {
+            try (Connection writer = connect(node, DatabasePorts.WRITE, ""); Statement statement = writer.createStatement()) {
+                assertEquals(1, statement.executeUpdate("create table \"" + node + "\" as select 1"));
+            }
+        }
+        Await.until("a standby has the tables", () -> holds(DatabasePorts.READ,
+                "select pg_is_in_recovery() and count(*) = 3 from pg_tables where tablename like 'node-%'"));
+        assertEquals("28000",
+                assertThrows(SQLException.class, () -> connect("node-2", DatabasePorts.WRITE, "&sslmode=disable")).getSQLState());
+    }
+
+    @Test
+    void aCancelAtAnotherEdgeEndsTheQueryAndKeepsTheSession() throws SQLException {
+        Await.until("the edges know each other", () -> Blocking.await(Asking.<DatabaseEdge.Cancel, DatabaseEdge.Cancelled>askAll(
+                DatabaseEdge.SERVICE_KEY, replyTo -> new DatabaseEdge.Cancel("", replyTo), Await.PATIENCE,
+                cloud.system("node-3"))).size() == 3);
+        try (Connection session = connect("node-2", DatabasePorts.WRITE, "&socketFactory=" + CancelElsewhere.class.getName());
+                Statement statement = session.createStatement()) {
+            CompletableFuture<SQLException> ended = CompletableFuture.supplyAsync(
+                    () -> assertThrows(SQLException.class, () -> statement.execute("select pg_sleep(60)")),
+                    Thread::startVirtualThread);
+            Await.until("the query runs",
+                    () -> holds(DatabasePorts.WRITE, "select count(*) = 1 from pg_stat_activity where wait_event = 'PgSleep'"));
+            statement.cancel();
+            assertEquals("57014", ended.join().getSQLState());
+            assertTrue(statement.execute("select 1"));
+        }
+    }
+
+    @Test
+    void thePortOfAnotherProgramIsNotSharedAndTheNodesWarn() {
+        Await.until("a node warns",
+                () -> SecureCloud.warnings(cloud).contains("not served at " + HOST + ":" + stranger.getLocalPort()));
+    }
+
+    private static boolean holds(DatabasePorts port, String condition) {
+        try (Connection session = connect("node-3", port, ""); Statement statement = session.createStatement();
+                ResultSet rows = statement.executeQuery(condition)) {
+            return rows.next() && rows.getBoolean(1);
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static Connection connect(String node, DatabasePorts port, String options) throws SQLException {
+        return DriverManager.getConnection("jdbc:postgresql://" + cloud.databaseAddress(node, port)
+                + "/shop?sslmode=verify-full&sslrootcert=" + ca.resolve("ca.pem") + options, login.user(), login.password());
+    }
+
+    private static int port(String node, DatabasePorts port) {
+        return cloud.databaseAddress(node, port).port();
+    }
+}
