@@ -56,9 +56,10 @@ final class AdminSession implements AutoCloseable {
         properties.putAll(Map.of("user", Definition.ADMIN, "password", password, "sslmode", "disable", "gssEncMode", "disable",
                 "options", OPTIONS, "ApplicationName", "lazuli", "assumeMinServerVersion", "15", "tcpKeepAlive", "true"));
         String host = server.host().contains(":") && !server.host().startsWith("[") ? "[" + server.host() + "]" : server.host();
+        String url = "jdbc:postgresql://" + host + ":" + server.port() + "/postgres";
         AdminSession session = new AdminSession(server);
         return session.call(CONNECT_TIMEOUT, () -> {
-            session.connection = new Driver().connect("jdbc:postgresql://" + host + ":" + server.port() + "/postgres", properties);
+            session.connection = new Driver().connect(url, properties);
             if (session.closed) {
                 session.close();
             }

@@ -108,7 +108,8 @@ final class Primary {
             lsn = session.flushWal();
         }
         Map<String, Long> flushedLsns = session.list("select application_name, flush_lsn - '0/0' from pg_stat_replication"
-                        + " where state = 'streaming' and flush_lsn is not null", row -> Map.entry(row.getString(1), row.getLong(2)))
+                        + " where state = 'streaming' and flush_lsn is not null",
+                        row -> Map.entry(row.getString(1), row.getLong(2)))
                 .stream().collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
         return usage.observe(session, new WalPosition(timeline, lsn), false, flushedLsns);
     }

@@ -33,8 +33,8 @@ record ServerUser(List<String> switchCommand, int uid, int gid, boolean hasDeath
         int uid = id("-u", "--", name).orElse(0);
         if (uid != 0) {
             int gid = id("-g", "--", name).orElse(NOBODY);
-            ServerUser named =
-                    new ServerUser(List.of("setpriv", "--reuid=" + uid, "--regid=" + gid, "--init-groups"), uid, gid, deathSignal);
+            ServerUser named = new ServerUser(
+                    List.of("setpriv", "--reuid=" + uid, "--regid=" + gid, "--init-groups"), uid, gid, deathSignal);
             if (named.reaches(nodeDirectory)) {
                 return named;
             }

@@ -22,7 +22,8 @@ record Source(Upstream upstream, HostPort address, AdminSession session) impleme
     }
 
     void requirePrimary() throws IOException, InterruptedException {
-        int timeline = session.one("select case when not pg_is_in_recovery() then " + Primary.TIMELINE + " end", row -> row.getInt(1));
+        int timeline = session.one(
+                "select case when not pg_is_in_recovery() then " + Primary.TIMELINE + " end", row -> row.getInt(1));
         if (timeline != upstream.timeline()) {
             throw new IOException(
                     "the server on " + upstream.address().node() + " is not the primary of timeline " + upstream.timeline());

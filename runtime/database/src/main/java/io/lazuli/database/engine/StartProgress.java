@@ -64,7 +64,8 @@ final class StartProgress {
 
     /** Why a server has ended before the end of its WAL. The data are blamed only if no complaint points elsewhere. */
     static IOException failure(int exitCode, List<String> output) {
-        List<String> complaints = output.stream().filter(COMPLAINT.asPredicate().and(OF_A_CLIENT.asPredicate().negate())).toList();
+        List<String> complaints =
+                output.stream().filter(COMPLAINT.asPredicate().and(OF_A_CLIENT.asPredicate().negate())).toList();
         String message = "PostgreSQL has ended with status " + exitCode + " during its start: "
                 + Programs.quote(complaints.isEmpty() ? output : complaints);
         boolean damaged = exitCode == 1 && !complaints.isEmpty() && complaints.stream().noneMatch(OF_THE_MACHINE.asPredicate());

@@ -101,6 +101,7 @@ final class WriteLimiter {
         LOG.warn("the database in {} grows on a full disk, so {} sessions are ended, and new ones are refused for {} s",
                 directory, ended, nextLockout.toSeconds());
         smallestBytes = Long.MAX_VALUE;
-        nextLockout = Duration.ofSeconds(Math.clamp(2 * nextLockout.toSeconds(), FIRST_LOCKOUT.toSeconds(), MAX_LOCKOUT.toSeconds()));
+        nextLockout = Duration.ofSeconds(
+                Math.clamp(2 * nextLockout.toSeconds(), FIRST_LOCKOUT.toSeconds(), MAX_LOCKOUT.toSeconds()));
     }
 }

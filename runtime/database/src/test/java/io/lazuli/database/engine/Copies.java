@@ -135,7 +135,8 @@ final class Copies {
         Future<String> sqlUntil(String statements, String waitEvent) throws Exception {
             FutureTask<String> task = new FutureTask<>(() -> sql(statements));
             Thread.startVirtualThread(task);
-            await(() -> task.isDone() || !admin("select 1 from pg_stat_activity where wait_event = '" + waitEvent + "'").isEmpty());
+            await(() -> task.isDone()
+                    || !admin("select 1 from pg_stat_activity where wait_event = '" + waitEvent + "'").isEmpty());
             assertFalse(task.isDone(), task::toString);
             return task;
         }

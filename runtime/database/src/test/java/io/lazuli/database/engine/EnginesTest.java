@@ -72,7 +72,8 @@ class EnginesTest {
         for (int line = 0; line < 20; line++) {
             log.append("x".repeat((int) ServerLog.MAX_FILE_BYTES / 4 - 1));
         }
-        assertEquals(2 * ServerLog.MAX_FILE_BYTES, DurableFiles.list(directory).stream().mapToLong(f -> f.toFile().length()).sum());
+        assertEquals(2 * ServerLog.MAX_FILE_BYTES,
+                DurableFiles.list(directory).stream().mapToLong(f -> f.toFile().length()).sum());
     }
 
     @Test
