@@ -99,7 +99,7 @@ final class AdminSession implements AutoCloseable {
 
     /** Writes an empty record on a primary, flushes it, and returns its end. */
     long flushWal() throws IOException, InterruptedException {
-        return one("select pg_logical_emit_message(true, 'lazuli', '') - '0/0'", row -> row.getLong(1));
+        return query(SLOW, "select pg_logical_emit_message(true, 'lazuli', '') - '0/0'", row -> row.getLong(1)).getFirst();
     }
 
     /** Ends the sessions of users whose row of {@code pg_stat_activity} meets the condition. A waiting commit gets no success. */

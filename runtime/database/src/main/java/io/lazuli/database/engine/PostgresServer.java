@@ -32,7 +32,7 @@ final class PostgresServer implements Server {
         this.postmaster = postmaster;
         standby = new Standby(postmaster, files);
         rebuilder = new Rebuilder(files, programs, postmaster, standby);
-        usage = new Usage(database);
+        usage = new Usage(files);
     }
 
     @Override

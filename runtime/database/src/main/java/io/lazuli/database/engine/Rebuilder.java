@@ -7,12 +7,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Makes, copies and rewinds a data directory. A durable marker says that it has no data until the work is complete. */
 final class Rebuilder {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Rebuilder.class);
     private static final int PASSWORD_BYTES = 24;
     private static final Duration REPLAY_TIMEOUT = Duration.ofHours(6);
     /** How often a copy may ask its source in vain for the WAL that makes it consistent. */
@@ -43,11 +48,28 @@ final class Rebuilder {
     }
 
     void copy(Source source, String slot) throws IOException, InterruptedException {
+        boolean unchecked = BadPages.mustBeCopied(source);
         postmaster.kill();
         Slots.claim(source.session(), slot);
         files.reset(source.upstream().password());
-        programs.run("pg_basebackup", "--pgdata=" + files.data, "--dbname=" + toolConninfo(source), "--slot=" + slot,
-                "--wal-method=stream", "--checkpoint=fast", "--no-manifest", "--no-password", "--no-sync", "--progress");
+        List<String> arguments = new ArrayList<>(List.of("--pgdata=" + files.data, "--dbname=" + toolConninfo(source),
+                "--slot=" + slot, "--wal-method=stream", "--checkpoint=fast", "--no-manifest", "--no-password", "--no-sync",
+                "--progress"));
+        if (unchecked) {
+            LOG.warn("the primary {} has damaged pages, and {} gets them too", source.upstream(), files.directory);
+            arguments.add("--no-verify-checksums");
+        }
+        try {
+            programs.run("pg_basebackup", arguments.toArray(String[]::new));
+        } catch (IOException e) {
+            if (BadPages.haveCaused(e)) {
+                BadPages.report(source);
+            }
+            throw e;
+        }
+        if (unchecked) {
+            BadPages.inherit(files);
+        }
         finish(source, ServerConfig.Feed.NONE);
     }
 

@@ -2,38 +2,69 @@ package io.lazuli.database.engine;
 
 import io.lazuli.database.model.Server.Observation;
 import io.lazuli.database.model.WalPosition;
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Measures what users do with a server. */
 final class Usage {
 
-    /** Measuring the size reads the attributes of each file. */
+    private static final Logger LOG = LoggerFactory.getLogger(Usage.class);
     private static final Duration SIZE_LIFETIME = Duration.ofSeconds(5);
+    /** The folders of {@code template1}, {@code template0}, {@code postgres} and temporary files. */
+    private static final Set<String> NOT_THE_USERS = Set.of("1", "4", "5", "pgsql_tmp");
 
-    private final String database;
-    private Deadline sizeExpiry = new Deadline(Duration.ZERO);
-    private long sizeBytes;
+    private final CopyFiles files;
+    /** Null while a measurement runs. */
+    private volatile Deadline sizeExpiry = new Deadline(Duration.ZERO);
+    private volatile long sizeBytes;
 
-    Usage(String database) {
-        this.database = database;
+    Usage(CopyFiles files) {
+        this.files = files;
     }
 
-    long measureSizeBytes(AdminSession session) throws IOException, InterruptedException {
-        sizeExpiry = new Deadline(SIZE_LIFETIME);
-        sizeBytes = session.one(
-                "select sum(pg_database_size(oid)) from pg_database where datname = ?", row -> row.getLong(1), database);
-        return sizeBytes;
+    /** It reads the attributes of each file. One that vanishes meanwhile counts as empty. */
+    long measureSizeBytes() throws IOException {
+        long bytes = 0;
+        for (Path database : DurableFiles.list(files.data.resolve("base"))) {
+            if (!NOT_THE_USERS.contains(database.getFileName().toString()) && Files.isDirectory(database)) {
+                bytes += DurableFiles.list(database).stream().mapToLong(file -> file.toFile().length()).sum();
+            }
+        }
+        return bytes;
     }
 
     Observation observe(AdminSession session, WalPosition position, boolean streaming, Map<String, Long> flushedLsns)
             throws IOException, InterruptedException {
-        long size = sizeBytes == 0 || sizeExpiry.hasPassed() ? measureSizeBytes(session) : sizeBytes;
+        Deadline expiry = sizeExpiry;
+        if (expiry != null && expiry.hasPassed()) {
+            sizeExpiry = null;
+            // A slow disk must not look like a server that does not answer.
+            Thread.startVirtualThread(this::refreshSize);
+        }
+        boolean reported = BadPages.areReported(files);
         return session.one("""
                 select count(*), count(*) filter (where state <> 'idle'),
                        exists (select from pg_stat_database where checksum_failures > 0)
                 from pg_stat_activity where backend_type = 'client backend' and usename <> session_user""",
-                row -> new Observation(position, streaming, flushedLsns, size, row.getInt(1), row.getInt(2), row.getBoolean(3)));
+                row -> new Observation(position, streaming, flushedLsns, sizeBytes,
+                        row.getInt(1), row.getInt(2), reported || row.getBoolean(3)));
+    }
+
+    private void refreshSize() {
+        try {
+            sizeBytes = measureSizeBytes();
+        } catch (IOException | UncheckedIOException e) {
+            LOG.debug("cannot measure {}", files.data, e);
+        } finally {
+            sizeExpiry = new Deadline(SIZE_LIFETIME);
+        }
     }
 }

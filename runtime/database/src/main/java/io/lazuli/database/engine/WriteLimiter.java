@@ -89,7 +89,7 @@ final class WriteLimiter {
     }
 
     private void stopGrowth() throws IOException, InterruptedException {
-        long sizeBytes = usage.measureSizeBytes(postmaster.session());
+        long sizeBytes = usage.measureSizeBytes();
         smallestBytes = Math.min(smallestBytes, sizeBytes);
         if (sizeBytes - smallestBytes <= TOLERATED_GROWTH_BYTES) {
             return;

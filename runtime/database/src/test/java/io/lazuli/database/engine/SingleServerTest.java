@@ -4,17 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.model.Server.DamagedException;
 import io.lazuli.kernel.files.DurableFiles;
+import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -74,6 +77,13 @@ class SingleServerTest {
         copy.sql("create extension citext; comment on extension citext is 'trusted'; drop extension citext");
         assertEquals("UTF8 C on", copy.sql("select concat_ws(' ', pg_encoding_to_char(encoding), datcollate,"
                 + " current_setting('data_checksums')) from pg_database where datname = current_database()"));
+    }
+
+    @Test
+    void sizeIsThatOfTheUsersDatabase() throws Exception {
+        Usage usage = new Usage(new CopyFiles(copy.directory(), null));
+        Copies.await(() -> Long.parseLong(copy.sql("select pg_database_size(current_database())")) == usage.measureSizeBytes());
+        Copies.await(() -> copy.server().observe().sizeBytes() > 0);
     }
 
     @Test
@@ -190,12 +200,22 @@ class SingleServerTest {
         Copies.Copy twin = copies.add("twin", "");
         assertEquals(0, Child.run(List.of("cp", "-R", copy.directory().toString(), twin.directory().toString())).exitCode());
         Path data = twin.directory().resolve("data");
-        Files.writeString(data.resolve(table), "rot", StandardOpenOption.WRITE);
+        byte[] page = Files.readAllBytes(data.resolve(table));
+        page[page.length - 1]++;
+        Files.write(data.resolve(table), page);
 
         twin.promote(timeline + 1);
         assertFalse(twin.server().observe().corrupt());
-        refused("XX001", () -> twin.sql("table original"));
-        Copies.await(() -> twin.server().observe().corrupt());
+        Copies.Copy heir = copies.add("heir", "");
+        assertThrows(IOException.class, () -> heir.server().copyFrom(twin.upstream(), heir.name()));
+        assertTrue(twin.server().observe().corrupt());
+        assertTrue(assertThrows(IOException.class, () -> heir.server().copyFrom(twin.upstream(), heir.name()))
+                .getMessage().contains("waits for another"));
+        Files.setLastModifiedTime(data.resolve(BadPages.REPORTED), FileTime.fromMillis(0));
+        heir.server().copyFrom(twin.upstream(), heir.name());
+        assertFalse(heir.server().observe().corrupt());
+        refused("XX001", () -> heir.sql("table original"));
+        Copies.await(() -> heir.server().observe().corrupt());
         twin.server().kill();
         assertEquals("1", copy.sql("table original"));
 
