@@ -48,6 +48,9 @@ public final class CopyKeeper {
     private boolean following;
     private boolean cold = true;
     private boolean corrupt;
+    /** A bad page that comes back with new data is on the other copies too. Copying again would never end. */
+    private boolean recopiedForCorruption;
+    private String lastRepair = "";
     private Observation seen = Observation.NONE;
     private boolean seenInStep;
     private String problem = "";
@@ -296,7 +299,9 @@ public final class CopyKeeper {
         Upstream upstream = order.upstream().orElseThrow();
         beginRepair(Role.COPYING, "is copied from " + upstream);
         server.copyFrom(upstream, self.slot());
+        recopiedForCorruption |= corrupt;
         corrupt = false;
+        seen = Observation.NONE;
         failedRepairs = 0;
     }
 
@@ -305,16 +310,17 @@ public final class CopyKeeper {
         promises.setFloor(WalPosition.NONE);
         role = repair;
         unansweredCalls = 0;
-        if (problem.isEmpty()) {
+        if (problem.isEmpty() || !words.equals(lastRepair)) {
             site.note(words);
         }
+        lastRepair = words;
         publish();
     }
 
     private Observation observe() throws IOException, InterruptedException {
         seen = ask(server::observe);
         seenInStep = true;
-        corrupt |= seen.corrupt();
+        corrupt |= seen.corrupt() && !recopiedForCorruption;
         return seen;
     }
 
@@ -375,8 +381,10 @@ public final class CopyKeeper {
         boolean failed = isSilentFor(FAILED_AFTER_MILLIS);
         Report.Figures figures = new Report.Figures(seen.position().lsn(), seen.sizeBytes(), pid == 0 ? 0 : seen.connections(),
                 pid, pid == 0 ? Optional.empty() : Optional.of(server.address()));
+        String told = problem.isEmpty() && seen.corrupt() && recopiedForCorruption
+                ? "a page has a wrong checksum even after a fresh copy; use REINDEX, or restore a backup" : problem;
         site.publish(record.definition(), new Report(site.host(), record.token(), record.marks(), record.revision(),
                 record.epoch(), failed ? Role.FAILED : role, !failed && !isRepairing() && server.hasData(), cold, corrupt,
-                fencedAt.filter(end -> !failed), hasResigned(), leadership.map(Leadership::report), figures, problem));
+                fencedAt.filter(end -> !failed), hasResigned(), leadership.map(Leadership::report), figures, told));
     }
 }

@@ -217,6 +217,16 @@ class ScenariosTest {
     }
 
     @Test
+    void pageThatIsBadOnAllCopiesIsNamedAndCausesNoEndlessSwitchovers() {
+        for (int reads = 0; reads < 10; reads++) {
+            world.primary().server.corrupt = true;
+            world.run(LONG_MILLIS);
+        }
+        assertTrue(world.state.term().epoch() <= 4);
+        assertTrue(world.status().problems().getFirst().contains("even after a fresh copy"));
+    }
+
+    @Test
     void oneFullDiskStopsItsCopyAndTwoStopTheWrites() {
         a.room = Room.FULL;
         world.run(LONG_MILLIS);
