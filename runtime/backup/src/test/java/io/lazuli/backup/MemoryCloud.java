@@ -133,7 +133,7 @@ final class MemoryCloud implements BackupSource, RestoreTarget {
 
         @Override
         public Page<Entry> entries(Item item, String cursor) {
-            before.accept("entries");
+            before.accept(item.kind().equals(ItemKind.DATABASE) ? "dump " + item.name() : "entries");
             return page(frozen.get(item.location()).entries(), cursor);
         }
 

@@ -9,6 +9,7 @@ import io.lazuli.certs.acme.NodeAcme;
 import io.lazuli.cluster.NodeCluster;
 import io.lazuli.cluster.NodeMembership;
 import io.lazuli.cluster.voters.NodeReplicas;
+import io.lazuli.database.backup.NodeDatabaseBackups;
 import io.lazuli.database.binding.NodeDatabaseBindings;
 import io.lazuli.database.catalog.NodeDatabases;
 import io.lazuli.database.proxy.NodeDatabasePorts;
@@ -60,6 +61,7 @@ public final class Services {
                 new NodeDatabaseServers(),
                 new NodeDatabases(),
                 new NodeDatabaseBindings(),
+                new NodeDatabaseBackups(),
                 new NodeFabric(),
                 new NodeEntities(),
                 new NodeUsage(),

@@ -109,6 +109,7 @@ final class CloudBackupSource implements BackupSource {
         @Override
         public void close() {
             taken.close();
+            transfers.values().forEach(transfer -> transfer.release(rows));
         }
     }
 }

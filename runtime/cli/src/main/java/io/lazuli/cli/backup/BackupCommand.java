@@ -91,8 +91,7 @@ public final class BackupCommand extends RepositoryCommand {
         public Integer call() {
             GenerationList list = inRepository(place, Repository::list);
             print(list, BackupTexts.generations(list.generations()));
-            list.generations().stream().filter(generation -> !generation.gaps().isEmpty())
-                    .forEach(generation -> console().note("lazuli: " + BackupTexts.gaps(generation)));
+            noteGaps(list);
             list.unreadable().forEach(line -> console().note("lazuli: " + line));
             return list.unreadable().isEmpty() ? 0 : 1;
         }
@@ -116,6 +115,7 @@ public final class BackupCommand extends RepositoryCommand {
             print(result, "Generations checked: " + result.generations().size() + ". "
                     + ByteCount.of(result.readBytes()) + " read."
                     + (result.damages().isEmpty() ? " Nothing is damaged." : "\n" + damages + "\n" + result.advice()));
+            noteGaps(inRepository(place, Repository::list));
             if (result.generations().isEmpty() && result.damages().isEmpty()) {
                 throw new CliException("there is no finished backup to verify");
             }

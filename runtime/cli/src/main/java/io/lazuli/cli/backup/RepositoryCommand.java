@@ -1,6 +1,7 @@
 package io.lazuli.cli.backup;
 
 import io.lazuli.api.backup.BackupException;
+import io.lazuli.backup.GenerationList;
 import io.lazuli.backup.Progress;
 import io.lazuli.backup.Repository;
 import io.lazuli.backup.destination.Destination;
@@ -47,6 +48,11 @@ abstract class RepositoryCommand extends CloudCommand {
     final void show(Progress progress) {
         console().progress(ByteCount.of(progress.doneBytes())
                 + (progress.totalBytes() > 0 ? " of " + ByteCount.of(progress.totalBytes()) : "") + "  " + progress.activity());
+    }
+
+    final void noteGaps(GenerationList list) {
+        list.generations().stream().filter(generation -> !generation.gaps().isEmpty())
+                .forEach(generation -> console().note("lazuli: " + BackupTexts.gaps(generation)));
     }
 
     final void print(Object result, String text) {

@@ -12,8 +12,10 @@ import io.lazuli.cli.terminal.TimeText;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -117,12 +119,15 @@ public final class RestoreCommand extends RepositoryCommand {
             text.add("These accounts existed, and keep their keys and settings: "
                     + String.join(", ", result.keptAccounts()) + ".");
         }
-        if (!result.withoutSecrets().isEmpty()) {
-            text.add("Without their secrets: " + String.join(", ", result.withoutSecrets()) + ". 'lazuli account keys' shows new "
+        Map<Boolean, List<String>> bare = result.withoutSecrets().stream()
+                .collect(Collectors.partitioningBy(item -> item.startsWith(ItemKind.DATABASE.word())));
+        if (!bare.get(false).isEmpty()) {
+            text.add("Without their secrets: " + String.join(", ", bare.get(false)) + ". 'lazuli account keys' shows new "
                     + "keys, 'lazuli ps' the settings that are missing.");
         }
-        if (result.restored().containsKey(ItemKind.DATABASE)) {
-            text.add("'lazuli database password NAME' shows a database's password. One that was replaced keeps those it had.");
+        if (!bare.get(true).isEmpty()) {
+            text.add("Without the backup's passwords: " + String.join(", ", bare.get(true))
+                    + ". 'lazuli database password NAME' shows the present one.");
         }
         if (!result.deployments().isEmpty()) {
             text.add("Deployments and their schedules are stopped. This starts them: lazuli start "

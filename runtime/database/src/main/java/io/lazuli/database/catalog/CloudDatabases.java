@@ -97,6 +97,13 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, StorageNodes n
     }
 
     @Override
+    public void checkHidden(String name, int majorVersion) {
+        Catalog.checkName(name);
+        catalog.requireLevel();
+        nodes.engines().nearest(majorVersion);
+    }
+
+    @Override
     public Entry createHidden(String name, String project, int majorVersion, Optional<Logins> logins) {
         CatalogEntry draft = draft(name, project, Life.HIDDEN, engines -> engines.nearest(majorVersion), logins, "");
         CatalogEntry entry = catalog.change(stored -> stored.added(draft)).get(draft.id());

@@ -35,6 +35,9 @@ public interface Databases {
     /** Makes a database of the newest major version that enough nodes have, unless the project has it. Waits until it serves. */
     Entry create(String name, String project);
 
+    /** Fails as {@link #createHidden} would for that name and version. It changes nothing. */
+    void checkHidden(String name, int majorVersion);
+
     /** Makes a hidden database of that major version, else of a newer one, and waits until it serves. Its name may be taken. */
     Entry createHidden(String name, String project, int majorVersion, Optional<Logins> logins);
 

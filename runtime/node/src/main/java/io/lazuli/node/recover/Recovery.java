@@ -2,6 +2,9 @@ package io.lazuli.node.recover;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.recover.DatabaseRecovery;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
@@ -26,8 +29,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The steps of a recovery: chunks, replicas, repairs, and the node's own files. One that only reports takes the same steps in a
- * temporary directory, so both say the same.
+ * The steps of a recovery: chunks, replicas, databases, repairs, and the node's own files. One that only reports takes the same
+ * steps in a temporary directory, so both say the same.
  *
  * <p>The new node gets no file {@code clock}. It then knows nothing of time, and destroys nothing by its age for a day.
  */
@@ -63,6 +66,7 @@ final class Recovery {
                 RecoveredChunks chunks =
                         new RecoveredChunks(workspace.scratch(), newChunks, ChunkSettings.of(defaults).local())) {
             report.sources(nodes.directories());
+            DatabaseRecovery databases = databases();
             List<SurvivingReplica> replicas = replicas();
             List<SurvivingReplica> chosen = choose(replicas, diverged, report);
             for (Path directory : nodes.directories()) {
@@ -75,6 +79,7 @@ final class Recovery {
                 int level = Math.max(nodes.formatLevel(), store.formatLevel());
                 requireUnderstood(level);
                 report.groups(store, replicas);
+                report.databases(databases.run(store, NewConfig.NODE_ID, Optional.of(node).filter(any -> writes), nowMillis));
                 repair(store, chosen, chunks, report);
                 report.consequences(chunks.tally(), config, keys.report(NodeKeyring.masterKeyId(store)));
                 if (writes) {
@@ -98,6 +103,15 @@ final class Recovery {
         FormatLevel.UNDERSTOOD.refusal("this program", level).ifPresent(refusal -> {
             throw new RecoveryException(refusal);
         });
+    }
+
+    private DatabaseRecovery databases() throws IOException {
+        try {
+            return DatabaseRecovery.survey(nodes.directories(), () -> config.cloud().withFallback(defaults)
+                    .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true)));
+        } catch (DatabaseException e) {
+            throw new RecoveryException(e.getMessage());
+        }
     }
 
     private List<SurvivingReplica> replicas() throws IOException {

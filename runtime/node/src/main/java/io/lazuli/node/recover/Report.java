@@ -107,6 +107,13 @@ final class Report implements Salvage.Findings, AutoCloseable {
         return text.replaceAll("\\p{Cntrl}", "?");
     }
 
+    void databases(List<String> lines) {
+        if (!lines.isEmpty()) {
+            say("\nDatabases");
+            lines.forEach(line -> say("  " + printable(line)));
+        }
+    }
+
     void beginItems() {
         say("\nQueues, tables, containers, blobs and hubs that are known to be affected");
     }

@@ -41,6 +41,9 @@ public interface ItemTransfer {
         throw new IllegalArgumentException("items of this kind have no contents");
     }
 
+    /** The backup that read these rows on this node has ended. It does not fail. */
+    default void release(FrozenRows rows) {}
+
     boolean exists(Item item);
 
     /** Of a finished import and an item that exists: false if that was deleted since, and another one has its name. */

@@ -1,0 +1,262 @@
+package io.lazuli.database.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.Resource;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.backup.TransferJson;
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseStatus;
+import io.lazuli.database.model.Databases;
+import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.Room;
+import io.lazuli.database.model.Supervisors;
+import io.lazuli.database.model.Upstream;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.backup.FrozenRows;
+import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.projects.Project;
+import io.lazuli.service.projects.Projects;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One item for each database, whose entries are the pieces of one dump. A cursor names its job, so the pieces of two dumps never
+ * mix. A restore loads a hidden database, which one write of the catalog then makes appear.
+ */
+final class DatabaseTransfer implements ItemTransfer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DatabaseTransfer.class);
+    private static final String DUMPED_NAME = "database";
+    private static final String MAJOR_VERSION = "majorVersion";
+    private static final String PASSWORD_VERSION = "passwordVersion";
+    private static final String PASSWORDS = "passwords";
+    /** A hidden database has no job until it serves. */
+    private static final Duration MAX_CREATION_TIME = Duration.ofMinutes(10);
+
+    private final ServiceContext node;
+    private final Databases databases;
+    private final Supervisors supervisors;
+    private final Jobs jobs;
+    /** The backup of each dump, by its job. A dump locks its tables, so it ends with its backup. */
+    private final Map<String, FrozenRows> dumps = new ConcurrentHashMap<>();
+
+    DatabaseTransfer(ServiceContext node) {
+        this.node = node;
+        this.databases = node.require(Databases.class);
+        this.supervisors = node.require(Supervisors.class);
+        this.jobs = new Jobs(node.system());
+    }
+
+    @Override
+    public boolean isInUse(FrozenRows rows) {
+        return !databases.list().isEmpty();
+    }
+
+    @Override
+    public Page<Item> items(FrozenRows rows, String account, String cursor) {
+        return Page.last(databases.list().stream().map(entry -> item(entry.definition())).toList());
+    }
+
+    private Item item(Definition definition) {
+        ObjectNode properties = TransferJson.object().put(Item.PROJECT, definition.project()).put(DUMPED_NAME, definition.name())
+                .put(MAJOR_VERSION, definition.majorVersion());
+        ObjectNode secrets = TransferJson.object();
+        readableLogins(definition).ifPresent(logins ->
+                logins.passwords().forEach(secrets.put(PASSWORD_VERSION, logins.passwordVersion()).putArray(PASSWORDS)::add));
+        return new Item(ItemKind.DATABASE, "", definition.name(), properties, secrets, definition.id());
+    }
+
+    /** Passwords that were lost with the master key or the catalog must not cost the data their backup. */
+    private Optional<Databases.Logins> readableLogins(Definition definition) {
+        try {
+            return Optional.of(databases.logins(definition.id()));
+        } catch (DatabaseException e) {
+            if (e.isTemporary()) {
+                throw e;
+            }
+            LOG.warn("the passwords of the database {} are left out: {}", definition.name(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** A cursor is the next offset, a space and the handle. */
+    @Override
+    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
+        try {
+            if (cursor.isEmpty()) {
+                return new Page<>(List.of(), "0 " + beginDump(rows, item).text());
+            }
+            String[] parts = cursor.split(" ", 2);
+            return read(Jobs.Handle.parse(parts[parts.length - 1]), Long.parseLong(parts[0]));
+        } catch (BackupException e) {
+            // GONE would say that the checkpoint has ended, and the whole backup would begin again.
+            throw e.reason() == Reason.GONE ? new BackupException(Reason.FAILED, e.getMessage(), e) : e;
+        }
+    }
+
+    private Jobs.Handle beginDump(FrozenRows rows, Item item) {
+        Definition definition = live(item).filter(found -> found.id().equals(item.location()))
+                .orElseThrow(() -> new BackupException(Reason.FAILED, "it was deleted or replaced during the backup"));
+        DatabaseStatus status = Blocking.await(supervisors.status(definition.id()));
+        requireServing(status, status.health() == DatabaseStatus.Health.WAITING ? Reason.FAILED : Reason.BUSY);
+        String job = UUID.randomUUID().toString();
+        dumps.put(job, rows);
+        return beginJob(job, definition, Optional.empty());
+    }
+
+    private Page<Entry> read(Jobs.Handle handle, long offset) {
+        try {
+            Piece piece = jobs.call(handle, new JobKeeper.Read(offset)).orElseThrow();
+            if (piece.isLast()) {
+                endDump(handle.job());
+            }
+            return new Page<>(List.of(piece.toEntry()), piece.isLast() ? "" : piece.endOffset() + " " + handle.text());
+        } catch (BackupException e) {
+            if (e.reason() == Reason.FAILED) {
+                endDump(handle.job());
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void release(FrozenRows rows) {
+        dumps.keySet().stream().filter(job -> rows.equals(dumps.get(job))).forEach(this::endDump);
+    }
+
+    private void endDump(String job) {
+        dumps.remove(job);
+        jobs.end(job);
+    }
+
+    @Override
+    public boolean exists(Item item) {
+        return live(item).isPresent();
+    }
+
+    @Override
+    public boolean isMadeBy(String handle, Item item) {
+        return live(item).filter(found -> found.id().equals(Jobs.Handle.parse(handle).job())).isPresent();
+    }
+
+    @Override
+    public void check(Item item, RestoreOptions options) {
+        live(item).filter(found -> !found.project().equals(projectOf(item))).ifPresent(found -> {
+            throw new BackupException(Reason.FAILED, "its name belongs to the project " + found.project() + " by now");
+        });
+        databases.checkHidden(item.name(), item.properties().required(MAJOR_VERSION).asInt());
+    }
+
+    /** A database that is replaced keeps its passwords, because running roles have them. */
+    @Override
+    public String begin(Item item, RestoreOptions options) {
+        requireFreeName(item, options);
+        discardHidden(earlier -> earlier.definition().name().equals(item.name()));
+        Optional<Databases.Logins> logins = live(item).flatMap(this::readableLogins).or(() -> loginsOf(item));
+        Definition hidden = databases.createHidden(
+                item.name(), existingProjectOf(item), item.properties().required(MAJOR_VERSION).asInt(), logins).definition();
+        return beginJob(hidden.id(), hidden, Optional.of(item.properties().required(DUMPED_NAME).asText())).text();
+    }
+
+    @Override
+    public void write(String handle, List<Entry> entries) {
+        Jobs.Handle load = Jobs.Handle.parse(handle);
+        entries.forEach(entry -> {
+            DatabaseStatus status = Blocking.await(supervisors.status(load.job()));
+            requireServing(status, status.health() == DatabaseStatus.Health.DELETED ? Reason.GONE : Reason.BUSY);
+            if (status.room() != Room.AMPLE) {
+                throw new BackupException(Reason.FAILED, "the disk of one of its copies is nearly full");
+            }
+            jobs.call(load, new JobKeeper.Write(Piece.of(entry)));
+        });
+    }
+
+    @Override
+    public void finish(String handle, Item item, RestoreOptions options) {
+        Jobs.Handle load = Jobs.Handle.parse(handle);
+        if (!isMadeBy(handle, item)) {
+            try {
+                jobs.call(load, new JobKeeper.Check());
+            } catch (BackupException e) {
+                throw e.reason() == Reason.WORKING ? new BackupException(Reason.FAILED, "the end of its dump is missing", e) : e;
+            }
+            requireFreeName(item, options);
+            databases.publish(load.job(), options.replace());
+        }
+        jobs.end(load.job());
+    }
+
+    @Override
+    public void abort(String handle) {
+        discard(Jobs.Handle.parse(handle).job());
+    }
+
+    /** Deletes the hidden databases of restores whose command or node has died. */
+    void discardAbandoned() {
+        discardHidden(hidden -> Math.abs(node.clock().epochMillis() - hidden.createdMillis()) > MAX_CREATION_TIME.toMillis()
+                && jobs.isGone(hidden.definition().id()));
+    }
+
+    private void discardHidden(Predicate<Databases.Entry> isOver) {
+        databases.hidden().stream().filter(isOver).forEach(hidden -> discard(hidden.definition().id()));
+    }
+
+    private void discard(String id) {
+        jobs.end(id);
+        databases.discard(id);
+    }
+
+    private Jobs.Handle beginJob(String job, Definition definition, Optional<String> dumpedName) {
+        Upstream primary = Blocking.await(supervisors.primary(definition.id()));
+        Jobs.Handle handle = new Jobs.Handle(job, primary.address().node());
+        jobs.call(handle, new JobKeeper.Begin(definition.name(), definition.majorVersion(), primary, dumpedName));
+        return handle;
+    }
+
+    private static void requireServing(DatabaseStatus status, Reason otherwise) {
+        if (!status.serves()) {
+            throw new BackupException(otherwise,
+                    "it does not serve" + (status.problems().isEmpty() ? "" : ": " + String.join("; ", status.problems())));
+        }
+    }
+
+    private void requireFreeName(Item item, RestoreOptions options) {
+        if (!options.replace() && exists(item)) {
+            throw new BackupException(Reason.EXISTS, "it exists already");
+        }
+    }
+
+    private Optional<Definition> live(Item item) {
+        return databases.find(item.name()).map(Databases.Entry::definition);
+    }
+
+    private static Optional<Databases.Logins> loginsOf(Item item) {
+        return Optional.ofNullable(item.secrets().get(PASSWORDS)).map(passwords -> new Databases.Logins(
+                item.secrets().required(PASSWORD_VERSION).asInt(), TransferJson.list(passwords, JsonNode::asText)));
+    }
+
+    /** A recovered database can have outlived its project. */
+    private String existingProjectOf(Item item) {
+        return Blocking.await(node.require(Projects.class).list()).stream()
+                .map(Project::name).filter(projectOf(item)::equals).findAny().orElse(Resource.DEFAULT_PROJECT);
+    }
+
+    private static String projectOf(Item item) {
+        return item.properties().required(Item.PROJECT).asText();
+    }
+}

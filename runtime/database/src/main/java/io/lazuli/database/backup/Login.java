@@ -1,0 +1,41 @@
+package io.lazuli.database.backup;
+
+import io.lazuli.kernel.HostPort;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/** The way of one role into one database, for the driver and for PostgreSQL's programs. */
+record Login(HostPort server, String database, String user, String password) {
+
+    private static final int CONNECT_TIMEOUT_SECONDS = 30;
+    /** They outrank what the owner has set for the database. */
+    private static final String OPTIONS = "-c search_path=pg_catalog -c synchronous_commit=on -c statement_timeout=0"
+            + " -c lock_timeout=0 -c idle_session_timeout=0 -c client_min_messages=error";
+
+    /** The connection ends with the job. */
+    Connection connect(Job job) throws SQLException {
+        PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setServerNames(new String[] {server.host().contains(":") ? "[" + server.host() + "]" : server.host()});
+        source.setPortNumbers(new int[] {server.port()});
+        source.setDatabaseName(database);
+        source.setOptions(OPTIONS);
+        source.setSslMode("disable");
+        source.setLoginTimeout(CONNECT_TIMEOUT_SECONDS);
+        Connection connection = source.getConnection(user, password);
+        job.own(() -> connection.abort(Thread::startVirtualThread));
+        return connection;
+    }
+
+    Map<String, String> environment() {
+        return Map.of("PGHOST", server.host(), "PGPORT", Integer.toString(server.port()), "PGUSER", user, "PGPASSWORD", password,
+                "PGOPTIONS", OPTIONS, "PGSSLMODE", "disable", "PGGSSENCMODE", "disable", "LC_ALL", "C",
+                "PGCONNECT_TIMEOUT", Integer.toString(CONNECT_TIMEOUT_SECONDS));
+    }
+
+    @Override
+    public String toString() {
+        return user + " in " + database;
+    }
+}
