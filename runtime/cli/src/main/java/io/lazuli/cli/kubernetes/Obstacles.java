@@ -1,5 +1,6 @@
 package io.lazuli.cli.kubernetes;
 
+import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.monitor.StatusApi;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ final class Obstacles {
     private Obstacles() {}
 
     /** Empty if the pod may stop: it serves nothing anyway, or all others are there and keep every majority without it. */
-    static List<String> toStop(String pod, Pods pods, StatusApi.Status status) {
+    static List<String> toStop(String pod, Pods pods, StatusApi.Status status, List<DatabaseApi.Database> databases) {
         List<String> obstacles = withoutLeader(status);
         if (obstacles.isEmpty() && !pods.isReady(pod) && !takesPart(pod, status)) {
             return obstacles;
@@ -25,7 +26,15 @@ final class Obstacles {
                 obstacles.add("group " + group.group() + " has no majority without " + pod);
             }
         }
+        databases.stream().filter(database -> mayNeed(database, pod)).forEach(database -> obstacles.add(
+                "the database " + database.name() + " is " + database.state() + " and may need " + pod));
         return obstacles;
+    }
+
+    /** A pod whose own copy is broken may stop, because a new image may mend that. */
+    private static boolean mayNeed(DatabaseApi.Database database, String pod) {
+        return database.state().equals(DatabaseApi.Database.UNKNOWN) || (!database.state().equals("ready") && database.copies()
+                .stream().anyMatch(copy -> copy.node().equals(pod) && !List.of("failed", "away").contains(copy.role())));
     }
 
     /** Empty if all pods are ready and all replicas have caught up. */

@@ -1,10 +1,11 @@
 package io.lazuli.cli.kubernetes;
 
-import io.lazuli.cli.admin.Reply;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.kubernetes.Pods.Pod;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /**
  * Deletes pods one after the other, each when there are no {@link Obstacles}. Their StatefulSets make them anew.
@@ -102,8 +104,10 @@ public final class Rollout {
                 return Step.waitFor(machine.isPresent() ? List.of() : Obstacles.toEnd(pods, status(pods)));
             }
             StatusApi.Status status = status(pods);
-            Optional<Pod> free = due.stream().filter(pod -> Obstacles.toStop(pod.name(), pods, status).isEmpty()).findFirst();
-            return new Step(free, free.isPresent() ? List.of() : Obstacles.toStop(due.getFirst().name(), pods, status));
+            List<DatabaseApi.Database> databases = databases(pods, status);
+            Function<Pod, List<String>> obstacles = pod -> Obstacles.toStop(pod.name(), pods, status, databases);
+            Optional<Pod> free = due.stream().filter(pod -> obstacles.apply(pod).isEmpty()).findFirst();
+            return new Step(free, free.isPresent() ? List.of() : obstacles.apply(due.getFirst()));
         } catch (CliException e) {
             // The API server or the pod that was asked may be back at the next look.
             return Step.waitFor(List.of(e.getMessage()));
@@ -121,10 +125,23 @@ public final class Rollout {
 
     /** The pod's own command line has the token, and may be of an older version. */
     private StatusApi.Status status(Pods pods) {
-        Pod asked = pods.all().reversed().stream().filter(Pod::ready).findFirst()
-                .orElseThrow(() -> new CliException("no pod is ready"));
-        return Reply.read(json("exec", asked.name(), "--container", "node", "--",
+        return Reply.read(json("exec", toAsk(pods), "--container", "node", "--",
                 "lazuli", "status", "--json", "--endpoint", "localhost:10080"), StatusApi.Status.class).value();
+    }
+
+    /** A pod of a version without databases has no endpoint for them, and its cloud has none. */
+    private List<DatabaseApi.Database> databases(Pods pods, StatusApi.Status status) {
+        String asked = toAsk(pods);
+        if (status.nodes().stream().noneMatch(node -> node.id().equals(asked) && node.endpoints().containsKey("database"))) {
+            return List.of();
+        }
+        return Reply.read(json("exec", asked, "--container", "node", "--", "lazuli", "database", "list", "--json",
+                "--endpoint", "localhost:10080"), DatabaseApi.Databases.class).value().databases();
+    }
+
+    private static String toAsk(Pods pods) {
+        return pods.all().reversed().stream().filter(Pod::ready).findFirst()
+                .orElseThrow(() -> new CliException("no pod is ready")).name();
     }
 
     private JsonNode json(String... arguments) {

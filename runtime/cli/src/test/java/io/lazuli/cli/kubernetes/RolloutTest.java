@@ -47,6 +47,8 @@ class RolloutTest {
     private boolean newVersionFails;
     private boolean cordoned;
     private boolean locked;
+    /** Null for a version without databases. */
+    private String databases;
 
     @Test
     void eachPodStopsOnlyWhenTheReplicaOfTheLastHasCaughtUp() {
@@ -80,6 +82,18 @@ class RolloutTest {
         newVersionFails = false;
         members.forEach(member -> member.revision = "old");
         assertEquals(List.of("lazuli-1", "lazuli-2", "lazuli-0"), rollout(null, PATIENT));
+    }
+
+    @Test
+    void onlyThePodWithTheBrokenCopyStopsWhileADatabaseIsDegraded() {
+        databases = """
+                {"databases": [{"name": "shop", "state": "degraded", "copies": [{"node": "lazuli-0", "role": "primary"},
+                  {"node": "lazuli-1", "role": "failed"}, {"node": "lazuli-2", "role": "standby"}]}]}""";
+        assertRefused(null, "the database shop is degraded and may need lazuli-2");
+        assertEquals(List.of("lazuli-1"), deleted);
+
+        databases = databases.replace("degraded", "ready").replace("failed", "standby");
+        assertEquals(List.of("lazuli-2", "lazuli-0"), rollout(null, PATIENT));
     }
 
     @Test
@@ -124,7 +138,7 @@ class RolloutTest {
 
     private String kubectl(String... arguments) {
         return switch (arguments[0].equals("exec") ? "exec" : arguments[0] + " " + arguments[1]) {
-            case "exec" -> status();
+            case "exec" -> List.of(arguments).contains("database") ? databases : status();
             case "get statefulsets,pods" -> list();
             case "get node" -> "{\"spec\": {\"unschedulable\": " + cordoned + "}}";
             case "delete pod" -> delete(arguments[2]);
@@ -177,7 +191,8 @@ class RolloutTest {
             throw new CliException("the pod does not answer");
         }
         String nodes = join(members.stream(), member -> """
-                {"id": "%s", "state": "%s"}""".formatted(member.name, member.phase == Phase.DOWN ? "down" : "up"));
+                {"id": "%s", "state": "%s", "endpoints": {"%s": "x"}}"""
+                .formatted(member.name, member.phase == Phase.DOWN ? "down" : "up", databases == null ? "admin" : "database"));
         String replicas = join(members.stream().filter(member -> member.phase != Phase.REBUILDING), member -> """
                 {"node": "%s", "address": "%1$s:26000", "alive": %b, "lagEntries": %d}""".formatted(
                 member.name, member.phase != Phase.DOWN, Obstacles.MAX_LAG_ENTRIES + (member.phase == Phase.BEHIND ? 1 : 0)));
